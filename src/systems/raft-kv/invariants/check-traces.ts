@@ -6,12 +6,12 @@ import {
   type TraceContext,
 } from '../../trace-check.ts';
 import { ClusterFacts } from './cluster-facts.ts';
-import { EventCounts } from './contrast.ts';
+import { EventCounts } from './story/contrast.ts';
 import { type Finding, Findings } from './finding.ts';
 import { NodeReplay } from './node-replay.ts';
 import type { NodeTrace } from './read-trace.ts';
-import { ruleBehind } from './rules-behind.ts';
-import { storyOf } from './story.ts';
+import { ruleBehind } from './story/rules-behind.ts';
+import { storyOf } from './story/story.ts';
 
 /** What the traces of the bundled store showed. */
 export interface StoreTraceCheck extends TraceCheck {

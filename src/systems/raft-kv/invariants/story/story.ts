@@ -1,6 +1,6 @@
-import type { StoryEvent } from '../../trace-check.ts';
-import type { TraceLine } from './finding.ts';
-import type { NodeTrace } from './read-trace.ts';
+import type { StoryEvent } from '../../../trace-check.ts';
+import type { TraceLine } from '../finding.ts';
+import type { NodeTrace } from '../read-trace.ts';
 
 /** How many changes of roles, votes and snapshots are told, and how many steps of single entries. */
 const CHANGES_MAX = 16;

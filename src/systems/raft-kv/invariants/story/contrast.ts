@@ -1,4 +1,4 @@
-import type { Finding, TraceLine } from './finding.ts';
+import type { Finding, TraceLine } from '../finding.ts';
 
 /** Events that happen often enough to compare those that went wrong with the others. */
 const NAMES: Readonly<Partial<Record<TraceLine['ev'], string>>> = {
