@@ -4,6 +4,6 @@ export interface Advice {
   readonly rule: string;
   /** Questions about the code, or about other evidence. */
   readonly look: string;
-  /** How often the same kind of event went wrong in this run, and how often it went well. */
+  /** How often the same kind of event went wrong in this run, and what set those apart from the others. */
   readonly contrast?: string;
 }

@@ -1,4 +1,4 @@
-import type { Effect, Entry, NodeId, RaftMessage } from '../raft/index.ts';
+import type { Cause, Effect, Entry, NodeId, RaftMessage } from '../raft/index.ts';
 import { ApplyQueue, SLICE_ENTRIES } from './apply/apply-queue.ts';
 import type { Host } from './host.ts';
 import type { LinkTraffic } from './peers/link-traffic.ts';
@@ -82,7 +82,7 @@ export class EffectRunner {
         clients.onLeadershipLost();
         break;
       case 'trace':
-        this.trace(effect.event);
+        this.trace(effect.event, effect.cause);
         break;
     }
   }
@@ -102,9 +102,16 @@ export class EffectRunner {
     if (index > 0) this.trace({ ev: 'restore', index, stateHash: store.stateHash });
   }
 
-  trace(event: TraceEvent): void {
+  trace(event: TraceEvent, cause?: Cause): void {
     const { incarnation, raft } = this.#server;
-    this.#host.trace({ incarnation, term: raft.term, ...event });
+    const { term } = raft;
+    const record =
+      cause === undefined
+        ? { incarnation, term, ...event }
+        : { incarnation, term, cause, ...event };
+    if (event.ev === 'start' || event.ev === 'snapshot' || event.ev === 'install') {
+      this.#host.trace({ ...record, logBase: [raft.logBase.index, raft.logBase.term] });
+    } else this.#host.trace(record);
   }
 
   /** Installs a snapshot. The log continues after it only once it is durable. */

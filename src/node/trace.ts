@@ -1,4 +1,4 @@
-import type { Configuration, RaftTraceEvent, Role } from '../raft/index.ts';
+import type { Cause, Configuration, RaftTraceEvent, Role } from '../raft/index.ts';
 
 export type { Role };
 
@@ -10,7 +10,14 @@ export type { Role };
  * In a container with lease reads, the host also adds the kernel's `uptimeMs` to leases and role
  * changes and its `bootId` to starts. They put the events of several nodes in order.
  */
-export type TraceRecord = { readonly incarnation: number; readonly term: number } & TraceEvent;
+export type TraceRecord = {
+  readonly incarnation: number;
+  readonly term: number;
+  /** The message that made the server do this, if one did. */
+  readonly cause?: Cause;
+  /** The entry after which the log begins. Only in the events that can change it. */
+  readonly logBase?: readonly [index: number, term: number];
+} & TraceEvent;
 
 export type TraceEvent =
   | RaftTraceEvent

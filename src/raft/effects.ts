@@ -1,3 +1,4 @@
+import type { Cause } from './cause.ts';
 import type { Configuration } from './membership/configuration.ts';
 import type { Entry, NodeId, RaftMessage, Snapshot } from './messages.ts';
 
@@ -74,7 +75,7 @@ export type Effect =
   | { readonly type: 'readRefused'; readonly ids: readonly number[] }
   /** This server is no longer the leader. The outcome of its pending commands is unknown. */
   | { readonly type: 'leadershipLost' }
-  | { readonly type: 'trace'; readonly event: RaftTraceEvent };
+  | { readonly type: 'trace'; readonly event: RaftTraceEvent; readonly cause: Cause | undefined };
 
 /**
  * An appended entry in a trace. `hash` is of the command, or of the configuration if it has one.

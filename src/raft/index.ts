@@ -1,4 +1,5 @@
 export { RaftAssertionError } from './assert.ts';
+export type { Cause } from './cause.ts';
 export type { RaftConfig } from './config.ts';
 export type { Effect, HardState, RaftEvent, RaftTraceEvent, Role } from './effects.ts';
 export type { TransferOutcome } from './elections/transfer.ts';

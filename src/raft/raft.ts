@@ -140,6 +140,11 @@ export class Raft {
     return queueRead(this.#state, id);
   }
 
+  /** The entry before the first one in the log. */
+  get logBase(): { readonly index: number; readonly term: number } {
+    return this.#state.log.base;
+  }
+
   /** The index of the first entry in the log after compaction. */
   get firstIndex(): number {
     return this.#state.log.firstIndex;
@@ -190,7 +195,9 @@ export class Raft {
         this.#onTick();
         break;
       case 'message':
+        state.handling = event;
         this.#onMessage(event.from, event.message);
+        state.handling = undefined;
         break;
       case 'persisted':
         this.#onPersisted(event.seq);

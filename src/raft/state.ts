@@ -1,4 +1,5 @@
 import { assert } from './assert.ts';
+import { causeOf } from './cause.ts';
 import type { RaftConfig } from './config.ts';
 import type { Effect, HardState, RaftTraceEvent, Role } from './effects.ts';
 import type { Transfer } from './elections/transfer.ts';
@@ -36,6 +37,8 @@ export class RaftState {
   configuration: Configuration;
   /** Counts majorities in that configuration. */
   quorum: Quorum;
+  /** The message of this step, for the trace. */
+  handling: { readonly from: NodeId; readonly message: RaftMessage } | undefined = undefined;
 
   term: number;
   votedFor: NodeId | null;
@@ -157,7 +160,8 @@ export class RaftState {
   }
 
   trace(event: RaftTraceEvent): void {
-    this.effects.push({ type: 'trace', event });
+    const cause = this.handling && causeOf(this.handling.from, this.handling.message);
+    this.effects.push({ type: 'trace', event, cause });
   }
 
   persistHardState(): void {

@@ -23,6 +23,10 @@ export interface StoryEvent {
   readonly to?: NodeId;
   /** The node that made it do this by a message. */
   readonly from?: NodeId;
+  /** What the message said that made it do this. */
+  readonly message?: string;
+  /** What each node had in memory and on disk at this moment, in a few short lines. */
+  readonly states?: Readonly<Record<NodeId, readonly string[]>>;
   /** Whether it leads from then on. Missing if that does not change. */
   readonly leads?: boolean;
   /** Whether it must not happen, after what happened before. */

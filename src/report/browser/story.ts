@@ -3,12 +3,15 @@ import type { View } from './view.ts';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Each step of the story shows its moment in the timeline. The arrow keys go from one to the next. */
+/** Each step of the story shows the nodes' state, and its moment in the timeline. The arrow keys go from one to the next. */
 export function startStory(view: View): void {
-  const rows = [...document.querySelectorAll<HTMLTableRowElement>('.story tr[data-ns]')];
+  const rows = [...document.querySelectorAll<HTMLTableRowElement>('.story tr[tabindex]')];
   const show = (row: HTMLTableRowElement): void => {
     for (const each of rows) each.classList.toggle('shown', each === row);
-    view.centre(Number(row.dataset.ns));
+    for (const each of document.querySelectorAll<HTMLElement>('.story .states')) {
+      each.hidden = each !== row.nextElementSibling;
+    }
+    if (row.dataset.ns !== undefined) view.centre(Number(row.dataset.ns));
   };
   for (const [at, row] of rows.entries()) {
     row.addEventListener('focus', () => show(row));

@@ -41,6 +41,8 @@ export function storyTable(
     ...faults.flatMap((fault) => momentsOf(fault, last.atNs)),
   ]);
   const [leading, away] = [new Set<number>(), new Set<number>()];
+  const detailed = rows.filter(({ deeds }) => deeds?.[0].states !== undefined);
+  const opened = detailed.find(({ deeds }) => deeds?.[0].isWrong) ?? detailed.at(-1);
   const body = rows.map((row) => {
     for (const node of row.stopped) away.add(node);
     for (const node of row.back) away.delete(node);
@@ -50,10 +52,10 @@ export function storyTable(
       if (leads === true) leading.add(node);
       if (leads === false) leading.delete(node);
     }
-    const step = isHere ? { 'data-ns': row.atNs, tabIndex: 0 } : {};
-    return rowOf(row, nodes, step, (node) =>
-      away.has(node) ? 'away' : leading.has(node) ? 'leads' : null,
-    );
+    const step = { tabIndex: 0, ...(isHere && { 'data-ns': row.atNs }) };
+    const stateOf = (node: number) =>
+      away.has(node) ? 'away' : leading.has(node) ? 'leads' : null;
+    return [rowOf(row, nodes, step, stateOf), statesRow(row, nodes, row === opened)];
   });
   const head = ['Time', ...nodes.map(nameOf)].map((name) => h('th', { scope: 'col' }, name));
   return h('div', { class: 'story' }, [
@@ -66,7 +68,10 @@ export function storyTable(
     h('p', { class: 'note' }, [
       story.some(({ leads }) => leads === true) && 'A lane is blue while its node leads. ',
       rows.some(({ stopped }) => stopped.length > 0) && 'Stripes: a fault has stopped the node. ',
-      isHere && 'Click a row to see its moment in the timeline; the arrow keys go on from there. ',
+      opened !== undefined &&
+        'Click a row to see its messages, and all logs and disks at that moment. ',
+      isHere && 'The timeline follows the row that you click. ',
+      (isHere || opened !== undefined) && 'The arrow keys go on from there. ',
       h('span', { class: 'wrong' }, 'Red'),
       ' must not happen',
       story.some(({ isPremise }) => isPremise === true) && [
@@ -130,8 +135,27 @@ function rowOf(
       deed?.isWrong === true && 'wrong',
       deed?.isPremise === true && 'premise',
     ];
-    return h('td', { class: classes.filter(Boolean).join(' ') || undefined }, lane);
+    return h(
+      'td',
+      { class: classes.filter(Boolean).join(' ') || undefined, title: deed?.message },
+      lane,
+    );
   });
   const isSent = deeds.some(({ from, to }) => from !== undefined || to !== undefined);
   return h('tr', { ...step, class: isSent ? 'sent' : undefined }, [time, ...cells]);
+}
+
+/** What each node had after a row, and the message that it had just received. One such row is open at a time. */
+function statesRow({ deeds }: Row, nodes: readonly number[], isOpen: boolean): Html {
+  const states = deeds?.at(-1)?.states;
+  if (states === undefined) return null;
+  const cells = nodes.map((node) => {
+    const message = deeds?.find((deed) => deed.node === node)?.message;
+    const lines = (states[node] ?? []).map((line) => h('div', null, line));
+    return h('td', null, [lines, message !== undefined && h('em', null, message)]);
+  });
+  return h('tr', { class: 'states', hidden: !isOpen }, [
+    h('td', { class: 'number' }, 'state'),
+    cells,
+  ]);
 }

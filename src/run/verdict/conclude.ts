@@ -21,7 +21,7 @@ import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { countRounds } from './rounds.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
-import { acknowledgedAlone, withAnswers, wrongAnswersOf } from './story.ts';
+import { acknowledgedAlone, leadersBefore, withAnswers, wrongAnswersOf } from './story.ts';
 import { withoutServiceMs } from './without-service.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
@@ -56,7 +56,8 @@ export function conclude(records: RunRecords): VerdictFile {
   // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
   const isLinearizable = workload.guarantee === undefined;
   const alone = isLinearizable ? acknowledgedAlone(history, faults, reads, last?.time) : null;
-  const story = withAnswers(traces.story, contradicting, alone);
+  const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
+  const story = withAnswers(background, contradicting, alone);
   const isOrder = last !== undefined && check?.verdict !== 'violation';
   const ofClients = isOrder ? adviceOnOrder(last, reads) : adviceFor(history, contradicting, reads);
   const clientAdvice = alone === null ? ofClients : ACKNOWLEDGED_ALONE;

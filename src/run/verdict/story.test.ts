@@ -5,7 +5,7 @@ import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { planRun } from '../plan/plan.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { usualRun } from '../testing/usual-run.ts';
-import { acknowledgedAlone, withAnswers } from './story.ts';
+import { acknowledgedAlone, leadersBefore, withAnswers } from './story.ts';
 
 const OPTIONS = usualRun({
   seed: 1,
@@ -74,4 +74,32 @@ test('a write that was called and acknowledged on the smaller side of a partitio
     isWrong: true,
   });
   expect(last).toMatchObject({ text: 'answers process 30: read 30', isWrong: true });
+});
+
+test('a story tells messages, disks, and the state of all nodes (seed 1)', async () => {
+  const settings = { reads: 'stale' };
+  const plan = planRun({ ...OPTIONS, rate: 400, concurrency: 10, settings, faults: [] });
+  const { story = [] } = await simulate(plan);
+  const told = (text: RegExp) => story.findLast((line) => text.test(line.text));
+  expect(told(/^votes for n/)?.message).toMatch(/^From n\d in term \d: RequestVote, with an empty/);
+  expect(told(/^has entries up to \d+ on disk$/)).toBeDefined();
+  const { node = 0, from = 0, text = '', message, states = {} } = told(/has acknowledged/) ?? {};
+  const [committed, , acknowledged] = text.match(/\d+/g) ?? [];
+  expect(message).toMatch(
+    new RegExp(`^From n${from} in .*: it has entries up to ${acknowledged}$`),
+  );
+  expect(states[node]?.join('; ')).toMatch(new RegExp(`^leader in .*; committed ${committed},`));
+  const onDisk = /disk: term \d+, log up to (\d+)/.exec(states[from]?.join() ?? '')?.[1];
+  expect(Number(onDisk)).toBeGreaterThanOrEqual(Number(acknowledged));
+});
+
+test('without traces, the story has the leaders that were seen before the violation', () => {
+  const leaders = [1, 1, null, 2, 3].map((node, atNs) => ({ node, atNs, term: null }));
+  const told = leadersBefore(leaders, 3).map(({ node, atNs, leads }) => [node, atNs, leads]);
+  expect(told).toEqual([
+    [1, 0, true],
+    [1, 2, false],
+    [2, 3, true],
+  ]);
+  expect(leadersBefore(leaders)).toEqual([]);
 });

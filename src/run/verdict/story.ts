@@ -2,7 +2,7 @@ import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import type { StoryLine } from '../records/results.ts';
+import type { LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 
 /**
@@ -83,4 +83,26 @@ function answerText({ process, f, key, value, logIndex }: HistoryEvent): string 
   const on = key === undefined ? '' : ` on ${key}`;
   const entry = logIndex === undefined ? '' : ` (log entry ${logIndex})`;
   return `answers process ${process}: ${f}${value === undefined ? '' : ` ${valueText(value)}`}${on}${entry}`;
+}
+
+/** How many changes of the leader are told. */
+const LEADERS_MAX = 4;
+
+/** Who was seen to lead before a violation, for stores whose traces do not tell it. */
+export function leadersBefore(
+  leaders: readonly LeaderRecord[],
+  untilNs = -1,
+): readonly StoryLine[] {
+  const changes = leaders
+    .filter(({ node, atNs }, at) => atNs <= untilNs && node !== leaders[at - 1]?.node)
+    .slice(-LEADERS_MAX);
+  return changes.flatMap(({ node, atNs }, at) => {
+    const old = changes[at - 1]?.node ?? null;
+    return [
+      ...(old === null
+        ? []
+        : [{ node: old, atNs, text: 'is no longer seen as the leader', leads: false }]),
+      ...(node === null ? [] : [{ node, atNs, text: 'is seen as the leader', leads: true }]),
+    ];
+  });
 }

@@ -6,10 +6,10 @@ import {
   type TraceContext,
 } from '../../trace-check.ts';
 import { ClusterFacts } from './cluster-facts.ts';
-import { EventCounts } from './story/contrast.ts';
-import { type Finding, Findings } from './finding.ts';
+import { type Finding, Findings, wrongAmong } from './finding.ts';
 import { NodeReplay } from './node-replay.ts';
 import type { NodeTrace } from './read-trace.ts';
+import { contrastOf } from './story/contrast.ts';
 import { ruleBehind } from './story/rules-behind.ts';
 import { storyOf } from './story/story.ts';
 
@@ -28,7 +28,6 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   const unread: string[] = [];
   const diskFailures: DiskFailure[] = [];
   const starts: Record<number, number> = {};
-  const counts = new EventCounts();
   let events = 0;
   for (const trace of traces) {
     const { node } = trace;
@@ -36,7 +35,6 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
     // All nodes count as voters until the trace reports a configuration.
     const replay = new NodeReplay(findings, facts, configurationOf(context.nodes));
     for (const line of trace.lines) {
-      counts.add(line);
       if (line.ev === 'start') starts[node] = (starts[node] ?? 0) + 1;
       if (line.ev === 'diskFailed') diskFailures.push({ node, message: line.message });
       replay.next(line);
@@ -46,8 +44,10 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   // Only complete traces of all nodes can show that a disk did not have an entry.
   facts.finish({ ...context, isComplete: context.isComplete && unread.length === 0 });
   const found = findings.inOrder();
-  const { story, advice } = tellFirst(traces, found[0], context);
-  const contrast = found[0] && counts.contrast(found[0], found);
+  const [first] = found;
+  const { story, advice } = tellFirst(traces, first, context);
+  const wrong = first && wrongAmong(first.events);
+  const contrast = wrong && contrastOf(traces, wrong.ev, findings.wrongEvents(first.invariant));
   return {
     ...{ events, unread, diskFailures, starts, findings: found },
     ...(story && { story }),

@@ -63,6 +63,16 @@ export interface Finding {
   readonly more?: number;
 }
 
+/** Identifies an event, also after its trace was read again. */
+export function keyOf(line: TraceLine): string {
+  return `${line.node} ${line.time} ${line.ev} ${'index' in line ? line.index : ''}`;
+}
+
+/** Of events that contradict each other, the one that must not happen. At equal times, their order decides. */
+export function wrongAmong(events: readonly TraceLine[]): TraceLine | undefined {
+  return events.toSorted((a, b) => a.time - b.time).at(-1);
+}
+
 /** One bug can break the same invariant thousands of times. The first few show what is wrong. */
 const MAX_PER_INVARIANT = 5;
 
@@ -70,6 +80,7 @@ const MAX_PER_INVARIANT = 5;
 export class Findings {
   readonly #byInvariant = new Map<InvariantName, Finding[]>();
   readonly #counts = new Map<InvariantName, number>();
+  readonly #wrong = new Map<InvariantName, Set<string>>();
 
   /** @param lines the events that contradict each other; nulls are ignored */
   add(invariant: InvariantName, message: string, ...lines: (TraceLine | null)[]): void {
@@ -78,6 +89,13 @@ export class Findings {
     const earliest = byTime([...known, { invariant, message, events }]);
     this.#byInvariant.set(invariant, earliest.slice(0, MAX_PER_INVARIANT));
     this.#counts.set(invariant, (this.#counts.get(invariant) ?? 0) + 1);
+    const wrong = wrongAmong(events);
+    if (wrong) this.#wrong.set(invariant, this.wrongEvents(invariant).add(keyOf(wrong)));
+  }
+
+  /** The keys of all events that broke this invariant. */
+  wrongEvents(invariant: InvariantName): Set<string> {
+    return this.#wrong.get(invariant) ?? new Set();
   }
 
   /** All findings, earliest first. */
