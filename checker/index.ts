@@ -1,6 +1,6 @@
 /**
- * `splitbrain/checker`: is this history linearizable? Pure: runs wherever JavaScript does. The
- * readers of files are in `formats/`.
+ * `splitbrain/checker`: is this history linearizable, or serializable? Pure: runs wherever JavaScript does.
+ * The readers of files are in `formats/`.
  */
 export {
   type CheckOptions,
@@ -29,3 +29,6 @@ export type {
   StreamStatus,
   StreamViolation,
 } from './streaming/result.ts';
+export { checkTransactions, type TransactionOptions } from './transactions/check-transactions.ts';
+export type { Consistency } from './transactions/consistency.ts';
+export type { Anomaly, Dependency, TransactionResult } from './transactions/result.ts';

@@ -1,5 +1,6 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
+import { areSteps, TXN } from '../transactions/steps.ts';
 
 /** What a method of a client means. */
 export interface Method {
@@ -13,8 +14,9 @@ export interface Method {
 
 const look = (values: number): Method => ({ values, returns: 'value', isPure: true });
 const change = (values: number): Method => ({ values, returns: 'nothing', isPure: false });
+const transact: Method = { values: 1, returns: 'value', isPure: false };
 
-/** The operations of the built-in models. */
+/** The operations of the built-in models, and transactions. */
 export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['read', look(0)],
   ['get', look(0)],
@@ -30,6 +32,7 @@ export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Metho
   ['dequeue', { values: 0, returns: 'value', isPure: false }],
   ['acquire', change(0)],
   ['release', change(0)],
+  ['transact', transact],
 ]);
 
 /** An operation of a user's own model, which may mean anything, whatever its name. */
@@ -48,8 +51,11 @@ export type End = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 /**
  * Describes the call of a method with these arguments: the key, then the values. The key is missing if there are only
  * enough arguments for the values, as in `enqueue(5)`.
+ *
+ * @returns null if the method only has a known name, like a `transact` that takes a function
  */
-export function callOf(f: string, method: Method, args: readonly unknown[]): Call {
+export function callOf(f: string, method: Method, args: readonly unknown[]): Call | null {
+  if (method === transact) return areSteps(args[0]) ? { f: TXN, value: jsonOf(args[0]) } : null;
   const hasKey = method === ownMethod || args.length > method.values;
   const [key, ...others] = hasKey ? args : [undefined, ...args];
   const values = others.slice(0, method.values).map(jsonOf);

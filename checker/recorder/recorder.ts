@@ -66,7 +66,8 @@ export class Recorder implements Iterable<RecordedEvent> {
         if (method === undefined) return member.bind(client);
         return (...args: readonly unknown[]) => {
           const call = callOf(f, method, args);
-          return this.#record(idle, method, call, () => Reflect.apply(member, client, args));
+          const run = () => Reflect.apply(member, client, args);
+          return call === null ? run() : this.#record(idle, method, call, run);
         };
       },
       set: (_, name, value) => Reflect.set(client, name, value),

@@ -3,20 +3,11 @@ import type {} from 'vitest';
 import { type CheckOptions, check } from '../check.ts';
 import type { History } from '../history/operations.ts';
 import type { Model } from '../models/model.ts';
-import { runningTask, timeLeftMs, type VitestTask } from './time-left.ts';
+import type { TransactionOptions } from '../transactions/check-transactions.ts';
+import { inTime, type MatcherContext, type MatcherResult, matcherResult } from './matcher.ts';
 
-/** What a matcher tells vitest (or jest, whose interface is the same). */
-export interface MatcherResult {
-  readonly pass: boolean;
-  readonly message: () => string;
-}
-
-/** The part of vitest's matcher context that is used here. */
-export interface MatcherContext {
-  readonly isNot?: boolean;
-  /** The running test. jest and older versions of vitest do not say it. */
-  readonly task?: VitestTask;
-}
+export { toBeSerializable } from './to-be-serializable.ts';
+export type { MatcherContext, MatcherResult };
 
 /**
  * Adds `expect(history).toBeLinearizable(model)` to vitest. The default model is `cas-register`, which has
@@ -39,26 +30,7 @@ export function toBeLinearizable(
   model: string | Model = 'cas-register',
   options: CheckOptions = {},
 ): MatcherResult {
-  const leftMs = timeLeftMs(this?.task ?? runningTask());
-  const limited = leftMs === undefined ? options : { timeLimitMs: leftMs, ...options };
-  const { verdict, operations, exhausted, counterexample } = check(history, model, limited);
-  if (verdict === 'inconclusive') {
-    const isLate = exhausted?.startsWith('the time limit') && options.timeLimitMs === undefined;
-    const fix = isLate
-      ? '. Give the test a longer timeout, which also gives the check more time'
-      : '';
-    return {
-      pass: this?.isNot ?? false,
-      message: () => `the check was inconclusive: ${exhausted}${fix}`,
-    };
-  }
-  return {
-    pass: verdict === 'valid',
-    message: () =>
-      verdict === 'valid'
-        ? `expected the history not to be linearizable, but its ${operations} operations are`
-        : `not linearizable: ${counterexample?.explanation}`,
-  };
+  return matcherResult(this, options, check(history, model, inTime(this, options)), 'linearizable');
 }
 
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
@@ -69,6 +41,8 @@ declare global {
     interface Assertion {
       /** Checks that an order of the operations explains every answer. Default model: `cas-register`. */
       toBeLinearizable: Matcher<void>;
+      /** Checks that an order of the transactions explains every read. */
+      toBeSerializable: (options?: TransactionOptions) => void;
     }
   }
 }
@@ -76,5 +50,7 @@ declare module 'vitest' {
   interface AsymmetricMatchersContaining {
     /** Like `expect(history).toBeLinearizable()`, for a part of a value, as in `toEqual`. */
     toBeLinearizable: Matcher<unknown>;
+    /** The same for `toBeSerializable`. */
+    toBeSerializable: (options?: TransactionOptions) => unknown;
   }
 }

@@ -1,6 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { shapeProblem } from '../../history/event-shape.ts';
 import { nameOf } from '../../history/json.ts';
+import { areSteps, TXN } from '../../transactions/steps.ts';
 
 /**
  * Converts Jepsen's map of an operation to an event. `:type`, `:f` and `:process` lose the colon of
@@ -11,11 +12,13 @@ import { nameOf } from '../../history/json.ts';
  */
 export function jepsenEvent(map: Json, position: number): HistoryEvent {
   const fields = map as Readonly<Record<string, Json>>;
-  const { ':index': index, ':process': process, ':type': type, ':f': f } = fields;
+  const { ':index': index, ':process': process, ':type': type } = fields;
   if (process === undefined && fields[':valid?'] !== undefined) {
     throw new SyntaxError('this is a Jepsen results file; use history.edn from the same folder');
   }
   const { ':key': key, ':value': value, ':error': error } = fields;
+  // Elle needs no :f, and its own examples have none.
+  const { ':f': f = areSteps(value) ? TXN : undefined } = fields;
   const event = {
     index: index ?? position,
     process: stripColon(process),

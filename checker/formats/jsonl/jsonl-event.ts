@@ -1,6 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { shapeProblem } from '../../history/event-shape.ts';
 import { jsonKey } from '../../history/json.ts';
+import { areSteps, TXN } from '../../transactions/steps.ts';
 import { isTimeText } from '../values/time-units.ts';
 
 type Fields = { -readonly [K in keyof HistoryEvent]?: unknown };
@@ -18,6 +19,7 @@ export function normalizeEvent(line: unknown, position: number): string | null {
   const fields = line as Fields;
   fields.index ??= position;
   if (shapeProblem(fields) === null) return null;
+  if (areSteps(fields.value)) fields.f ??= TXN;
   fields.key = textOf(fields.key);
   fields.error = textOf(fields.error);
   const { time } = fields;

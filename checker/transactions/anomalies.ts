@@ -1,0 +1,99 @@
+import type { Anomaly, Dependency } from './result.ts';
+
+/** A `Dependency` between rows, without words. */
+export interface Edge extends Omit<Dependency, 'reason'> {
+  /** -1 for the order of time or of a process. */
+  readonly key: number;
+  /** Whether no read shows this order of two writes, but the opposite order is impossible. */
+  readonly isInferred?: boolean;
+}
+
+/** Reads that are wrong in any order of the transactions. */
+export interface WrongRead {
+  readonly name: keyof typeof OF_READS;
+  readonly sentence: string;
+  /** The transactions that show it. */
+  readonly rows: readonly number[];
+}
+
+/** Transactions of which each must come before the next. */
+export interface Cycle {
+  readonly edges: readonly Edge[];
+  /** The edges of the cycles that rule out the opposites of inferred edges. */
+  readonly support: readonly Edge[];
+}
+
+export type Finding = WrongRead | Cycle;
+
+/** Names with a G are those of Adya's thesis (1999). */
+export const OF_READS = {
+  'aborted read (G1a)':
+    'An application can act on data that was rolled back, unless the client reported a failure for a transaction that committed.',
+  'intermediate read (G1b)': 'An application can see the work of a transaction half done.',
+  'dirty write (G0)': 'The writes of a transaction are not applied together and in order.',
+  'unwritten value':
+    'The database returns data that nobody wrote, or it was not empty when the test began.',
+  'duplicate append': 'A write can be applied twice, for example after a retry.',
+  'incompatible orders':
+    'Clients see different pasts of one key: committed writes were lost, or copies have diverged.',
+  'internal inconsistency':
+    'A transaction cannot rely on seeing exactly the writes that it has made so far.',
+  'non-repeatable read': 'Data can change while a transaction is using it.',
+} as const;
+
+const OF_CYCLES = {
+  'write cycle': 'Keys end up with a mix of writes that no order of the transactions would leave.',
+  'circular information flow':
+    'Transactions depend on each other’s writes, so one used data that was not committed yet.',
+  'reordered transactions':
+    'A transaction can take effect before another one that had finished before it began.',
+  'lost update':
+    'A transaction changes a key without seeing another change of it. Of two increments of a counter, one would be lost.',
+  'stale read':
+    'A transaction misses a write that was committed before it began. The write is late, or lost.',
+  'read skew':
+    'A transaction sees some effects of another one, but not all. It could see money leave one account and never reach the other.',
+  'long fork': 'Two readers see two independent writes in opposite orders.',
+  'write skew':
+    'Transactions decide on data that the others change at the same time. A rule that each of them checks can end up broken.',
+  'anti-dependency cycle':
+    'Several transactions miss each other’s writes, so they see or leave data that no serial execution would.',
+} as const;
+
+/** The usual name of a cycle, with its class as Elle spells it. */
+export function nameCycle(edges: readonly Edge[]): Omit<Anomaly, 'cycle'> {
+  const kinds = edges.map(({ kind }) => kind);
+  const order = (['realtime', 'process'] as const).find((kind) => kinds.includes(kind));
+  const type = classOf(kinds);
+  const name = commonName(edges, type, order !== undefined);
+  const code = name === 'lost update' ? 'P4' : [type, order ?? []].flat().join('-');
+  return { name: `${name} (${code})`, meaning: OF_CYCLES[name] };
+}
+
+function classOf(kinds: readonly Edge['kind'][]): string {
+  const misses = kinds.filter((kind) => kind === 'rw').length;
+  if (misses === 0) return kinds.includes('wr') ? 'G1c' : 'G0';
+  if (misses === 1) return 'G-single';
+  const areAdjacent = kinds.some((kind, at) => kind === 'rw' && kinds.at(at - 1) === 'rw');
+  return areAdjacent ? 'G2-item' : 'G-nonadjacent';
+}
+
+function commonName(
+  edges: readonly Edge[],
+  type: string,
+  needsOrder: boolean,
+): keyof typeof OF_CYCLES {
+  if (type === 'G0' || type === 'G1c') {
+    if (needsOrder) return 'reordered transactions';
+    return type === 'G0' ? 'write cycle' : 'circular information flow';
+  }
+  const shape = edges
+    .map(({ kind }) => kind)
+    .sort()
+    .join(' ');
+  const isOneKey = edges.every(({ key }) => key === edges[0]?.key);
+  if (isOneKey && (shape === 'rw rw' || shape === 'rw ww')) return 'lost update';
+  if (type === 'G-single') return needsOrder ? 'stale read' : 'read skew';
+  if (type === 'G-nonadjacent' && shape === 'rw rw wr wr') return 'long fork';
+  return edges.every(({ kind }) => kind === 'rw') ? 'write skew' : 'anti-dependency cycle';
+}

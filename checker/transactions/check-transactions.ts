@@ -1,0 +1,121 @@
+import { type CheckOptions, DEFAULT_TIME_LIMIT_MS, NOTHING_ANSWERED } from '../check.ts';
+import type { Json } from '../history/event.ts';
+import { type History, paired } from '../history/operations.ts';
+import { FAIL, OK } from '../history/table/outcomes.ts';
+import type { Counterexample } from '../result.ts';
+import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY } from './consistency.ts';
+import { type Decision, decide, findWitnesses } from './decide.ts';
+import { type Explained, Explainer } from './explain.ts';
+import type { TransactionResult } from './result.ts';
+import { Transactions } from './transactions.ts';
+
+/** The time limit is for the search that registers and snapshot isolation can need. All else takes linear time. */
+export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
+  /** Default: `strict-serializable`. `all` finds the strongest that holds, and explains the weakest that does not. */
+  readonly consistency?: Consistency | 'all';
+  /** What every register holds at the start. Default: null. Lists start empty. */
+  readonly initialValue?: Json;
+}
+
+const ENGINE = 'dependencies';
+
+/**
+ * Checks a history of transactions on lists or registers, as Elle reads them. The value of each operation is its steps:
+ * `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for a register. No key may get the same value twice.
+ *
+ * @throws HistoryError if the history contradicts itself, or an operation is no transaction
+ * @throws RangeError if there is no such consistency
+ */
+export function checkTransactions(
+  history: History,
+  options: TransactionOptions = {},
+): TransactionResult {
+  const { consistency: wanted = DEFAULT_CONSISTENCY, timeLimitMs = DEFAULT_TIME_LIMIT_MS } =
+    options;
+  const { initialValue = null, nowMs = () => globalThis.performance.now() } = options;
+  if (wanted !== 'all' && !CONSISTENCIES.includes(wanted)) {
+    throw new RangeError(
+      `no consistency is called '${wanted}'; choose from ${CONSISTENCIES.join(', ')}, all`,
+    );
+  }
+  const startMs = nowMs();
+  const transactions = new Transactions(paired(history).table, initialValue);
+  const witnesses = findWitnesses(transactions);
+  const isSilent = countOf(transactions, OK) === 0;
+  const levels = wanted === 'all' ? CONSISTENCIES : [wanted];
+  const decisions: Decision[] = [];
+  for (const [at, level] of levels.entries()) {
+    const stronger = decisions.at(-1);
+    const hasTime = () => nowMs() - startMs < (timeLimitMs * (at + 1)) / levels.length;
+    if (isSilent) decisions.push({ verdict: 'inconclusive', reason: NOTHING_ANSWERED });
+    else if (stronger?.verdict === 'valid') decisions.push(stronger);
+    else decisions.push(decide(transactions, witnesses, level, hasTime));
+  }
+  const weakest = Math.max(
+    0,
+    decisions.findLastIndex(({ verdict }) => verdict === 'violation'),
+  );
+  const [consistency, decision] = [levels[weakest] as Consistency, decisions[weakest] as Decision];
+  const explainer = new Explainer(transactions, witnesses, consistency);
+  const verdicts = levels.map((level, at) => [level, decisions[Math.max(at, weakest)]?.verdict]);
+  return {
+    ...resultOf(transactions, decision, explainer),
+    consistency,
+    ...(wanted === 'all' && { verdicts: Object.fromEntries(verdicts) }),
+    durationMs: nowMs() - startMs,
+  };
+}
+
+function resultOf(
+  transactions: Transactions,
+  decision: Decision,
+  explainer: Explainer,
+): Omit<TransactionResult, 'consistency' | 'durationMs'> {
+  const { table, model, keys } = transactions;
+  const { verdict } = decision;
+  const found = verdict === 'violation' ? explainer.explain(decision.finding) : null;
+  const order = verdict === 'valid' ? idsOf(transactions, decision.order) : null;
+  const answered = countOf(transactions, OK);
+  const shared = {
+    verdict,
+    engine: ENGINE,
+    operations: table.length - countOf(transactions, FAIL),
+    exhausted: verdict === 'inconclusive' ? decision.reason : null,
+    counterexample: found && counterexampleOf(transactions, found),
+  };
+  return {
+    ...{ ...shared, model, partitions: keys.length, anomaly: found?.anomaly ?? null, order },
+    results: [
+      { ...shared, key: null, linearization: order, answered, explained: order ? answered : 0 },
+    ],
+  };
+}
+
+function counterexampleOf(
+  { table }: Transactions,
+  { rows, explanation, anomaly }: Explained,
+): Counterexample {
+  const culprits = rows.map((row) => table.at(row));
+  const inCycle = new Set(anomaly.cycle.map(({ from }) => from));
+  const answered = culprits
+    .filter(({ outcome }) => outcome === 'ok')
+    .sort((a, b) => b.returnAt - a.returnAt);
+  const last = answered.find(({ id }) => inCycle.has(id)) ?? answered[0];
+  return {
+    ...{ key: null, explanation, linearizedPrefix: [], minimal: false, refutedBy: ENGINE },
+    violatingOperation: last?.id ?? 0,
+    culprits: culprits.map(({ id }) => id),
+  };
+}
+
+function idsOf({ table: { ids } }: Transactions, rows: Int32Array): number[] {
+  const list = new Array<number>(rows.length);
+  for (let at = 0; at < rows.length; at++) list[at] = ids[rows[at] as number] as number;
+  return list;
+}
+
+function countOf({ table }: Transactions, outcome: number): number {
+  return table.outcomes
+    .subarray(0, table.length)
+    .reduce((sum, one) => sum + Number(one === outcome), 0);
+}

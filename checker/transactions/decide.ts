@@ -1,0 +1,165 @@
+import { INFO, OK } from '../history/table/outcomes.ts';
+import { valueText } from '../history/text.ts';
+import type { Finding } from './anomalies.ts';
+import { type Consistency, isAtLeast } from './consistency.ts';
+import { findComponents } from './graph/components.ts';
+import {
+  addKeyEdges,
+  addProcessEdges,
+  addRealTimeEdges,
+  type Chain,
+} from './graph/dependencies.ts';
+import { Graph } from './graph/graph.ts';
+import { NodeOrder } from './graph/node-order.ts';
+import { shortestCycle } from './graph/paths.ts';
+import { select, sortRows } from './graph/rows.ts';
+import { WriteOrders } from './graph/write-orders.ts';
+import { replay } from './replay.ts';
+import { READ } from './steps.ts';
+import type { Transactions } from './transactions.ts';
+import { addReads } from './versions/reads.ts';
+import { Writes } from './versions/writes.ts';
+
+export type Decision =
+  | { readonly verdict: 'valid'; readonly order: Int32Array }
+  | { readonly verdict: 'violation'; readonly finding: Finding }
+  | { readonly verdict: 'inconclusive'; readonly reason: string };
+
+const LATE =
+  'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
+
+/**
+ * A transaction with an unknown outcome has committed if somebody read one of its writes. Otherwise the history is
+ * easiest to explain without it.
+ *
+ * @returns such a reader, by the row of the writer
+ */
+export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
+  const { table, firstSteps, keyNumbers } = history;
+  const keys = new Set<number>();
+  for (let row = 0; row < table.length; row++) {
+    if (table.outcomes[row] !== INFO) continue;
+    for (const key of keyNumbers.subarray(firstSteps[row], firstSteps[row + 1])) keys.add(key);
+  }
+  const witnesses = new Map<number, number>();
+  for (const key of keys) {
+    const writes = new Writes(history, key);
+    if (writes.repeated === undefined) addReads(writes, false);
+    for (const { row, seenBy } of writes.versions) {
+      if (seenBy >= 0 && table.outcomes[row] === INFO) witnesses.set(row, seenBy);
+    }
+  }
+  return witnesses;
+}
+
+/** @throws Error if the order that was found does not replay, which is a bug in this checker */
+export function decide(
+  history: Transactions,
+  witnesses: ReadonlyMap<number, number>,
+  consistency: Consistency,
+  hasTime: () => boolean,
+): Decision {
+  const hasSearch = consistency === 'snapshot-isolation' || history.model === 'rw-register';
+  const attempt = (timed: Timed) => decideWith(history, witnesses, { consistency, timed, hasTime });
+  if (consistency === 'strict-serializable') return attempt('all');
+  if (!hasSearch || consistency === 'read-committed') return attempt('none');
+  // Most databases commit writes in the order of time, promised or not. To assume it spares most of the search.
+  const quick = attempt('writers');
+  return quick.verdict === 'valid' ? quick : attempt('none');
+}
+
+/** The transactions that must commit in the order of time. */
+type Timed = 'all' | 'writers' | 'none';
+
+interface Attempt {
+  readonly consistency: Consistency;
+  readonly timed: Timed;
+  readonly hasTime: () => boolean;
+}
+
+function decideWith(
+  history: Transactions,
+  witnesses: ReadonlyMap<number, number>,
+  attempt: Attempt,
+): Decision {
+  const { consistency, hasTime } = attempt;
+  const { table, keys } = history;
+  const committed = table.outcomes
+    .subarray(0, table.length)
+    .map((outcome, row) => Number(outcome === OK || witnesses.has(row)));
+  const graph = new Graph(
+    table.length,
+    consistency === 'snapshot-isolation',
+    table.length + keys.length,
+  );
+  const { finding, unordered, doubt } = addKeys(graph, history, committed, consistency);
+  if (finding !== null) return { verdict: 'violation', finding };
+  const byReturn = addTimes(graph, history, committed, attempt);
+  const { order: nodes, tangles, hasCycle } = findComponents(graph, byReturn);
+  if (hasCycle) {
+    const edges = graph.describe(shortestCycle(graph, tangles, byReturn));
+    return { verdict: 'violation', finding: { edges, support: [] } };
+  }
+  const places = new NodeOrder(graph, nodes);
+  const outcome = new WriteOrders(graph, places).search(unordered, hasTime);
+  if (outcome === 'late') return { verdict: 'inconclusive', reason: LATE };
+  if (outcome !== 'found') return { verdict: 'violation', finding: outcome };
+  const order = select(nodes, (node) => node < table.length);
+  const problem = replay(history, consistency, {
+    order,
+    commitAt: (row) => places.placeOf(row),
+    snapshotAt: (row) => places.placeOf(graph.snapshotOf(row)),
+  });
+  if (problem === null) return { verdict: 'valid', order };
+  if (doubt !== null) return { verdict: 'inconclusive', reason: doubt };
+  throw new Error(`internal error: the order of the transactions does not replay: ${problem}`);
+}
+
+/** A key with a repeated value is left out. The others can still show a violation, and the replay checks all. */
+function addKeys(
+  graph: Graph,
+  history: Transactions,
+  committed: Uint8Array,
+  consistency: Consistency,
+) {
+  const hasSnapshots = consistency !== 'read-committed';
+  const unordered: Chain[][] = [];
+  let doubt: string | null = null;
+  for (let key = 0; key < history.keys.length; key++) {
+    const writes = new Writes(history, key);
+    if (writes.repeated !== undefined) {
+      doubt ??= `${writes.keyName} gets the value ${valueText(writes.repeated)} more than once, so reads do not tell who wrote it; write each value only once`;
+      continue;
+    }
+    const finding = addReads(writes, hasSnapshots);
+    if (finding !== null) return { finding, unordered, doubt };
+    const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
+    // In a serial order, appends that nobody read cannot overlap.
+    const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
+    if (mayOverlap && chains.length > 1) unordered.push(chains);
+  }
+  return { finding: null, unordered, doubt };
+}
+
+/** @returns the committed rows in the order of their answers */
+function addTimes(
+  graph: Graph,
+  history: Transactions,
+  committed: Uint8Array,
+  { consistency, timed }: Attempt,
+): Int32Array {
+  const { table, kinds, firstSteps } = history;
+  const byCall = select(
+    new Int32Array(table.length).map((_, row) => row),
+    (row) => committed[row] === 1,
+  );
+  const byReturn = sortRows(byCall, table.returnsAt);
+  if (isAtLeast(consistency, 'strong-session-serializable'))
+    addProcessEdges(graph, table, byCall, timed === 'all');
+  const writes = (row: number) =>
+    kinds.subarray(firstSteps[row], firstSteps[row + 1]).some((kind) => kind !== READ);
+  if (timed === 'all') addRealTimeEdges(graph, table, byCall, byReturn);
+  if (timed === 'writers')
+    addRealTimeEdges(graph, table, select(byCall, writes), select(byReturn, writes));
+  return byReturn;
+}

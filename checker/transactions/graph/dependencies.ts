@@ -1,0 +1,106 @@
+import type { OperationTable } from '../../history/table/table.ts';
+import type { Version, Writes } from '../versions/writes.ts';
+import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
+
+/** Versions of a key that follow each other without a gap. */
+export interface Chain {
+  readonly key: number;
+  /** The writers of the first and of the last version. */
+  readonly first: number;
+  readonly last: number;
+  /** Those of the last version. */
+  readonly readers: readonly number[];
+}
+
+/**
+ * Adds the edges that the reads of one key prove.
+ *
+ * @param hasSnapshots as for `addReads`. If not, a read may be of any earlier version
+ * @returns the chains that follow the first one, in an order that no read shows
+ */
+export function addKeyEdges(
+  graph: Graph,
+  writes: Writes,
+  committed: Uint8Array,
+  hasSnapshots: boolean,
+): Chain[] {
+  const { key, initial, versions } = writes;
+  const chains: Chain[] = [];
+  addVersionEdges(graph, writes, initial, hasSnapshots);
+  for (const version of versions) {
+    if (committed[version.row] === 0) continue;
+    addVersionEdges(graph, writes, version, hasSnapshots);
+    if (version.previous !== null) continue;
+    const { row, readers } = version.chain().pop() as Version;
+    chains.push({ key, first: version.row, last: row, readers });
+  }
+  if (chains.length === 0) return chains;
+  const known = initial.chain().pop() as Version;
+  const junction = graph.addJunction();
+  if (hasSnapshots)
+    for (const row of known.readers) graph.add(graph.snapshotOf(row), junction, RW, key);
+  for (const { first } of chains) {
+    graph.add(junction, first, ONWARD);
+    if (known !== initial) graph.add(known.row, graph.snapshotOf(first), WW, key);
+  }
+  return chains;
+}
+
+function addVersionEdges(
+  graph: Graph,
+  { key, isList }: Writes,
+  { row, readers, next }: Version,
+  hasSnapshots: boolean,
+): void {
+  // In a register, the next writer is known only because it is among the readers.
+  if (row >= 0 && next !== null && isList) graph.add(row, graph.snapshotOf(next.row), WW, key);
+  for (const reader of readers) {
+    if (row >= 0) graph.add(row, graph.snapshotOf(reader), WR, key);
+    if (hasSnapshots && next !== null && next.row !== reader)
+      graph.add(graph.snapshotOf(reader), next.row, RW, key);
+  }
+}
+
+/**
+ * Orders the transactions of each process.
+ *
+ * @param byCall the committed rows
+ * @param hasRealTime whether the graph gets the order of time, which includes nearly all of these edges
+ */
+export function addProcessEdges(
+  graph: Graph,
+  table: OperationTable,
+  byCall: Int32Array,
+  hasRealTime: boolean,
+): void {
+  const { callsAt, returnsAt } = table;
+  const latest = new Map<number | string, number>();
+  for (const row of byCall) {
+    const { process } = table.at(row);
+    const before = latest.get(process);
+    latest.set(process, row);
+    if (before === undefined) continue;
+    if (!hasRealTime || returnsAt[before] === callsAt[row]) graph.add(before, row, PROCESS);
+  }
+}
+
+/** Orders transactions that do not overlap, by a chain of junctions: one between any answer and the next call. */
+export function addRealTimeEdges(
+  graph: Graph,
+  { callsAt, returnsAt }: OperationTable,
+  byCall: Int32Array,
+  byReturn: Int32Array,
+): void {
+  let [junction, answered] = [-1, 0];
+  const isAnsweredBefore = (row: number) =>
+    (returnsAt[byReturn[answered] as number] as number) < (callsAt[row] as number);
+  for (const row of byCall) {
+    if (isAnsweredBefore(row)) {
+      const next = graph.addJunction();
+      if (junction >= 0) graph.add(junction, next, ONWARD);
+      junction = next;
+      while (isAnsweredBefore(row)) graph.add(byReturn[answered++] as number, junction, REALTIME);
+    }
+    if (junction >= 0) graph.add(junction, row, ONWARD);
+  }
+}

@@ -1,0 +1,151 @@
+import type { Cycle, Edge } from '../anomalies.ts';
+import type { Chain } from './dependencies.ts';
+import { type Graph, RW, WW } from './graph.ts';
+import type { NodeOrder } from './node-order.ts';
+
+/** One chain of versions comes before another. */
+interface Choice {
+  readonly early: Chain;
+  readonly late: Chain;
+  /** Why the opposite is impossible; null for a guess. */
+  readonly reason: Conflict | null;
+}
+
+/** A cycle, and the choices that made its edges. */
+interface Conflict {
+  readonly edges: readonly Edge[];
+  readonly reasons: readonly Conflict[];
+  /** The positions of the guesses that it depends on. */
+  readonly guesses: Set<number>;
+}
+
+/**
+ * Searches for an order of the writes that no read has ordered. This is NP-complete, but the order of the answers is
+ * mostly right. So only chains that overlap in the current order get edges. After a cycle, the search jumps back to the
+ * last guess that the cycle depends on.
+ */
+export class WriteOrders {
+  readonly #graph: Graph;
+  readonly #order: NodeOrder;
+  readonly #firstEdge: number;
+  readonly #choices: Choice[] = [];
+  /** The edges that choices have added. */
+  readonly #added: { readonly to: number; readonly choice: number }[] = [];
+
+  constructor(graph: Graph, order: NodeOrder) {
+    this.#graph = graph;
+    this.#order = order;
+    this.#firstEdge = graph.edgeCount;
+  }
+
+  /**
+   * Changes the order until no two chains of a key overlap.
+   *
+   * @param keys the chains of each key
+   * @returns a cycle if there is no such order
+   */
+  search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
+    // At first only what is certain counts. Otherwise guesses elsewhere could keep the search from a plain violation.
+    let mayGuess = false;
+    for (let isSettled = false; !isSettled; ) {
+      const known = this.#choices.length;
+      isSettled = true;
+      for (const [early, late] of this.#overlaps(keys)) {
+        if (!hasTime()) return 'late';
+        isSettled = false;
+        const conflict = mayGuess ? this.#separate(early, late) : this.#probe(early, late);
+        if (conflict !== null) return this.#proofOf(conflict);
+      }
+      mayGuess ||= this.#choices.length === known;
+    }
+    return 'found';
+  }
+
+  /** Like `#separate`, but keeps an order only if the opposite is impossible. */
+  #probe(early: Chain, late: Chain): Conflict | null {
+    const at = this.#choices.length;
+    for (const [one, other] of [
+      [early, late],
+      [late, early],
+      [early, late],
+    ] as const) {
+      const conflict = this.#separate(one, other);
+      if (this.#choices[at]?.reason !== null) return conflict;
+      this.#undoFrom(at);
+    }
+    return null;
+  }
+
+  *#overlaps(keys: readonly Chain[][]): Generator<readonly [Chain, Chain]> {
+    const byPlace = (a: Chain, b: Chain) =>
+      this.#order.placeOf(a.first) - this.#order.placeOf(b.first);
+    for (const chains of keys) {
+      chains.sort(byPlace);
+      for (let at = 1; at < chains.length; at++) {
+        const [one, next] = [chains[at - 1] as Chain, chains[at] as Chain];
+        if (!this.#isBefore(one, next) && !this.#isBefore(next, one)) yield [one, next];
+      }
+    }
+  }
+
+  #isBefore({ last, readers }: Chain, { first }: Chain): boolean {
+    const [graph, order] = [this.#graph, this.#order];
+    return (
+      order.placeOf(last) < order.placeOf(graph.snapshotOf(first)) &&
+      readers.every((row) => order.placeOf(graph.snapshotOf(row)) < order.placeOf(first))
+    );
+  }
+
+  /** @returns a conflict that depends on no guess, if there is one */
+  #separate(early: Chain, late: Chain): Conflict | null {
+    let conflict = this.#choose({ early, late, reason: null });
+    while (conflict !== null && conflict.guesses.size > 0) {
+      const at = [...conflict.guesses].reduce((a, b) => Math.max(a, b));
+      const guess = this.#choices[at] as Choice;
+      conflict.guesses.delete(at);
+      this.#undoFrom(at);
+      conflict = this.#choose({ early: guess.late, late: guess.early, reason: conflict });
+    }
+    return conflict;
+  }
+
+  #choose(choice: Choice): Conflict | null {
+    const { key, last, readers } = choice.early;
+    const { first } = choice.late;
+    this.#choices.push(choice);
+    let conflict = this.#add(last, this.#graph.snapshotOf(first), WW, key);
+    for (const row of readers) conflict ??= this.#add(this.#graph.snapshotOf(row), first, RW, key);
+    return conflict;
+  }
+
+  #add(from: number, to: number, kind: number, key: number): Conflict | null {
+    const path = this.#order.putBefore(from, to);
+    const edge = this.#graph.add(from, to, kind, key);
+    this.#added.push({ to, choice: this.#choices.length - 1 });
+    if (path === null) return null;
+    const cycle = [edge, ...path];
+    const involved = cycle.flatMap((one) => this.#added[one - this.#firstEdge]?.choice ?? []);
+    const reasonOf = (at: number) => this.#choices[at]?.reason;
+    return {
+      edges: this.#graph.describe(cycle, this.#firstEdge),
+      reasons: involved.flatMap((at) => reasonOf(at) ?? []),
+      guesses: new Set(involved.flatMap((at) => [...(reasonOf(at)?.guesses ?? [at])])),
+    };
+  }
+
+  #undoFrom(choice: number): void {
+    this.#choices.length = choice;
+    for (let last = this.#added.at(-1); last && last.choice >= choice; last = this.#added.at(-1)) {
+      this.#graph.removeLast(last.to);
+      this.#added.pop();
+    }
+  }
+
+  /** Both orders of the last two chains have a cycle. Readers expect the order that was tried first. */
+  #proofOf(last: Conflict): Cycle {
+    const conflicts = new Set([last]);
+    for (const { reasons } of conflicts) for (const reason of reasons) conflicts.add(reason);
+    const { edges } = this.#choices.at(-1)?.reason ?? last;
+    return { edges, support: [...conflicts].flatMap((conflict) => conflict.edges) };
+  }
+}

@@ -1,0 +1,166 @@
+import { countLeading } from '../engines/count-leading.ts';
+import type { Json } from '../history/event.ts';
+import { isList, type JsonKey, jsonKey, sameJson } from '../history/json.ts';
+import { FAIL, OK } from '../history/table/outcomes.ts';
+import { type Consistency, isAtLeast } from './consistency.ts';
+import { APPEND, READ } from './steps.ts';
+import type { Key, Transactions } from './transactions.ts';
+
+/** How a database could have run the transactions. Moments are integers, and only compared with each other. */
+export interface Execution {
+  /** The rows of the committed transactions, in the order of their commits. */
+  readonly order: Int32Array;
+  commitAt(row: number): number;
+  /** Only used under snapshot isolation. */
+  snapshotAt(row: number): number;
+}
+
+/**
+ * Runs the transactions on a plain database, and compares what they read. It knows nothing of dependencies.
+ *
+ * @returns what is wrong with the execution; null if nothing
+ */
+export function replay(
+  history: Transactions,
+  consistency: Consistency,
+  execution: Execution,
+): string | null {
+  const problem = orderProblem(history, consistency, execution);
+  if (problem !== null) return problem;
+  const database = new Database(history, consistency === 'read-committed');
+  for (const row of execution.order) {
+    const commitAt = execution.commitAt(row);
+    const snapshotAt = consistency === 'snapshot-isolation' ? execution.snapshotAt(row) : commitAt;
+    if (snapshotAt > commitAt || !database.run(row, snapshotAt, commitAt)) {
+      return `${history.nameOf(row)} reads something else, or has a conflict`;
+    }
+  }
+  return null;
+}
+
+function orderProblem(
+  history: Transactions,
+  consistency: Consistency,
+  { order, commitAt }: Execution,
+): string | null {
+  const { table } = history;
+  const { outcomes, callsAt, returnsAt } = table;
+  const hasSessions = isAtLeast(consistency, 'strong-session-serializable');
+  const isDone = new Uint8Array(table.length);
+  const lastOfProcess = new Map<number | string, number>();
+  let [lastCallAt, lastCommitAt] = [Number.NEGATIVE_INFINITY, -1];
+  for (const row of order) {
+    const { process } = table.at(row);
+    const isTooLate =
+      (consistency === 'strict-serializable' && (returnsAt[row] as number) < lastCallAt) ||
+      (hasSessions && row < (lastOfProcess.get(process) ?? 0)) ||
+      commitAt(row) <= lastCommitAt;
+    if (isTooLate || outcomes[row] === FAIL) return `${history.nameOf(row)} is out of place`;
+    isDone[row] = 1;
+    lastOfProcess.set(process, row);
+    lastCallAt = Math.max(lastCallAt, callsAt[row] as number);
+    lastCommitAt = commitAt(row);
+  }
+  const missing = isDone.findIndex((done, row) => done === 0 && outcomes[row] === OK);
+  return missing < 0 ? null : `${history.nameOf(missing)} is missing`;
+}
+
+/** Keeps all writes in one log, in which each key has a part of its own. */
+class Database {
+  readonly #history: Transactions;
+  readonly #allowsOld: boolean;
+  /** By key. */
+  readonly #starts: Int32Array;
+  readonly #ends: Int32Array;
+  /** The log: what was written, and when its transaction commits. */
+  readonly #values: Json[];
+  readonly #commits: Int32Array;
+  /** The earlier values of each register, if they may be read. */
+  readonly #replaced = new Map<number, Set<JsonKey>>();
+
+  /** @param allowsOld whether each read may see any earlier state */
+  constructor(history: Transactions, allowsOld: boolean) {
+    this.#history = history;
+    this.#allowsOld = allowsOld;
+    let size = 0;
+    this.#starts = Int32Array.from(history.keys, ({ writes }) => {
+      size += writes;
+      return size - writes;
+    });
+    this.#ends = this.#starts.slice();
+    this.#values = new Array(size);
+    this.#commits = new Int32Array(size);
+  }
+
+  run(row: number, snapshotAt: number, commitAt: number): boolean {
+    const { firstSteps, keyNumbers, kinds, values } = this.#history;
+    for (let step = firstSteps[row] as number; step < (firstSteps[row + 1] as number); step++) {
+      const key = keyNumbers[step] as number;
+      const own = this.#firstFrom(key, commitAt);
+      const hidden = snapshotAt === commitAt ? own : this.#firstFrom(key, snapshotAt);
+      if (kinds[step] === READ) {
+        if (!this.#canRead(key, values[step] as Json, hidden, own)) return false;
+        continue;
+      }
+      if (hidden < own) return false;
+      const end = this.#ends[key] as number;
+      if (this.#allowsOld && kinds[step] !== APPEND && own !== this.#starts[key]) {
+        const old = jsonKey(this.#values[own - 1] as Json);
+        this.#replaced.set(key, (this.#replaced.get(key) ?? new Set()).add(old));
+      }
+      this.#values[end] = values[step] as Json;
+      this.#commits[end] = commitAt;
+      this.#ends[key] = end + 1;
+    }
+    return true;
+  }
+
+  /** Where the writes begin that commit at this moment or later. */
+  #firstFrom(key: number, moment: number): number {
+    const start = this.#starts[key] as number;
+    const end = this.#ends[key] as number;
+    if (end === start || (this.#commits[end - 1] as number) < moment) return end;
+    return (
+      start + countLeading(end - start, (at) => (this.#commits[start + at] as number) < moment)
+    );
+  }
+
+  /** The snapshot has the writes before `hidden`. Those from `own` on are of the reader itself. */
+  #canRead(key: number, read: Json, hidden: number, own: number): boolean {
+    const { keys, initialValue } = this.#history;
+    const { kind } = keys[key] as Key;
+    if (kind === APPEND || (kind === READ && sameJson(read, []))) {
+      return this.#canReadList(key, read ?? [], hidden, own);
+    }
+    const start = this.#starts[key] as number;
+    const end = this.#ends[key] as number;
+    if (own < end) return this.#has(end - 1, read);
+    if ((hidden === start || this.#allowsOld) && sameJson(read, initialValue)) return true;
+    return (
+      (hidden > start && this.#has(hidden - 1, read)) ||
+      this.#replaced.get(key)?.has(jsonKey(read)) === true
+    );
+  }
+
+  #canReadList(key: number, read: Json, hidden: number, own: number): boolean {
+    if (!isList(read)) return false;
+    const start = this.#starts[key] as number;
+    const length = read.length - ((this.#ends[key] as number) - own);
+    const upTo = start + length;
+    const isOld = this.#allowsOld && length >= 0 && upTo < hidden && this.#isState(key, upTo);
+    if (upTo !== hidden && !isOld) return false;
+    for (let at = 0; at < read.length; at++) {
+      if (!this.#has(at < length ? start + at : own + at - length, read[at] as Json)) return false;
+    }
+    return true;
+  }
+
+  /** Whether the writes before this position are those of whole transactions. */
+  #isState(key: number, at: number): boolean {
+    return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];
+  }
+
+  #has(at: number, value: Json): boolean {
+    return sameJson(this.#values[at] as Json, value);
+  }
+}

@@ -1,0 +1,44 @@
+import type { Json } from '../history/event.ts';
+import { isList } from '../history/json.ts';
+
+/** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
+export type Step = readonly [f: string, key: Json, value: Json];
+
+/** The `f` of a transaction. */
+export const TXN = 'txn';
+
+export const READ = 0;
+export const APPEND = 1;
+export const WRITE = 2;
+
+const KINDS: ReadonlyMap<unknown, number> = new Map(
+  Object.entries({ r: READ, read: READ, append: APPEND, w: WRITE, write: WRITE }).flatMap(
+    // Keywords of EDN keep their colon.
+    ([name, kind]) => [name, `:${name}`].map((spelling) => [spelling, kind] as const),
+  ),
+);
+
+/** `READ`, `APPEND` or `WRITE`; undefined if this is no step. A read that has no answer yet may lack its value. */
+export function kindOf(step: unknown): number | undefined {
+  if (!Array.isArray(step)) return undefined;
+  const f: unknown = step[0];
+  const kind = KINDS.get(f) ?? (typeof f === 'string' ? KINDS.get(f.toLowerCase()) : undefined);
+  return step.length === 3 || (step.length === 2 && kind === READ) ? kind : undefined;
+}
+
+/** Whether this is the value of a transaction with at least one step. */
+export function areSteps(value: unknown): value is readonly Step[] {
+  return (
+    Array.isArray(value) && value.length > 0 && value.every((step) => kindOf(step) !== undefined)
+  );
+}
+
+/** Whether an operation is a transaction by its name. */
+export function isTransaction(f: string): boolean {
+  return /^(?:txn|tx|transact|transaction)$/i.test(f);
+}
+
+/** Whether this is the value of a transaction that changes nothing. */
+export function onlyReads(value: Json | undefined): boolean {
+  return isList(value) && value.every((step) => kindOf(step) === READ);
+}

@@ -1,0 +1,22 @@
+import type { EventType, RecordedEvent } from '../../history/event.ts';
+import type { Step } from '../steps.ts';
+
+const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 'r' };
+
+/**
+ * Transactions that run one after the other, each in a process of its own: T0, T2, T4 and so on. In `x+1 y=2 x?[1] fail`,
+ * one appends, writes, reads and fails.
+ */
+export function transactionsOf(...texts: readonly string[]): RecordedEvent[] {
+  return texts.flatMap((text, process): RecordedEvent[] => {
+    const steps = [...text.matchAll(/(\w+)([+=?])(\S+)/g)].map(
+      ([, key = '', sign = '', value = '']): Step => [NAMES[sign] ?? '', key, JSON.parse(value)],
+    );
+    const asked = steps.map(([f, key, value]) => [f, key, f === 'r' ? null : value]);
+    const type = (/fail|info/.exec(text)?.[0] ?? 'ok') as EventType;
+    return [
+      { process, type: 'invoke', f: 'txn', value: asked },
+      { process, type, f: 'txn', value: steps },
+    ];
+  });
+}

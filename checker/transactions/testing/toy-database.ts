@@ -1,0 +1,124 @@
+import type { EventType, Json, RecordedEvent } from '../../history/event.ts';
+import type { Chance } from '../../testing/histories/chance.ts';
+import type { Step } from '../steps.ts';
+
+export interface Plan {
+  readonly transactions: number;
+  readonly clients: number;
+  /** How many keys are in use at a time, and after how many writes a new one replaces each. */
+  readonly keys: number;
+  readonly writesPerKey: number;
+  readonly isRegister: (key: Json) => boolean;
+  /** How many commits old a snapshot may be. With 0, the database is strictly serializable. */
+  readonly lag: number;
+  /**
+   * Who gets old snapshots. `readers`: transactions that only read, which is serializable. `checked`: all, but they fail
+   * after a conflict, which is snapshot isolation. `unchecked`: they do not fail. `steps`: each read has its own.
+   */
+  readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
+  readonly unknownPercent: number;
+}
+
+/** No transaction is so slow that it still uses a key after so many have replaced it. */
+const KEPT_GENERATIONS = 1000;
+
+interface Running {
+  readonly process: number;
+  readonly steps: readonly Step[];
+  /** Null if it failed; undefined until it has run. */
+  answer?: readonly Step[] | null;
+}
+
+/** The history of clients that run random transactions on a database with this behaviour. */
+export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent> {
+  const database = new ToyDatabase(chance, plan);
+  const processes = Array.from({ length: plan.clients }, (_, client) => client);
+  let events = 0;
+  const event = (process: number, type: EventType, value: Json) => ({
+    index: events++,
+    process,
+    type,
+    f: 'txn',
+    value,
+  });
+  const running = new Map<number, Running>();
+  for (let begun = 0; begun < plan.transactions || running.size > 0; ) {
+    const client = chance.int(plan.clients);
+    const one = running.get(client);
+    if (one === undefined) {
+      if (begun++ >= plan.transactions) continue;
+      const [process, steps] = [processes[client] as number, database.draw()];
+      running.set(client, { process, steps });
+      yield event(process, 'invoke', steps);
+    } else if (chance.percent(plan.unknownPercent)) {
+      running.delete(client);
+      processes[client] = one.process + plan.clients;
+      yield event(one.process, 'info', one.steps);
+    } else if (one.answer === undefined) {
+      one.answer = database.run(one.steps);
+    } else {
+      running.delete(client);
+      yield event(one.process, one.answer ? 'ok' : 'fail', one.answer ?? one.steps);
+    }
+  }
+}
+
+class ToyDatabase {
+  readonly #chance: Chance;
+  readonly #plan: Plan;
+  /** How many writes were drawn for each of the keys in use, and those that it replaced. */
+  readonly #drawn: number[] = [];
+  readonly #writes = new Map<Json, { readonly value: Json; readonly commit: number }[]>();
+  #commits = 0;
+
+  constructor(chance: Chance, plan: Plan) {
+    this.#chance = chance;
+    this.#plan = plan;
+  }
+
+  draw(): Step[] {
+    const { keys, writesPerKey, isRegister } = this.#plan;
+    return Array.from({ length: 1 + this.#chance.int(4) }, (): Step => {
+      const slot = this.#chance.int(keys);
+      const drawn = this.#drawn[slot] ?? 0;
+      const key = slot + keys * Math.floor(drawn / writesPerKey);
+      if (this.#chance.percent(50)) return ['r', key, null];
+      this.#drawn[slot] = drawn + 1;
+      this.#writes.delete(key - keys * KEPT_GENERATIONS);
+      return [isRegister(key) ? 'w' : 'append', key, 1 + (drawn % writesPerKey)];
+    });
+  }
+
+  run(steps: readonly Step[]): Step[] | null {
+    const { lag, lagging, isRegister } = this.#plan;
+    const changes = steps.filter(([f]) => f !== 'r');
+    const commit = ++this.#commits;
+    const drawSnapshot = () => commit - this.#chance.int(lag + 1);
+    const snapshot = lagging === 'readers' && changes.length > 0 ? commit : drawSnapshot();
+    const hasConflict = changes.some(([, key]) =>
+      this.#writesTo(key)
+        .slice(-1)
+        .some((last) => last.commit >= snapshot),
+    );
+    if (hasConflict && lagging === 'checked') return null;
+    return steps.map((step): Step => {
+      const [f, key, value] = step;
+      const writes = this.#writesTo(key);
+      if (f !== 'r') {
+        writes.push({ value, commit });
+        return step;
+      }
+      const before = lagging === 'steps' ? drawSnapshot() : snapshot;
+      const isVisible = (write: { readonly commit: number }) =>
+        write.commit < before || write.commit === commit;
+      if (isRegister(key)) return [f, key, writes.findLast(isVisible)?.value ?? null];
+      return [f, key, writes.filter(isVisible).map((write) => write.value)];
+    });
+  }
+
+  #writesTo(key: Json) {
+    const writes = this.#writes.get(key) ?? [];
+    this.#writes.set(key, writes);
+    return writes;
+  }
+}

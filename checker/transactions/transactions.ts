@@ -1,0 +1,131 @@
+import type { Json } from '../history/event.ts';
+import { HistoryError } from '../history/history-error.ts';
+import { isList, type JsonKey, jsonKey, nameOf } from '../history/json.ts';
+import type { Operation } from '../history/operation.ts';
+import { OK } from '../history/table/outcomes.ts';
+import type { OperationTable } from '../history/table/table.ts';
+import { keyText, valueText } from '../history/text.ts';
+import { kindOf, READ, type Step, WRITE } from './steps.ts';
+
+const EXAMPLE = '[["append","x",1],["r","y",null]]';
+
+export interface Key {
+  readonly name: Json;
+  /** `APPEND` for a list, `WRITE` for a register, `READ` if nothing changes it. */
+  kind: number;
+  readonly firstStep: number;
+  lastStep: number;
+  writes: number;
+}
+
+/**
+ * The steps of all transactions, in columns, without reads that were never answered. A transaction is known by its row
+ * in the table, a key by its number.
+ */
+export class Transactions {
+  readonly table: OperationTable;
+  /** What registers hold at the start. */
+  readonly initialValue: Json;
+  readonly keys: Key[] = [];
+  /** By row. The steps of a transaction end where those of the next one begin. */
+  readonly firstSteps: Int32Array;
+  /** These columns are by step. */
+  readonly rows: Int32Array;
+  readonly keyNumbers: Int32Array;
+  readonly kinds: Uint8Array;
+  readonly values: Json[];
+  /** The next step on the same key; -1 after the last. */
+  readonly nextOfKey: Int32Array;
+  #count = 0;
+
+  /** @throws HistoryError if an operation is no transaction */
+  constructor(table: OperationTable, initialValue: Json) {
+    this.table = table;
+    this.initialValue = initialValue;
+    let most = 0;
+    for (let row = 0; row < table.length; row++) most += this.#stepsOf(table.at(row), row).length;
+    this.firstSteps = new Int32Array(table.length + 1);
+    this.rows = new Int32Array(most);
+    this.keyNumbers = new Int32Array(most);
+    this.kinds = new Uint8Array(most);
+    this.values = new Array(most);
+    this.nextOfKey = new Int32Array(most).fill(-1);
+    const numbers = new Map<JsonKey, number>();
+    for (let row = 0; row < table.length; row++) {
+      const operation = table.at(row);
+      for (const step of this.#stepsOf(operation, row)) this.#add(row, operation, step, numbers);
+      this.firstSteps[row + 1] = this.#count;
+    }
+  }
+
+  /** Elle's name for this kind of history. */
+  get model(): string {
+    return this.keys.some(({ kind }) => kind === WRITE) ? 'rw-register' : 'list-append';
+  }
+
+  /** `T12` was called in event 12. */
+  nameOf(row: number): string {
+    return `T${this.table.ids[row]}`;
+  }
+
+  keyName(key: number): string {
+    return keyText(nameOf((this.keys[key] as Key).name));
+  }
+
+  /** @throws HistoryError always */
+  refuse(row: number, problem: string): never {
+    throw new HistoryError(this.table.lineOf(row), this.table.at(row).id, problem);
+  }
+
+  #stepsOf({ f, input, output }: Operation, row: number): readonly Json[] {
+    const steps = output ?? input;
+    if (!isList(steps)) {
+      const problem = `expected the value of ${f} to be the steps of a transaction, such as ${EXAMPLE}`;
+      return this.refuse(row, `${problem}, got ${valueText(steps)}`);
+    }
+    if (isList(input) && input.length > steps.length) {
+      const problem = `expected the ok of ${f} to repeat all ${input.length} steps of its invoke`;
+      return this.refuse(row, `${problem}, got ${valueText(steps)}`);
+    }
+    return steps;
+  }
+
+  #add(row: number, operation: Operation, step: Json, numbers: Map<JsonKey, number>): void {
+    const kind = kindOf(step);
+    if (kind === undefined) {
+      this.refuse(
+        row,
+        `expected a step with r, w or append, a key and a value, got ${valueText(step)}`,
+      );
+    }
+    const value = (step as Step)[2];
+    if (kind === READ && this.table.outcomes[row] !== OK) return;
+    if (kind === READ && (value === undefined || !operation.output)) {
+      this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
+    }
+    // Tests with jepsen.independent have a set of keys for each key of their events.
+    const name = operation.key === null ? (step as Step)[1] : [operation.key, (step as Step)[1]];
+    const at = this.#count++;
+    let number = numbers.get(jsonKey(name));
+    if (number === undefined) {
+      number =
+        this.keys.push({ name, kind, firstStep: at, lastStep: at, writes: Number(kind !== READ) }) -
+        1;
+      numbers.set(jsonKey(name), number);
+    } else this.#continueKey(number, at, kind, row);
+    this.rows[at] = row;
+    this.keyNumbers[at] = number;
+    this.kinds[at] = kind;
+    this.values[at] = value;
+  }
+
+  #continueKey(number: number, step: number, kind: number, row: number): void {
+    const key = this.keys[number] as Key;
+    this.nextOfKey[key.lastStep] = step;
+    key.lastStep = step;
+    if (kind !== READ) key.writes += 1;
+    if (key.kind === READ) key.kind = kind;
+    if (kind === READ || kind === key.kind) return;
+    this.refuse(row, `expected ${this.keyName(number)} to get either appends or writes, got both`);
+  }
+}

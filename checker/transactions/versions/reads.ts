@@ -1,0 +1,111 @@
+import type { Json } from '../../history/event.ts';
+import { isList, sameJson } from '../../history/json.ts';
+import { valueText } from '../../history/text.ts';
+import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
+import { READ } from '../steps.ts';
+import type { Key } from '../transactions.ts';
+import { ListReads, listText } from './list-reads.ts';
+import { Version, type Writes } from './writes.ts';
+
+const NOTHING: readonly Json[] = [];
+
+/**
+ * Adds to the versions of a key who read them, and what that says about their order.
+ *
+ * @param hasSnapshots whether a transaction sees one state, and may only change keys that nobody has changed since
+ * @returns what is wrong with this key alone
+ */
+export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null {
+  const { keys, kinds, rows, values, nextOfKey } = writes.history;
+  const lists = writes.isList ? new ListReads(writes) : null;
+  let row = -1;
+  let own: Json[] = [];
+  let before: Version | null = null;
+  let beforeValue: Json = null;
+  for (
+    let step = (keys[writes.key] as Key).firstStep;
+    step >= 0;
+    step = nextOfKey[step] as number
+  ) {
+    const value = values[step] as Json;
+    if (rows[step] !== row) {
+      row = rows[step] as number;
+      before = null;
+      if (own.length > 0) own = [];
+    }
+    if (kinds[step] !== READ) {
+      own.push(value);
+      continue;
+    }
+    const version = lists?.versionOf(row, value, own) ?? registerVersion(writes, row, value, own);
+    if (version === null || version === before) continue;
+    if (!(version instanceof Version)) return version;
+    if (before !== null && hasSnapshots) {
+      const why = `then ${readText(writes, value)}, which its own writes do not explain`;
+      return writes.wrong('non-repeatable read', row, readText(writes, beforeValue), why);
+    }
+    version.readers.push(row);
+    before = version;
+    beforeValue = value;
+  }
+  return hasSnapshots ? addUpdates(writes) : null;
+}
+
+function readText(writes: Writes, value: Json): string {
+  return writes.isList ? listText(isList(value) ? value : NOTHING) : valueText(value);
+}
+
+/** Null if the transaction read its own write. */
+function registerVersion(
+  writes: Writes,
+  row: number,
+  value: Json,
+  own: readonly Json[],
+): Version | WrongRead | null {
+  const { history, initial, versions } = writes;
+  const written = own.at(-1);
+  if (written !== undefined) {
+    if (sameJson(value, written)) return null;
+    const why = `it had just written ${valueText(written)} itself`;
+    return writes.wrong('internal inconsistency', row, valueText(value), why);
+  }
+  // A key that nobody changes may also be a list.
+  const isEmptyList = versions.length === 0 && sameJson(value, NOTHING);
+  if (isEmptyList || sameJson(value, history.initialValue)) return initial;
+  const version = writes.writerOf(value);
+  if (version === undefined) return writes.withoutWriter(row, value);
+  if (version.row === row) {
+    return writes.wrong(
+      'internal inconsistency',
+      row,
+      valueText(value),
+      'it wrote that itself only later',
+    );
+  }
+  const last = version.values.at(-1) as Json;
+  if (!sameJson(value, last)) {
+    const why = `${history.nameOf(version.row)} replaced that by ${valueText(last)} before it committed`;
+    return writes.wrong('intermediate read (G1b)', row, valueText(value), why, version.row);
+  }
+  version.seenBy = row;
+  return version;
+}
+
+/** A transaction that read a version and changed the key made the next version. Two of them are a lost update. */
+function addUpdates(writes: Writes): Cycle | null {
+  const { key, initial, versions } = writes;
+  for (const version of [initial, ...versions]) {
+    let updater = -1;
+    for (const row of version.readers) {
+      const next = writes.versionBy(row);
+      if (next === undefined) continue;
+      if (updater >= 0) {
+        const edge = { from: updater, to: row, kind: 'rw', key } as const;
+        return { edges: [edge, { ...edge, from: row, to: updater }], support: [] };
+      }
+      updater = row;
+      if (version.next === null) version.precede(next);
+    }
+  }
+  return null;
+}

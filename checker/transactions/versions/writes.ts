@@ -1,0 +1,126 @@
+import { countLeading } from '../../engines/count-leading.ts';
+import type { Json } from '../../history/event.ts';
+import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
+import { FAIL } from '../../history/table/outcomes.ts';
+import { valueText } from '../../history/text.ts';
+import type { WrongRead } from '../anomalies.ts';
+import { APPEND, READ } from '../steps.ts';
+import type { Key, Transactions } from '../transactions.ts';
+
+/** What a key holds after one transaction has changed it. */
+export class Version {
+  /** The writer; -1 for the initial state. */
+  readonly row: number;
+  /** What it wrote or appended, in order. */
+  readonly values: Json[];
+  /** The transactions that read exactly this version. */
+  readonly readers: number[] = [];
+  /** A transaction whose read shows these writes; -1 if there is none. */
+  seenBy = -1;
+  /** The versions directly before and after it, if reads show them. */
+  previous: Version | null = null;
+  next: Version | null = null;
+
+  constructor(row: number, value: Json) {
+    this.row = row;
+    this.values = [value];
+  }
+
+  precede(next: Version): void {
+    this.next = next;
+    next.previous = this;
+  }
+
+  /** This version, and all that are known to follow without a gap. */
+  chain(): Version[] {
+    const chain: Version[] = [this];
+    for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
+    return chain;
+  }
+}
+
+/** The versions of one key, and who wrote each value. */
+export class Writes {
+  readonly history: Transactions;
+  readonly key: number;
+  readonly isList: boolean;
+  readonly initial: Version;
+  /** In the order of the rows, also those of failed transactions. */
+  readonly versions: Version[] = [];
+  /** A value that does not tell who wrote it. */
+  repeated: Json | undefined = undefined;
+  readonly #writers = new Map<JsonKey, Version>();
+
+  constructor(history: Transactions, key: number) {
+    const { kind, firstStep } = history.keys[key] as Key;
+    const { kinds, rows, values, nextOfKey } = history;
+    this.history = history;
+    this.key = key;
+    this.isList = kind === APPEND;
+    this.initial = new Version(-1, history.initialValue);
+    let version = this.initial;
+    for (let step = firstStep; step >= 0; step = nextOfKey[step] as number) {
+      if (kinds[step] === READ) continue;
+      const value = values[step] as Json;
+      if (version.row === rows[step]) version.values.push(value);
+      else {
+        version = new Version(rows[step] as number, value);
+        this.versions.push(version);
+      }
+      this.#add(value, version);
+    }
+  }
+
+  get keyName(): string {
+    return this.history.keyName(this.key);
+  }
+
+  /** Undefined if this transaction does not change the key. */
+  versionBy(row: number): Version | undefined {
+    const { versions } = this;
+    const version =
+      versions[countLeading(versions.length, (at) => (versions[at] as Version).row < row)];
+    return version?.row === row ? version : undefined;
+  }
+
+  /** Undefined if no transaction that may have committed wrote this value. */
+  writerOf(value: Json): Version | undefined {
+    const version = this.#writers.get(jsonKey(value));
+    return version === undefined || this.#hasFailed(version) ? undefined : version;
+  }
+
+  /** For a read of a value that has no `writerOf`. */
+  withoutWriter(row: number, value: Json): WrongRead {
+    const failed = this.#writers.get(jsonKey(value));
+    if (failed === undefined) {
+      return this.wrong('unwritten value', row, valueText(value), 'no transaction wrote that');
+    }
+    const why = `${this.history.nameOf(failed.row)}, which wrote that, failed`;
+    return this.wrong('aborted read (G1a)', row, valueText(value), why, failed.row);
+  }
+
+  /** `T5 read … from x, but …` */
+  wrong(
+    name: WrongRead['name'],
+    row: number,
+    read: string,
+    why: string,
+    other: number = row,
+  ): WrongRead {
+    const sentence = `${this.history.nameOf(row)} read ${read} from ${this.keyName}, but ${why}.`;
+    return { name, sentence, rows: [row, other] };
+  }
+
+  /** A client may try a value again after it certainly failed. */
+  #add(value: Json, version: Version): void {
+    const isTaken =
+      this.writerOf(value) !== undefined ||
+      (!this.isList && sameJson(value, this.history.initialValue));
+    if (!isTaken) this.#writers.set(jsonKey(value), version);
+    else if (!this.#hasFailed(version)) this.repeated = value;
+  }
+
+  #hasFailed({ row }: Version): boolean {
+    return this.history.table.outcomes[row] === FAIL;
+  }
+}
