@@ -16,6 +16,7 @@ import { gCounter, pnCounter } from './maelstrom/sums.ts';
 import { uniqueIds } from './maelstrom/unique-ids.ts';
 import { register } from './register/register.ts';
 import { set } from './set/set.ts';
+import { transactions, txnListAppend } from './transactions/transactions.ts';
 import type { Workload } from './workload.ts';
 
 export { UsageError } from '../src/base/errors.ts';
@@ -32,11 +33,11 @@ export type {
 export { counter, kv, listAppend, lock, register, set };
 
 /** Those of Maelstrom's exercises. Only nodes that speak its protocol support them. */
-const exercises = [echo, uniqueIds, broadcast, gSet, gCounter, pnCounter];
+const exercises = [echo, uniqueIds, broadcast, gSet, gCounter, pnCounter, txnListAppend];
 
 /** All workloads. */
 export const workloads: readonly Workload[] = [
-  ...[register, kv, listAppend, set, counter, lock],
+  ...[register, kv, listAppend, set, counter, lock, transactions],
   ...exercises,
 ];
 

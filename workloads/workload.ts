@@ -95,7 +95,7 @@ export interface Workload {
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
   /** What a store must support besides reads and writes. */
-  readonly needs?: 'cas' | 'append';
+  readonly needs?: 'cas' | 'append' | 'transact';
   /**
    * The `f`s that count as reads and as writes. In each phase, a minimum of both must succeed. A workload may
    * have no reads.

@@ -2,6 +2,7 @@ import type { CommandModule } from 'yargs';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
 import { formatNames } from '../../checker/formats/format.ts';
 import { parseFields } from '../../checker/formats/log/fields.ts';
+import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
@@ -22,6 +23,7 @@ import { oneOf } from './usage/one-of.ts';
 interface CheckArguments {
   readonly file: readonly string[];
   readonly model?: string | undefined;
+  readonly consistency?: string | undefined;
   readonly 'initial-value'?: string | undefined;
   readonly format?: string | undefined;
   readonly fields?: string | undefined;
@@ -36,6 +38,7 @@ interface CheckArguments {
 }
 
 const MIB = 1024 * 1024;
+const LEVELS = [...CONSISTENCIES, 'all'] as const;
 
 const OPTIONS = {
   model: {
@@ -44,6 +47,13 @@ const OPTIONS = {
     choices: modelNames(),
     defaultDescription: 'that of the run.json next to the file, or cas-register',
     describe: `Data type of the store: ${modelNames().join(', ')}. docs/check-a-history.md describes them`,
+  },
+  consistency: {
+    type: 'string',
+    requiresArg: true,
+    choices: LEVELS,
+    defaultDescription: DEFAULT_CONSISTENCY,
+    describe: `What transactions must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
     type: 'string',
@@ -114,6 +124,7 @@ const OPTIONS = {
 
 const SINGLE = [
   'model',
+  'consistency',
   'initial-value',
   'format',
   'fields',
@@ -126,7 +137,7 @@ const SINGLE = [
 
 const CHECK_CODES = [
   ['0', 'valid'],
-  ['1', 'violation: a history is not linearizable'],
+  ['1', 'violation: a history is not linearizable, or has an anomaly'],
   ['2', 'inconclusive: time or memory ran out, or no operation was answered'],
   ['3', 'error: the checker failed'],
   ['64', 'wrong arguments, or a malformed file'],
@@ -139,7 +150,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     introduce(yargs, {
       usage: 'check <file..> [options]',
       about:
-        'Check whether recorded histories are linearizable. They can come from splitbrain, from Jepsen, or from a test of your own, which writes a line at the beginning and at the end of each operation: {"process":1,"type":"invoke","f":"read","key":"x"}, then {"process":1,"type":"ok","f":"read","key":"x","value":7}',
+        'Check whether recorded histories are linearizable, or their transactions serializable. They can come from splitbrain, from Jepsen, or from a test of your own, which writes a line at the beginning and at the end of each operation: {"process":1,"type":"invoke","f":"read","key":"x"}, then {"process":1,"type":"ok","f":"read","key":"x","value":7}',
       example: ['check', 'history.jsonl', '--model', 'register'],
     })
       // With the setting of the other commands, yargs would keep only the last file.
@@ -244,9 +255,12 @@ function exitCodeOf(all: readonly FileResult[]): number {
 }
 
 function optionsOf(args: CheckArguments): CheckFilesOptions {
-  const { model, format, fields, independent, merge, 'initial-value': initial } = args;
+  const { model, consistency, format, fields, independent, merge, 'initial-value': initial } = args;
   return {
     ...(model === undefined ? {} : { model: oneOf('--model', model, modelNames()) }),
+    ...(consistency === undefined
+      ? {}
+      : { consistency: oneOf('--consistency', consistency, LEVELS) }),
     ...(initial === undefined ? {} : { initialValue: parseInitialValue(initial) }),
     ...(format === undefined ? {} : { format: oneOf('--format', format, formatNames) }),
     ...(fields === undefined ? {} : { fields: checkedFields(fields, format) }),

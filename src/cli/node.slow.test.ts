@@ -46,6 +46,23 @@ describe('run --node', () => {
     expect(nodesLeft('stale-reads')).toEqual([]);
   });
 
+  test('runs transactions, and stops at their first anomaly', async () => {
+    const short = ['--duration', '10s', '--faults', 'none', '--stop-on-violation'];
+    const good = run('good-txn', '', ...short, '--workload', 'txn-list-append');
+    const bad = run('bad-txn', 'alone', ...short, '--consistency', 'serializable');
+    expect((await good.running.ended).stdout).toMatch(
+      /^valid: \d+ transactions on \d+ keys are strictly serializable/,
+    );
+    expect((await bad.running.ended).stdout).toMatch(/^violation: not serializable: /);
+    const folder = runFolder(bad.results);
+    expect(readFileSync(join(folder, 'verdict.json'), 'utf8')).toContain('and stopped the run');
+    const again = await command('check', join(folder, 'history.jsonl'), '--json');
+    expect(JSON.parse(again.stdout)).toMatchObject({
+      verdict: 'violation',
+      consistency: 'serializable',
+    });
+  });
+
   test('leaves no process behind if it is killed, and keeps what was recorded', async () => {
     const { results, running } = run('killed-run', 'disk');
     await eventually('there are operations', () => recordedEvents(results) > 100);

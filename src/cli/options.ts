@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { Argv, Options } from 'yargs';
+import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { CommandStyle } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
@@ -25,6 +26,7 @@ export interface CommonArguments extends StoreArguments {
   readonly seed?: number | undefined;
   readonly duration?: string | undefined;
   readonly workload?: string | undefined;
+  readonly consistency?: string | undefined;
   readonly faults?: string | undefined;
   readonly scenario?: string | undefined;
   readonly concurrency?: number | undefined;
@@ -73,6 +75,13 @@ const COMMON: Readonly<Record<Exclude<keyof CommonArguments, keyof StoreArgument
     choices: workloads.map(({ name }) => name),
     defaultDescription: DRAWN,
     describe: `Workload of the clients: ${workloads.map(({ name }) => name).join(', ')}`,
+  },
+  consistency: {
+    type: 'string',
+    requiresArg: true,
+    choices: CONSISTENCIES,
+    defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
+    describe: `Run transactions, which must be: ${CONSISTENCIES.join(', ')}`,
   },
   concurrency: {
     type: 'number',
@@ -147,10 +156,20 @@ function seedOfScenario(scenario: string | undefined): number | undefined {
 
 /** @throws UsageError if a value is not valid for its option */
 export function runOptionsOf(args: CommonArguments, seed: number, target: Target): RunOptions {
-  const { nodes, workload, scenario, concurrency, rate, keys, duration } = args;
+  const { nodes, workload, consistency, scenario, concurrency, rate, keys, duration } = args;
   const durationMs = duration === undefined ? undefined : parseDurationMs(duration, '--duration');
   const faults = args.faults === undefined ? undefined : parseKinds(args.faults);
-  const chosen = { nodes, workload, faults, scenario, concurrency, rate, keys, durationMs };
+  const chosen = {
+    nodes,
+    workload,
+    consistency,
+    faults,
+    scenario,
+    concurrency,
+    rate,
+    keys,
+    durationMs,
+  };
   return {
     seed,
     ...target,
@@ -172,6 +191,7 @@ export function commandOf(
 function changedOptions(args: CommonArguments, path: CommandStyle['path']): string[] {
   const named = ['duration', 'nodes', 'workload', 'reads', 'max-clock-drift-ppm'] as const;
   const others = [
+    'consistency',
     'snapshot-every',
     'session-timeout',
     'mistake',

@@ -1,10 +1,18 @@
 import type { CheckResult, Counterexample as Found } from '../../checker/index.ts';
+import {
+  ADJECTIVES,
+  CONSISTENCIES,
+  type Consistency,
+} from '../../checker/transactions/consistency.ts';
+import { type Anomaly, isOfTransactions } from '../../checker/transactions/result.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */
 export interface Counterexample {
   readonly key: string | null;
   /** What is wrong, such as `lost element`, if a guarantee was checked. Default: not linearizable */
   readonly kind?: string;
+  /** Only for transactions. */
+  readonly anomaly?: Anomaly;
   /** When the violating operation was answered. */
   readonly atNs: number;
   /** What the violating operation did, and why no linearization includes it. */
@@ -25,6 +33,8 @@ export interface CheckSummary {
   readonly model: string;
   /** What was checked instead of linearizability: `all ids are unique`. */
   readonly guarantee?: string;
+  /** What was checked if the operations are transactions. */
+  readonly consistency?: Consistency;
   readonly engine: string;
   readonly partitions: number;
   readonly operations: number;
@@ -41,16 +51,41 @@ export function summaryOf(
   answeredAt: (operation: number) => number,
 ): CheckSummary {
   const { verdict, model, engine, partitions, operations, exhausted, durationMs } = result;
+  const { consistency, anomaly } = isOfTransactions(result)
+    ? result
+    : { consistency: undefined, anomaly: null };
+  const named = anomaly && { kind: `not ${promiseOf({ consistency })}`, anomaly };
   const counterexamples = result.results
     .flatMap(({ counterexample }) => counterexample ?? [])
-    .map((one) => described(one, answeredAt(one.violatingOperation)))
+    .map((one) => ({ ...described(one, answeredAt(one.violatingOperation)), ...named }))
     .sort((a, b) => a.atNs - b.atNs);
   return {
     ...{ verdict, model, engine, partitions, operations },
+    ...(consistency && { consistency }),
     durationMs: Math.round(durationMs),
     exhausted,
     counterexamples,
   };
+}
+
+/** What the history of a check or a run should be: `linearizable`, `serializable`. */
+export function promiseOf(
+  check: { readonly consistency?: Consistency | undefined } | null,
+): string {
+  return check?.consistency === undefined ? 'linearizable' : ADJECTIVES[check.consistency];
+}
+
+/** After a check of all consistencies: what holds and what does not. */
+export function consistencyFacts(result: CheckResult): (readonly [name: string, value: string])[] {
+  const verdicts = isOfTransactions(result) ? result.verdicts : undefined;
+  if (verdicts === undefined) return [];
+  const having = (verdict: string) => CONSISTENCIES.filter((name) => verdicts[name] === verdict);
+  const undecided = having('inconclusive').join(', ');
+  return [
+    ['Strongest that holds', having('valid')[0] ?? 'none'],
+    ...(undecided === '' ? [] : [['Undecided', undecided] as const]),
+    ['Weakest that fails', having('violation').at(-1) ?? 'none'],
+  ];
 }
 
 function described(

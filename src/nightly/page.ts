@@ -62,6 +62,7 @@ export function claimRow(claim: Claim, nights: readonly StoredNight[], from: str
   const before = nights.slice(0, -1);
   return {
     name: claim.name,
+    ...(claim.consistency && { consistency: claim.consistency }),
     isViolationExpected: claim.expect === 'violation',
     state,
     before: before.length === 0 ? null : statusOf(claim, before).state,

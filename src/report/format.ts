@@ -1,5 +1,8 @@
 import type { Json } from '../../checker/history/event.ts';
+import { nameOf } from '../../checker/history/json.ts';
+import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
+import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/transactions/steps.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
 import type { ReportedOperation } from './data/operations.ts';
@@ -58,9 +61,22 @@ export function valueText(value: Json | undefined): string {
   return text.length <= MAX_VALUE_LENGTH ? text : `${partOf(text, 0, MAX_VALUE_LENGTH)}…`;
 }
 
+/** The steps of a transaction: `read x → [1]`, `append 2 to y`. Null for other operations. */
+export function stepTexts({ input, output, outcome }: ReportedOperation): readonly string[] | null {
+  const steps = outcome === 'ok' ? (output ?? input) : input;
+  if (!areSteps(steps)) return null;
+  return steps.map((step) => {
+    const [kind, key, value] = [kindOf(step), keyText(nameOf(step[1])), valueText(step[2])];
+    if (kind === READ) return outcome === 'ok' ? `read ${key} → ${value}` : `read ${key}`;
+    return `${kind === APPEND ? 'append' : 'write'} ${value} to ${key}`;
+  });
+}
+
 /** An operation with its result, as short as possible: `read → 5`, `cas 1→2`. */
 export function operationText(op: ReportedOperation): string {
   const { input, output, f } = op;
+  const steps = isTransaction(f) ? stepTexts(op) : null;
+  if (steps !== null) return `T${op.index}: ${steps.join(', ')}`;
   if (f === 'cas' && Array.isArray(input) && input.length === 2) {
     return `cas ${valueText(input[0])}→${valueText(input[1])}`;
   }

@@ -10,6 +10,7 @@ import type { RunConfig } from './plan/config.ts';
 import { type Progress, Stages } from './stages.ts';
 import { Stop } from './stop.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
+import { TransactionWatch } from './verdict/transaction-watch.ts';
 
 /** A run to record, with its callbacks. */
 export interface RunOrders {
@@ -92,16 +93,18 @@ export async function recordRun(
 }
 
 /** The check that sets `stop` at the first violation; null if it was not requested, or there is no model. */
-function streamCheckFor({ config, onViolation }: RunOrders, stop: Stop): StreamCheck | null {
-  const { durationMs, workload } = config;
+function streamCheckFor(
+  { config, onViolation }: RunOrders,
+  stop: Stop,
+): StreamCheck | TransactionWatch | null {
+  const { durationMs, workload, consistency } = config;
   const { model, guarantee } = workloadByName(workload);
   if (config.stopOnViolation !== true || guarantee !== undefined) return null;
-  return new StreamCheck({
-    model,
-    durationMs,
-    onViolation: (foundNs) => {
-      stop.set();
-      onViolation?.(foundNs);
-    },
-  });
+  const end = (foundNs: number) => {
+    stop.set();
+    onViolation?.(foundNs);
+  };
+  return consistency === undefined
+    ? new StreamCheck({ model, durationMs, onViolation: end })
+    : new TransactionWatch(consistency, end);
 }

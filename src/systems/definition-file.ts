@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { CONSISTENCIES, type Consistency } from '../../checker/transactions/consistency.ts';
 import { forReader } from '../base/command-line.ts';
 import { durationMsOf } from '../base/duration.ts';
 import { UsageError } from '../base/errors.ts';
@@ -24,6 +25,7 @@ const EXPECTED = {
   name: 'a name of letters, digits, dots and dashes, such as etcd',
   electionTimeout:
     'how long nodes wait before they replace a leader that is gone, from 50ms to 60s, such as 1s',
+  consistency: `what its transactions are, one of ${CONSISTENCIES.join(', ')}`,
   settings: 'a list of values for each setting, such as reads: [linearizable, serializable]',
 } as const;
 
@@ -37,6 +39,7 @@ export const SHARED_FIELDS: {
   readonly name: z.ZodString;
   readonly electionTimeout: z.ZodDefault<z.ZodString>;
   readonly settings: z.ZodOptional<z.ZodRecord<z.ZodString, z.ZodArray<z.ZodString>>>;
+  readonly consistency: z.ZodOptional<z.ZodType<Consistency>>;
   readonly claims: z.ZodOptional<z.ZodUnknown>;
 } = {
   name: textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name)),
@@ -48,6 +51,7 @@ export const SHARED_FIELDS: {
       EXPECTED.settings,
     )
     .optional(),
+  consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
   /** Only a night reads them. */
   claims: z.unknown().optional(),
 };

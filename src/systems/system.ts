@@ -1,4 +1,5 @@
 import type { Json } from '../../checker/history/event.ts';
+import type { Consistency } from '../../checker/transactions/consistency.ts';
 import type { Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
@@ -207,6 +208,8 @@ export interface System {
   readonly workloads: readonly string[];
   /** Names of workloads that a user can choose, if the client supports their operations. */
   readonly workloadsOnRequest?: readonly string[];
+  /** What it promises, if its usual workload has transactions. A run or a claim may name something else. */
+  readonly consistency?: Consistency | undefined;
   /** The shortest time after which followers replace a lost leader. Faults last long enough for that. */
   readonly electionTimeoutMs: number;
   /** How long a client keeps trying one operation. */

@@ -9,14 +9,14 @@ import { mergeFiles } from '../../../checker/formats/merge-files.ts';
 import { type FilePart, readPart } from '../../../checker/formats/operations-file.ts';
 import type { Paired } from '../../../checker/history/pairing.ts';
 import { outcomeNumber } from '../../../checker/history/table/outcomes.ts';
-import type { CheckResult, Json, Model, StreamResult } from '../../../checker/index.ts';
-import { checkWithWorkers } from '../../../checker/workers/check-with-workers.ts';
+import type { CheckResult, StreamResult } from '../../../checker/index.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
+import { checkHistory } from './check-history.ts';
 import { findHistory } from './files/find-history.ts';
 import { olderLogs } from './files/rotated.ts';
-import { modelFor } from './model-for.ts';
+import { type ModelOptions, modelFor } from './model-for.ts';
 import { streamFile } from './stream-file.ts';
 import { timeUnitOf } from './time-unit.ts';
 
@@ -26,11 +26,7 @@ const SORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const SORTED_LOCALLY = `${SORTED}; dates without a time zone also fall when daylight saving time ends: write them in UTC`;
 
-export interface CheckFileOptions {
-  /** Default: the model in the `run.json` next to the file, or else cas-register. */
-  readonly model?: string;
-  /** What every object holds at the start. Default: what its model says. */
-  readonly initialValue?: Json;
+export interface CheckFileOptions extends ModelOptions {
   readonly format?: FormatName;
   /** Where a log has the fields of events: `f=op,value=args.new`. */
   readonly fields?: string;
@@ -90,19 +86,20 @@ export type FileResult = {
  * @throws UsageError if there is no such model, or no history in the folder
  */
 export async function checkFile(path: string, options: CheckFileOptions): Promise<FileResult> {
-  const isPlain = options.model === undefined && options.initialValue === undefined;
+  const isPlain =
+    (options.model ?? options.consistency) === undefined && options.initialValue === undefined;
   if (isPlain && isRun(path) && !options.stream) {
     // Loading this takes longer than checking a small history.
     const { checkRun } = await import('./check-run.ts');
     return checkRun(path);
   }
   const [file] = findHistory(path);
-  const model = modelFor(file, options);
-  if (options.stream) return withVerdict(file, await streamFile(file, model, options));
+  if (options.stream)
+    return withVerdict(file, await streamFile(file, modelFor(file, options), options));
   const part = await readPart(file, options).catch((error: unknown) => {
     throw withOlderLogs(error, file);
   });
-  const result = withVerdict(file, await checkParts([part], model, options));
+  const result = withVerdict(file, await checkParts([part], options));
   if (!part.isSorted) return { ...result, reading: part.isLocal ? SORTED_LOCALLY : SORTED };
   const reading = result.verdict === 'violation' ? olderPartsOf(file) : null;
   return reading === null ? result : { ...result, reading };
@@ -145,15 +142,13 @@ export function withVerdict(file: string, checked: Checked): FileResult & Checke
  */
 export async function checkParts(
   parts: readonly FilePart[],
-  model: string | Model,
-  { timeLimitMs, memoryLimitBytes }: CheckFileOptions,
+  options: CheckFileOptions,
 ): Promise<Checked> {
   const [first, ...more] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');
   refuseMissing(parts);
   const { history, placeOf } = more.length === 0 ? first : mergeFiles(parts);
-  const limits = { timeLimitMs, memoryLimitBytes, stopAtViolation: false };
-  const result = await locateErrors(placeOf, () => checkWithWorkers(history, model, limits));
+  const result = await locateErrors(placeOf, () => checkHistory(history, first.file, options));
   const { outcomes, length } = history.table;
   const wrong = result.counterexample?.violatingOperation;
   const detected = parts.find(({ timeUnit }) => timeUnit !== null)?.timeUnit ?? null;

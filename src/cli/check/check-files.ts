@@ -15,7 +15,6 @@ import {
 import { findHistory, isFolder } from './files/find-history.ts';
 import { type Group, groupFiles, possibleParts, withOthers } from './files/group-files.ts';
 import { joinLogs, logOf, possibleLog } from './files/join-logs.ts';
-import { modelFor } from './model-for.ts';
 
 const TOGETHER = 'read as one history, as --merge says';
 const ALONE = 'checked alone, as --no-merge says';
@@ -138,7 +137,7 @@ async function checkGroup(
   const about = { reading, ...(files.length === 1 ? {} : { files }) };
   try {
     if ('error' in parts) throw parts.error;
-    const checked = await checkParts(parts, modelFor(file, options), options);
+    const checked = await checkParts(parts, options);
     return { ...withVerdict(file, checked), ...about };
   } catch (error) {
     return { ...failureOf(file, error), ...(files.length === 1 ? {} : about) };

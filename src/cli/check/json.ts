@@ -16,7 +16,8 @@ export function jsonOf(
   }
   if (!('result' in about)) return about;
   const { result, history, answered, timeUnit, skipped, ...rest } = about;
-  const { results, ...found } = result;
+  // Orders have as many entries as the history has operations.
+  const { results, order, ...found } = { order: null, ...result };
   const times = timeUnit === null ? {} : { timeUnit };
   const others = skipped === 0 ? {} : { skipped };
   return { ...found, operationCount: found.operations, ...times, ...others, ...rest };

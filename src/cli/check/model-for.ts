@@ -3,15 +3,32 @@ import { dirname, join } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { parseExactJson } from '../../../checker/formats/values/exact-json.ts';
 import { type Json, type Model, namedModels, withInitialValue } from '../../../checker/index.ts';
+import {
+  CONSISTENCIES,
+  type Consistency,
+  DEFAULT_CONSISTENCY,
+} from '../../../checker/transactions/consistency.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { oneOf } from '../usage/one-of.ts';
 
 const DEFAULT_MODEL = 'cas-register';
+/** Elle's name for transactions on registers. Those on lists share the name `list-append` with a model. */
+export const RW_REGISTER = 'rw-register';
+
+/** What a history is checked against. */
+export interface ModelOptions {
+  /** Default: the model in the `run.json` next to the file, or else cas-register. */
+  readonly model?: string;
+  /** What every object holds at the start. Default: what its model says. */
+  readonly initialValue?: Json;
+  /** For transactions. Default: that in the `run.json` next to the file, or else strict-serializable. */
+  readonly consistency?: Consistency | 'all';
+}
 
 /** The names that `--model` accepts. */
 export function modelNames(): readonly string[] {
-  return namedModels.map(({ name }) => name);
+  return [...namedModels.map(({ name }) => name), RW_REGISTER];
 }
 
 /** Reads the value of `--initial-value`: JSON, or text without quotes. */
@@ -28,10 +45,7 @@ export function parseInitialValue(text: string): Json {
  *
  * @throws UsageError if there is no such model, or its objects cannot start with the initial value
  */
-export function modelFor(
-  file: string,
-  { model, initialValue }: { readonly model?: string; readonly initialValue?: Json },
-): string | Model {
+export function modelFor(file: string, { model, initialValue }: ModelOptions): string | Model {
   const name = nameFor(file, model);
   if (initialValue === undefined) return name;
   try {
@@ -41,21 +55,41 @@ export function modelFor(
   }
 }
 
-function nameFor(file: string, given: string | undefined): string {
-  if (given !== undefined) return oneOf('--model', given, modelNames());
-  if (file === STANDARD_INPUT) return DEFAULT_MODEL;
-  const runFile = join(dirname(file), RUN_FILES.run);
-  if (!existsSync(runFile)) return DEFAULT_MODEL;
-  const model = modelIn(readFileSync(runFile, 'utf8'));
-  if (model === null) throw new UsageError(`${runFile} names no model. Choose one with --model.`);
-  return oneOf(`the model in ${runFile}`, model, modelNames());
+/** @throws UsageError if the options name a model that has no transactions */
+export function consistencyFor(
+  file: string,
+  { model = RW_REGISTER, consistency }: ModelOptions,
+): Consistency | 'all' {
+  if (model !== RW_REGISTER && model !== 'list-append') {
+    throw new UsageError(
+      `--consistency is for transactions; leave it out, or leave out --model ${model}`,
+    );
+  }
+  const ofRun = runBeside(file)?.config?.consistency;
+  return consistency ?? CONSISTENCIES.find((name) => name === ofRun) ?? DEFAULT_CONSISTENCY;
 }
 
-function modelIn(text: string): string | null {
+function nameFor(file: string, given: string | undefined): string {
+  if (given !== undefined) return oneOf('--model', given, modelNames());
+  const run = runBeside(file);
+  if (run === null) return DEFAULT_MODEL;
+  const { path, model } = run;
+  if (typeof model !== 'string')
+    throw new UsageError(`${path} names no model. Choose one with --model.`);
+  return oneOf(`the model in ${path}`, model, modelNames());
+}
+
+/** What the `run.json` next to a history says; null if there is none. */
+function runBeside(file: string): {
+  readonly path: string;
+  readonly model?: unknown;
+  readonly config?: { readonly consistency?: unknown };
+} | null {
+  const path = join(dirname(file), RUN_FILES.run);
+  if (file === STANDARD_INPUT || !existsSync(path)) return null;
   try {
-    const { model } = JSON.parse(text) as { readonly model?: unknown };
-    return typeof model === 'string' ? model : null;
+    return { ...JSON.parse(readFileSync(path, 'utf8')), path };
   } catch {
-    return null;
+    return { path };
   }
 }

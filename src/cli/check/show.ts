@@ -1,6 +1,9 @@
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import type { CheckResult, StreamResult } from '../../../checker/index.ts';
+import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
+import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
+import { consistencyFacts } from '../../explain/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { FileResult } from './check-file.ts';
 
@@ -11,11 +14,14 @@ export function linesOf(one: FileResult): string[] {
   const { operations, partitions, model, durationMs } = one.result;
   const cut = one.truncated ? ` (${CUT})` : '';
   const milliseconds = durationMs.toFixed(0);
+  const checked = isOfTransactions(one.result)
+    ? `${plural(operations, 'transaction')} on ${plural(partitions, 'key')}, ${model}, checked as ${one.result.consistency}`
+    : `${plural(operations, 'operation')} on ${plural(partitions, 'object')}, model ${model}`;
   return [
     `${one.verdict}: ${nameOf(one)}${cut}`,
     ...detailsOf(one),
     ...readingOf(one),
-    `  ${plural(operations, 'operation')} on ${plural(partitions, 'object')}, model ${model}, ${milliseconds} ms`,
+    `  ${checked}, ${milliseconds} ms`,
   ];
 }
 
@@ -51,7 +57,9 @@ export function detailsOf(one: FileResult): string[] {
   const { operations, exhausted } = one.result;
   const violation = 'violation' in one.result ? one.result.violation : one.result.counterexample;
   const lines: string[] = [];
-  if (violation !== null) {
+  if (isOfTransactions(one.result))
+    lines.push(...transactionLines(one.result, one.files !== undefined));
+  else if (violation !== null) {
     lines.push(`  ${violation.explanation}`);
     const event = `event ${violation.violatingOperation}`;
     if (one.calledAt !== undefined) {
@@ -80,6 +88,27 @@ export function detailsOf(one: FileResult): string[] {
   if (one.skipped > 0) lines.push(`  ${plural(one.skipped, 'other record')} skipped`);
   if (one.timeUnit !== null) lines.push(`  times are read as ${one.timeUnit}`);
   return lines;
+}
+
+function transactionLines(result: TransactionResult, hasSeveralClocks: boolean): string[] {
+  const { anomaly, counterexample, consistency } = result;
+  const levels = consistencyFacts(result).map(
+    ([name, value]) => `  ${name.toLowerCase()}: ${value}`,
+  );
+  if (anomaly === null || counterexample === null) return levels;
+  const reasons = anomaly.cycle.map(({ reason }) => reason);
+  const text = counterexample.explanation.slice(`${anomaly.name}: `.length);
+  // The explanation of a long cycle does not have all of its sentences.
+  const told = reasons.filter((reason) => text.includes(reason));
+  const sentences = [...told, text.slice(told.join(' ').length).trim()].filter(Boolean);
+  const needsClocks = hasSeveralClocks && anomaly.cycle.some(({ kind }) => kind === 'realtime');
+  return [
+    ...levels,
+    `  not ${ADJECTIVES[consistency]}: ${anomaly.name}`,
+    ...sentences.map((sentence) => `    ${sentence}`),
+    `  ${anomaly.meaning}`,
+    ...(needsClocks ? [`  ${CLOCKS}`] : []),
+  ];
 }
 
 function otherViolations({ results }: CheckResult | StreamResult): string[] {

@@ -12,12 +12,16 @@ import {
   type StreamResult,
   type StreamViolation,
 } from '../../../checker/index.ts';
+import { isTransaction } from '../../../checker/transactions/steps.ts';
+import { UsageError } from '../../base/errors.ts';
 import type { Checked, CheckFileOptions } from './check-file.ts';
 import { atOf, hasEarlierEvent } from './earlier-event.ts';
+import { RW_REGISTER } from './model-for.ts';
 import { timeUnitOf } from './time-unit.ts';
 
 /** Objects with more events than this are not read a second time. */
 const MOST_READ_AGAIN = 400_000;
+const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
 
 /**
  * Checks a file or standard input while it is read, without keeping it in memory. Stops reading at the first
@@ -32,6 +36,8 @@ export async function streamFile(
   model: string | Model,
   options: CheckFileOptions,
 ): Promise<Checked> {
+  if (options.consistency !== undefined || model === RW_REGISTER)
+    throw new UsageError(NO_TRANSACTIONS);
   const startMs = performance.now();
   const stream = new EventStream(file, options);
   const placeOf = (event: number) => ({ file, line: stream.lineOf(event) });
@@ -45,6 +51,8 @@ export async function streamFile(
   try {
     for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
       const events = next.value;
+      if (answered === 0 && events.some(({ f }) => isTransaction(f)))
+        throw new UsageError(NO_TRANSACTIONS);
       answered += events.filter(isAnswer).length;
       const place = await locateErrors(placeOf, () =>
         events.findIndex((event) => checker.push(event) === 'violation'),

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import { isOfTransactions } from '../../../checker/transactions/result.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import { detailsOf, nameOf } from './show.ts';
@@ -62,7 +63,9 @@ async function pageFor(
   }
   // Loading this takes longer than checking a small history.
   const { renderReport } = await import('../../report/history/render-report.ts');
-  const remarks = [...detailsOf(one), one.reading ?? ''].map((line) => line.trim());
+  const remarks = [...(isOfTransactions(result) ? [] : detailsOf(one)), one.reading ?? ''].map(
+    (line) => line.trim(),
+  );
   const isSaid = (line: string) => line === '' || line === result.counterexample?.explanation;
   return renderReport(history, result, {
     name: nameOf(one),

@@ -1,6 +1,6 @@
 import { visible } from '../../../checker/history/visible.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
-import { tallyText } from '../../report/night/tally.ts';
+import { promiseIn, tallyText } from '../../report/night/tally.ts';
 import { evidenceText, stateText } from './claims-table.ts';
 
 /** The claims as a badge and a table, for the README of a store. */
@@ -27,9 +27,11 @@ export function claimsTable(system: string, claims: readonly ClaimRow[]): string
     (claim) =>
       `| ${plainText(claim.name)} | ${stateText(claim)} | ${plainText(evidenceText(claim))} |`,
   );
-  return [`| Is ${plainText(system)} linearizable? | | Evidence |`, '|---|---|---|', ...rows].join(
-    '\n',
-  );
+  return [
+    `| Is ${plainText(system)} ${promiseIn(claims)}? | | Evidence |`,
+    '|---|---|---|',
+    ...rows,
+  ].join('\n');
 }
 
 function badge(claims: readonly ClaimRow[]): string {
@@ -39,8 +41,8 @@ function badge(claims: readonly ClaimRow[]): string {
   const color = isRefuted ? 'red' : isUpheld ? 'brightgreen' : 'lightgrey';
   const text = tallyText(claims);
   // In an address of shields.io, a dash separates the parts.
-  const url = `https://img.shields.io/badge/linearizable-${encodeURIComponent(text)}-${color}`;
-  return `![linearizable: ${text}](${url})`;
+  const url = `https://img.shields.io/badge/${encodeURIComponent(promiseIn(claims))}-${encodeURIComponent(text)}-${color}`;
+  return `![${promiseIn(claims)}: ${text}](${url})`;
 }
 
 /** Markdown that shows a text as it is, on one line. */

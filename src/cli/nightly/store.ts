@@ -44,7 +44,7 @@ export async function readStore(path?: string): Promise<ClaimedStore> {
 /** The command that repeats a run of a night. */
 export function repeatCommand(
   { path, system }: Pick<ClaimedStore, 'path' | 'system'>,
-  { settings, faults, scenario }: Claim,
+  { settings, faults, scenario, consistency }: Claim,
   { cluster, seed, durationMs }: Job,
 ): string {
   const set = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
@@ -54,6 +54,7 @@ export function repeatCommand(
       : { system: path, set };
   const args = {
     ...target,
+    consistency,
     faults: faults && (faults.join() || 'none'),
     scenario,
     duration: durationMs % 1000 === 0 ? `${durationMs / 1000}s` : `${durationMs}ms`,

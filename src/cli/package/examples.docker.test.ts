@@ -51,6 +51,16 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect((await run('redis')).exitCode).toBe(1);
   });
 
+  it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', async () => {
+    const options = ['--set', 'version=15', '--faults', 'crash', '--stop-on-violation'];
+    const [good, bad] = await Promise.all([
+      run('postgres', ...options),
+      run('postgres', ...options, '--set', 'isolation=read-committed'),
+    ]);
+    expect(good.sentence).toMatch(/^valid: \d+ transactions on \d+ keys are serializable, while/);
+    expect(bad.sentence).toMatch(/^violation: not serializable: /);
+  });
+
   it('doctor finds nothing wrong with a client', async () => {
     const { exitCode, stdout } = await command('doctor', '--system', systemOf('redis'));
     expect(exitCode, stdout).toBe(0);

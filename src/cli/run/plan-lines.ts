@@ -11,6 +11,7 @@ export function planLines(config: RunConfig, store: string): readonly string[] {
   return [
     `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${PLACES[cluster]}`,
     line('workload', `${workload}: ${load}`),
+    ...(config.consistency === undefined ? [] : [line('consistency', config.consistency)]),
     ...settingLines(config),
     line('faults', faults.join(', ') || 'none'),
   ];

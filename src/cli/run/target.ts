@@ -1,6 +1,8 @@
 import type { Options } from 'yargs';
+import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import type { Settings, System } from '../../systems/system.ts';
 import { STORE_OPTIONS, type StoreArguments, storeSettings } from './store-options.ts';
@@ -51,8 +53,9 @@ export interface Target {
 
 /** @throws UsageError if the options do not fit the store */
 export async function chooseTarget(
-  args: TargetArguments & StoreArguments & { readonly workload?: string | undefined },
+  given: TargetArguments & StoreArguments & Pick<RunNeeds, 'workload' | 'consistency'>,
 ): Promise<Target> {
+  const args = { ...given, workload: given.workload ?? (given.consistency && transactions.name) };
   if (args.node !== undefined) return { system: await loadNode(args.node, args), settings: {} };
   if (args.system === undefined) {
     if (args.set === undefined) {

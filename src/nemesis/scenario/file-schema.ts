@@ -63,6 +63,7 @@ const run = z.strictObject({
   duration: duration.optional(),
   nodes: z.number().optional(),
   workload: z.string().optional(),
+  consistency: z.string().optional(),
   concurrency: z.number().optional(),
   rate: z.number().optional(),
   keys: z.number().optional(),

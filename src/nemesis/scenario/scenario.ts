@@ -10,6 +10,8 @@ export interface RunNeeds {
   readonly durationMs?: number | undefined;
   readonly nodes?: number | undefined;
   readonly workload?: string | undefined;
+  /** What transactions must be, such as `serializable`. It chooses their workload. */
+  readonly consistency?: string | undefined;
   readonly concurrency?: number | undefined;
   /** Operations a second, of all clients together. */
   readonly rate?: number | undefined;

@@ -1,3 +1,4 @@
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Settings } from '../../systems/system.ts';
 
@@ -6,6 +7,8 @@ export interface Claim {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
+  /** If there is one, the claim is about transactions, which must be this instead of linearizable. */
+  readonly consistency?: Consistency;
   /** Kinds of fault in each run. Default: drawn from the seed. */
   readonly faults?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
@@ -60,6 +63,11 @@ export function nameOnOneLine(name: string): string {
  * What the runs of a claim have in common. Evidence from other settings or faults does not count,
  * so a claim that was edited starts again.
  */
-export function conditionsOf({ settings, faults, scenario }: Claim): string {
-  return JSON.stringify({ settings, faults, scenario: scenario?.split(/[/\\]/).at(-1) });
+export function conditionsOf({ settings, faults, scenario, consistency }: Claim): string {
+  return JSON.stringify({
+    settings,
+    faults,
+    scenario: scenario?.split(/[/\\]/).at(-1),
+    consistency,
+  });
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
 import type { UsageError } from '../../base/errors.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { Settings } from '../../systems/system.ts';
@@ -9,6 +10,7 @@ const EXPECTED = {
   claims: 'a list of claims, each with a name',
   name: 'what is claimed to be linearizable, such as: Linearizable reads',
   set: 'settings of the store, such as { reads: linearizable }',
+  consistency: `one of ${CONSISTENCIES.join(', ')}`,
   faults: 'a list of faults, such as [partition, crash]',
   scenario: 'a scenario, such as leader-crash',
   expect: 'linearizable or violation',
@@ -27,7 +29,7 @@ const evidence: z.ZodType<ClaimEntry['evidence']> = z.strictObject(
   },
   EXPECTED.evidence,
 );
-const CLAIM_KEYS = ['name', 'set', 'faults', 'scenario', 'expect', 'evidence'];
+const CLAIM_KEYS = ['name', 'set', 'faults', 'scenario', 'expect', 'evidence', 'consistency'];
 const EVIDENCE_KEYS = ['operations', 'time', 'faults'];
 
 /** A claim as it is written in the file. */
@@ -35,6 +37,7 @@ export interface ClaimEntry {
   readonly name: string;
   readonly set?: Settings | undefined;
   readonly faults?: readonly string[] | undefined;
+  readonly consistency?: Consistency | undefined;
   readonly scenario?: string | undefined;
   readonly expect?: 'linearizable' | 'violation' | undefined;
   readonly evidence?:
@@ -51,6 +54,7 @@ const claim: z.ZodType<ClaimEntry> = z.strictObject(
     name: z.string(EXPECTED.name).overwrite(nameOnOneLine).min(1, EXPECTED.name),
     set: z.record(z.string(), z.json(), EXPECTED.set).optional(),
     faults: z.array(z.string(EXPECTED.faults), EXPECTED.faults).optional(),
+    consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
     scenario: z.string(EXPECTED.scenario).optional(),
     expect: z.enum(['linearizable', 'violation'], EXPECTED.expect).optional(),
     evidence: evidence.optional(),

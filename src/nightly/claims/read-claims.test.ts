@@ -111,3 +111,40 @@ describe('claims', () => {
     });
   }
 });
+
+describe('claims about transactions', () => {
+  const database = {
+    ...bundledSystem('sim'),
+    nodeCount: 1,
+    workloads: ['transactions'],
+    consistency: 'serializable',
+  } as const;
+  const claimsIn = (text: string) => {
+    writeFileSync(file, text);
+    return readClaims(file, database);
+  };
+
+  it('have the consistency that they name, or that of the store', () => {
+    const claims = claimsIn('claims: [{ name: a }, { name: b, consistency: snapshot-isolation }]');
+    expect(claims.map(({ consistency }) => consistency)).toEqual([
+      'serializable',
+      'snapshot-isolation',
+      'strict-serializable',
+    ]);
+    expect(claims.at(-1)?.hasPlantedBug).toBe(true);
+  });
+
+  it('need no partitions of a single node', () => {
+    const [claim] = claimsIn('name: db');
+    expect([claim?.name, claim?.evidence.faults]).toEqual([
+      'Transactions are serializable',
+      { crash: 5, pause: 5 },
+    ]);
+  });
+
+  it('are refused if the store has none', () => {
+    expect(errorOf('claims:\n  - name: a\n    consistency: serializable')).toMatch(
+      /^splitbrain.yaml:3: .* has no transactions/,
+    );
+  });
+});

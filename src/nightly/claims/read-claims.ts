@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
@@ -30,8 +31,12 @@ const TEXT_KEYS = { names: ['name', 'scenario'], settings: 'set' };
 export function readClaims(file: string, system: System): readonly Claim[] {
   const yaml = new YamlFile(file);
   const { claims } = (asWritten(yaml, TEXT_KEYS) ?? {}) as { readonly claims?: unknown };
-  if (claims === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
-  const entries = parseClaims(yaml, claims);
+  const promised = system.consistency;
+  if (claims === undefined && promised === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
+  const entries =
+    claims === undefined && promised !== undefined
+      ? [{ name: `Transactions are ${ADJECTIVES[promised]}` }]
+      : parseClaims(yaml, claims);
   const read = entries.map((entry, index) => {
     const isRepeated = entries.findIndex(({ name }) => name === entry.name) < index;
     if (isRepeated) {
@@ -40,7 +45,10 @@ export function readClaims(file: string, system: System): readonly Claim[] {
     }
     return claimOf(entry, system, yaml, index);
   });
-  return read.some(({ expect }) => expect === 'violation') ? read : [...read, PLANTED_BUG];
+  if (read.some(({ expect }) => expect === 'violation')) return read;
+  if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
+  // Weaker promises allow old values.
+  return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
 }
 
 /** What a claim decides about each of its runs. */
@@ -49,9 +57,14 @@ export function optionsOf({
   faults,
   scenario,
   expect,
-}: Claim): Pick<RunOptions, 'settings' | 'faults' | 'scenario' | 'stopOnViolation'> {
+  consistency,
+}: Claim): Pick<
+  RunOptions,
+  'settings' | 'consistency' | 'faults' | 'scenario' | 'stopOnViolation'
+> {
   return {
     settings,
+    ...(consistency && { consistency }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario }),
     // One expected violation is enough.
@@ -70,14 +83,20 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     }
   };
   const { name, set: settings = {}, expect = 'linearizable', scenario } = entry;
+  const { consistency = system.consistency } = entry;
+  at(['consistency'], () => consistency && planRun({ seed: 1, system, consistency, faults: [] }));
+  const possible = possibleFaults(system).filter(
+    (kind) => kind !== 'partition' || system.nodeCount !== 1,
+  );
   const faults = at(['faults'], () => entry.faults && parseKinds(entry.faults.join() || 'none'));
   const claim: Claim = {
     name,
     settings,
     expect,
+    ...(consistency && { consistency }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
-    evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possibleFaults(system))),
+    evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possible)),
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
   at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));

@@ -1,4 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
+import { type Step, TXN } from '../../../checker/transactions/steps.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../systems/system.ts';
 
@@ -34,16 +35,24 @@ export function withPlantedBug(system: System): System {
 }
 
 function readingOld(session: Session, firstRead: Map<string, Json>, random: Random): Session {
+  const spoil = (key: Json | undefined, value: Json): Json => {
+    const old = firstRead.get(String(key));
+    if (old === undefined) firstRead.set(String(key), value);
+    return old === undefined || !random.chance(OLD_READS_PERCENT) ? value : old;
+  };
+  const spoilStep = ([f, key, value]: Step): Step => [
+    f,
+    key,
+    f === 'r' ? spoil(key, value) : value,
+  ];
   return {
     invoke: async (operation) => {
       const completion = await session.invoke(operation);
       const { f, key } = operation;
-      if (completion.type !== 'ok' || (f !== 'read' && f !== 'get')) return completion;
-      const old = firstRead.get(String(key));
-      if (old === undefined) firstRead.set(String(key), completion.value);
-      return old === undefined || !random.chance(OLD_READS_PERCENT)
-        ? completion
-        : { ...completion, value: old };
+      const { type, value } = completion;
+      if (type !== 'ok') return completion;
+      if (f === TXN) return { ...completion, value: (value as readonly Step[]).map(spoilStep) };
+      return f === 'read' || f === 'get' ? { ...completion, value: spoil(key, value) } : completion;
     },
   };
 }

@@ -1,4 +1,5 @@
 import { visible } from '../../../checker/history/visible.ts';
+import { promiseOf } from '../../explain/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
 import { bucketsOf } from './buckets.ts';
@@ -159,7 +160,8 @@ export function pageDataOf(
     buckets: bucketsOf(operations, endNs),
     clocks: clockSeriesOf(verdict.clocks, verdict.faults),
     window: violation ?? windowOf(verdict),
-    violationName: verdict.check?.guarantee === undefined ? 'not linearizable' : 'wrong answer',
+    violationName:
+      verdict.check?.guarantee === undefined ? `not ${promiseOf(verdict.check)}` : 'wrong answer',
     violation: violation && violationData(violation, columns, columnOf),
     otherViolations: counterexamples.slice(1).flatMap((other) => {
       const operation = columnOf.get(other.violatingOperation);

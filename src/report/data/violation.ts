@@ -1,4 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
+import { isTransaction } from '../../../checker/transactions/steps.ts';
 import type { Counterexample } from '../../explain/check-summary.ts';
 import { isRead } from './is-read.ts';
 import type { ReportedOperation } from './operations.ts';
@@ -46,7 +47,7 @@ export interface Violation {
 
 /** The value that an operation wrote, if it may have written one. */
 export function writtenValue(op: ReportedOperation): Json | undefined {
-  if (isRead(op.f) || op.outcome === 'fail') return undefined;
+  if (isRead(op.f) || isTransaction(op.f) || op.outcome === 'fail') return undefined;
   return op.f === 'cas' && Array.isArray(op.input) ? op.input[1] : op.input;
 }
 
@@ -92,10 +93,13 @@ function isRelevant(op: ReportedOperation): boolean {
   return op.outcome !== 'fail' || op.error === 'mismatch';
 }
 
-/** Empty if there are too many to show. */
-function conflictingIn({ conflictingOperations = [] }: Counterexample): ReadonlySet<number> {
+/** If there are too many to show: only those of a cycle. */
+function conflictingIn({
+  conflictingOperations = [],
+  anomaly,
+}: Counterexample): ReadonlySet<number> {
   const isReadable = conflictingOperations.length <= MAX_CONFLICTING;
-  return new Set(isReadable ? conflictingOperations : []);
+  return new Set(isReadable ? conflictingOperations : anomaly?.cycle.map(({ from }) => from));
 }
 
 function chooseRelated(

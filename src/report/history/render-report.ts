@@ -3,7 +3,7 @@ import type { Note } from '../../../checker/history/pairing.ts';
 import { valueText } from '../../../checker/history/text.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { CheckResult } from '../../../checker/index.ts';
-import { summaryOf } from '../../explain/check-summary.ts';
+import { consistencyFacts, promiseOf, summaryOf } from '../../explain/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';
 import { pageDataOf } from '../data/collect.ts';
@@ -12,7 +12,8 @@ import { violationOf } from '../data/violation.ts';
 import { count, countNoun, durationOfMs, EVENT_NS } from '../format.ts';
 import { h } from '../html.ts';
 import { renderPage } from '../page.ts';
-import { headline } from '../sections/headline.ts';
+import { anomalyFigure } from '../sections/cycle.ts';
+import { pageHeadline } from '../sections/headline.ts';
 import { command, facts, section } from '../sections/parts.ts';
 import { historyTimeline } from '../sections/timeline.ts';
 import { advice, badge } from '../sections/verdict.ts';
@@ -33,11 +34,11 @@ export interface HistoryReportOptions {
 /** In longer histories, nobody follows the order, and it would make the page much larger. */
 const MOST_ORDERED = 200_000;
 
-const MEANINGS: Readonly<Record<CheckResult['verdict'], string>> = {
+const meaningsOf = (promise: string): Record<CheckResult['verdict'], string> => ({
   valid: 'An order of the operations explains every answer.',
-  violation: 'Clients got answers that a linearizable store never gives.',
+  violation: `Clients got answers that a ${promise} store never gives.`,
   inconclusive: 'This history proves nothing about the store.',
-};
+});
 
 /**
  * Renders a checked history as a single HTML file without external resources: what went wrong, and every operation on a
@@ -55,7 +56,8 @@ export function renderReport(
   const operations = reportedOperations(all);
   const check = summaryOf(result, answerTimes(operations, result));
   const [first] = check.counterexamples;
-  const why = first?.explanation ?? result.exhausted ?? 'the history is linearizable';
+  const why = first?.explanation ?? result.exhausted ?? `the history is ${promiseOf(check)}`;
+  const levels = consistencyFacts(result);
   const verdict = { verdict: result.verdict, sentence: `${result.verdict}: ${why}`, check };
   const violation = violationOf(operations, first ?? null);
   const data = pageDataOf(
@@ -83,10 +85,12 @@ export function renderReport(
         h('header', { class: `verdict ${result.verdict}` }, [
           h('p', { class: 'kicker' }, [
             badge(result.verdict),
-            h('span', null, MEANINGS[result.verdict]),
+            h('span', null, meaningsOf(promiseOf(check))[result.verdict]),
           ]),
-          h('h1', null, headline(verdict)),
-          advice(adviceOn(operations, violation, areEvents)),
+          h('h1', null, pageHeadline(verdict)),
+          anomalyFigure(first?.anomaly, operations),
+          levels.length > 0 && facts(levels),
+          check.consistency === undefined && advice(adviceOn(operations, violation, areEvents)),
           again !== undefined && command('Check it again', again),
         ]),
         violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),

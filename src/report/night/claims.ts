@@ -3,6 +3,7 @@ import { type Html, h } from '../html.ts';
 import { type Row, table } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { ClaimRow } from './night-page-data.ts';
+import { promiseIn } from './tally.ts';
 
 const COLUMNS = [
   { title: 'State' },
@@ -16,7 +17,7 @@ const COLUMNS = [
 /** The claims with their evidence. */
 export function claimsTable(claims: readonly ClaimRow[]): Html {
   return table(
-    'Is the store linearizable? Evidence for this version, from all nights so far. In the simulator, time passes faster.',
+    `Is the store ${promiseIn(claims)}? Evidence for this version, from all nights so far. In the simulator, time passes faster.`,
     COLUMNS,
     claims.map(row),
   );

@@ -1,3 +1,4 @@
+import type { Consistency } from '../../../checker/index.ts';
 import type { Verdict } from '../../run/records/results.ts';
 
 /** What runs have shown about a claim of linearizability. */
@@ -6,6 +7,8 @@ export type ClaimState = 'upheld' | 'refuted' | 'not shown';
 /** A claim with its evidence. */
 export interface ClaimRow {
   readonly name: string;
+  /** Only if it is about transactions. */
+  readonly consistency?: Consistency;
   /** Whether the store is known to violate it. Then `refuted` is the expected state. */
   readonly isViolationExpected: boolean;
   readonly state: ClaimState;

@@ -1,3 +1,4 @@
+import { promiseOf } from '../../explain/check-summary.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
 /** How many claims came out as their store's splitbrain.yaml expects. */
@@ -20,4 +21,10 @@ export function tallyText(claims: readonly ClaimRow[]): string {
   const noun = claims.length === 1 ? 'claim' : 'claims';
   const detail = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
   return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
+}
+
+/** What all claims say that the store is, in a word or two. */
+export function promiseIn(claims: readonly ClaimRow[]): string {
+  const promises = claims.filter((claim) => !claim.isViolationExpected).map(promiseOf);
+  return new Set(promises).size > 1 ? 'consistent' : (promises[0] ?? promiseOf(claims[0] ?? null));
 }

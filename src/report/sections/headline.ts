@@ -8,6 +8,13 @@ export function headline({ verdict, sentence }: Pick<VerdictFile, 'verdict' | 's
   return /^[a-z]+\s/.test(rest) ? rest.charAt(0).toUpperCase() + rest.slice(1) : rest;
 }
 
+/** The headline at the top of a page. A cycle has its sentences in the picture below. */
+export function pageHeadline(verdict: Pick<VerdictFile, 'verdict' | 'sentence' | 'check'>): string {
+  const { kind, anomaly } = verdict.check?.counterexamples[0] ?? {};
+  const hasCycle = anomaly !== undefined && anomaly.cycle.length > 0;
+  return headline(hasCycle ? { ...verdict, sentence: `${kind}: ${anomaly.name}` } : verdict);
+}
+
 /** Whether a text would only repeat the headline. */
 export function isInHeadline(
   text: string,

@@ -23,7 +23,9 @@ export function checkSection(
       ['Result', check.verdict],
       ...(check.guarantee === undefined
         ? ([
-            ['Model', check.model],
+            check.consistency === undefined
+              ? (['Model', check.model] as const)
+              : (['Consistency', check.consistency] as const),
             [
               'Checked',
               `${count(check.operations)} operations on ${countNoun(check.partitions, 'key')}`,

@@ -1,10 +1,12 @@
 import { nodeName } from '../../base/network.ts';
+import { promiseOf } from '../../explain/check-summary.ts';
 import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
-import { headline, isInHeadline } from './headline.ts';
+import { isInHeadline, pageHeadline } from './headline.ts';
 import { countFindings } from './invariants.ts';
 import { nextSteps } from './next-steps.ts';
 import { facts } from './parts.ts';
@@ -26,6 +28,7 @@ const ANSWERS = /^(?:outdated state|answers out of order|wrong answer): /;
 function meaningOf({ verdict, check, reasons }: VerdictFile): string {
   switch (verdict) {
     case 'valid':
+      if (check?.consistency !== undefined) return 'The store kept its promise about transactions.';
       return check?.guarantee === undefined
         ? 'The store behaved like a single correct copy of the data.'
         : 'The nodes did what this workload asks for.';
@@ -33,7 +36,7 @@ function meaningOf({ verdict, check, reasons }: VerdictFile): string {
       if (check?.verdict === 'violation') {
         const who =
           check.guarantee === undefined
-            ? 'a linearizable store never gives'
+            ? `a ${promiseOf(check)} store never gives`
             : 'correct nodes never give';
         return `Clients got answers that ${who}.`;
       }
@@ -161,7 +164,11 @@ export function verdictSection(
   ];
   return h('header', { class: `verdict ${verdict.verdict}` }, [
     h('p', { class: 'kicker' }, [badge(verdict.verdict), h('span', null, meaningOf(verdict))]),
-    h('h1', null, headline(verdict)),
+    h('h1', null, pageHeadline(verdict)),
+    anomalyFigure(
+      verdict.check?.counterexamples[0]?.anomaly,
+      (violation?.related ?? []).map(({ operation }) => operation),
+    ),
     expectedViolation(run, verdict),
     isViolation &&
       h(

@@ -141,7 +141,8 @@ export function violationSection(
   return section(
     'violation',
     'What went wrong',
-    !isInHeadline(explanation, verdict) && h('p', { class: 'explanation' }, explanation),
+    (!isInHeadline(explanation, verdict) || isLongerThanCycle(counterexample)) &&
+      h('p', { class: 'explanation' }, explanation),
     violation === null &&
       h(
         'p',
@@ -157,6 +158,11 @@ export function violationSection(
     around.messages.length > 0 && messageTable(around.messages),
     others.length > 0 && otherViolations(others, names),
   );
+}
+
+/** Whether the explanation says more than the picture of its cycle. */
+function isLongerThanCycle({ explanation, anomaly }: Counterexample): boolean {
+  return !explanation.endsWith(anomaly?.cycle.at(-1)?.reason ?? '');
 }
 
 function logTable(lines: readonly LogLine[], names: Names): Html {

@@ -1,3 +1,4 @@
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type {
   Ability,
@@ -18,6 +19,8 @@ export interface RunConfig {
   readonly cluster: PlaceName;
   readonly nodes: readonly NodeId[];
   readonly workload: string;
+  /** What must hold, if the workload has transactions. */
+  readonly consistency?: Consistency;
   /** The system's own settings. */
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { onlyReads, TXN } from '../../../checker/transactions/steps.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 
@@ -58,7 +59,8 @@ export function phasesOf(
       const none = { okReads: 0, okWrites: 0, fail: 0, info: 0 };
       phases.push({ name: value as PhaseName, startNs: atNs, endNs, ...none });
     } else if (current !== undefined && process !== 'nemesis' && type !== 'invoke') {
-      current[type === 'ok' ? (reads.includes(f) ? 'okReads' : 'okWrites') : type] += 1;
+      const isRead = f === TXN ? onlyReads(value) : reads.includes(f);
+      current[type === 'ok' ? (isRead ? 'okReads' : 'okWrites') : type] += 1;
     }
   }
   return phases;

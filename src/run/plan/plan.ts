@@ -1,4 +1,3 @@
-import { workloadByName } from '../../../workloads/index.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -13,6 +12,7 @@ import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { clientHostOf, type Settings, type System } from '../../systems/system.ts';
 import { type MergedOptions, type RunOptions, withScenario } from '../run-options.ts';
+import { chooseWorkload } from './choose-workload.ts';
 import { type Drawn, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
@@ -48,12 +48,14 @@ export function planRun(given: RunOptions): PlannedRun {
   const nodeCount = nodeCountOf(options, system, random);
   const durationMs = options.durationMs ?? DURATION_MS;
   const { healedMs } = planPhases(durationMs, nameOf('durationMs'));
-  const load = drawLoad(random, nodeCount, healedMs);
+  const work = chooseWorkload(options, system, random);
+  // Transactions need others to conflict with, also on a single node.
+  const load = drawLoad(random, Math.max(nodeCount, work.consistency ? 5 : 1), healedMs);
   const base = {
     seed,
     cluster: system.cluster,
     nodes: Array.from({ length: nodeCount }, (_, i) => i + 1),
-    workload: workloadOf(options, system, random),
+    ...work,
     durationMs,
     concurrency: checkCount(
       nameOf('concurrency'),
@@ -80,7 +82,7 @@ export function planRun(given: RunOptions): PlannedRun {
  * the seed draws the others again.
  */
 function needsOf(
-  { seed, durationMs, nodes, workload, concurrency, rate, keys }: RunConfig,
+  { seed, durationMs, nodes, workload, consistency, concurrency, rate, keys }: RunConfig,
   { settings = {} }: RunOptions,
   { nodeCount }: System,
 ): RunNeeds {
@@ -89,6 +91,7 @@ function needsOf(
     durationMs,
     ...(nodeCount === undefined ? { nodes: nodes.length } : {}),
     ...{ workload, concurrency, rate, keys },
+    ...(consistency && { consistency }),
     ...(Object.keys(settings).length === 0 ? {} : { settings }),
   };
 }
@@ -120,27 +123,6 @@ function nodeCountOf(
   }
   if (nodes === undefined || nodes === nodeCount) return nodeCount;
   throw new UsageError(`${nameOf('nodes')}: ${name} has ${nodeCount} nodes. Remove the option.`);
-}
-
-function workloadOf(
-  { workload, stopOnViolation, nameOf }: MergedOptions,
-  system: System,
-  random: Random,
-): string {
-  if (workload === undefined) return random.fork('workload').pick(system.workloads);
-  const { name, guarantee } = workloadByName(workload);
-  const supported = new Set([...system.workloads, ...(system.workloadsOnRequest ?? [])]);
-  if (!supported.has(name)) {
-    throw new UsageError(
-      `${nameOf('workload')}: ${system.name} does not support '${name}'. It supports ${[...supported].join(', ')}.`,
-    );
-  }
-  if (guarantee !== undefined && stopOnViolation === true) {
-    throw new UsageError(
-      `--stop-on-violation: the workload '${name}' is only checked at the end. Remove the option.`,
-    );
-  }
-  return name;
 }
 
 function chooseSettings(

@@ -1,3 +1,4 @@
+import { promiseOf } from '../../explain/check-summary.ts';
 import { type JunitCase, junitXml } from './junit-xml.ts';
 import type { VerdictFile } from './results.ts';
 
@@ -20,7 +21,7 @@ function verdictCase({
   wallDurationMs,
 }: VerdictFile): JunitCase {
   const seconds = (wallDurationMs ?? 0) / 1000;
-  const one = { className: 'splitbrain', name: check?.guarantee ?? 'linearizable', seconds };
+  const one = { className: 'splitbrain', name: check?.guarantee ?? promiseOf(check), seconds };
   if (verdict === 'valid') return one;
   const problem = { message: sentence, details: reasons.join('\n') };
   return {

@@ -7,7 +7,9 @@ export interface WholeScenario extends Scenario {
   readonly run: Needs;
 }
 
-type Needs = { readonly [K in keyof RunNeeds]-?: Exclude<RunNeeds[K], undefined> };
+type Needs = RunNeeds & {
+  readonly [K in Exclude<keyof RunNeeds, 'consistency'>]: Exclude<RunNeeds[K], undefined>;
+};
 
 /** Makes a scenario simpler in one respect: a list of proposals, the greatest simplification first. */
 export type Reduction = (scenario: WholeScenario) => readonly WholeScenario[];

@@ -131,7 +131,17 @@ function wholeScenario({ system, config, scenario }: PlannedRun): WholeScenario 
   const settings = settingsOf(system, config.settings);
   return {
     ...scenario,
-    run: { seed, durationMs, nodes: nodes.length, workload, concurrency, rate, keys, settings },
+    run: {
+      ...(config.consistency && { consistency: config.consistency }),
+      seed,
+      durationMs,
+      nodes: nodes.length,
+      workload,
+      concurrency,
+      rate,
+      keys,
+      settings,
+    },
   };
 }
 

@@ -1,9 +1,21 @@
-import { check, type HistoryEvent } from '../../../checker/index.ts';
+import {
+  type Consistency,
+  check,
+  checkTransactions,
+  type HistoryEvent,
+} from '../../../checker/index.ts';
 import { type CheckSummary, summaryOf } from '../../explain/check-summary.ts';
 
 /** Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest first. */
-export function checkEvents(events: readonly HistoryEvent[], model: string): CheckSummary {
-  const result = check(events, model, { stopAtViolation: false });
+export function checkEvents(
+  events: readonly HistoryEvent[],
+  model: string,
+  consistency?: Consistency,
+): CheckSummary {
+  const result =
+    consistency === undefined
+      ? check(events, model, { stopAtViolation: false })
+      : checkTransactions(events, { consistency });
   return summaryOf(result, (operation) => answeredAtNs(events, operation));
 }
 

@@ -44,12 +44,14 @@ export function conclude(records: RunRecords): VerdictFile {
   const { check, refusal } = checkHistory(
     history,
     () =>
-      checkGuarantee(history, workload, config.system.nodeNames) ?? checkEvents(history, run.model),
+      checkGuarantee(history, workload, config.system.nodeNames) ??
+      checkEvents(history, run.model, config.consistency),
   );
   const unreadKeys = ofType(observations, 'final reads').at(-1)?.unreadKeys ?? 0;
   const roles = ofType(observations, 'roles').at(-1)?.roles ?? [];
   const misordered = workload.guarantee === undefined ? logOrderProblems(history, reads) : [];
-  const contradicting = wrongAnswersOf(history, check, misordered);
+  // The cycle is the story of transactions.
+  const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
   const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
   const traces = readTraces(records, faults, ending, violatedNs);
   const last = contradicting.at(-1);
@@ -85,7 +87,7 @@ export function conclude(records: RunRecords): VerdictFile {
     failure: end?.failure ?? refusal,
     ending,
     phases,
-    hasReads: reads.length > 0,
+    hasReads: reads.length > 0 || config.consistency !== undefined,
     rounds,
     faults,
     kinds: config.faults,

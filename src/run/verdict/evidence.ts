@@ -9,7 +9,10 @@ export function evidenceIn({
 }: Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons'>): readonly string[] {
   if (verdict !== 'violation') return [];
   const broken = (invariants?.findings ?? []).map(({ invariant }) => invariant);
-  const evidence = [...(check?.verdict === 'violation' ? ['linearizability'] : []), ...broken];
+  const evidence = [
+    ...(check?.verdict === 'violation' ? [check.consistency ?? 'linearizability'] : []),
+    ...broken,
+  ];
   if (evidence.length > 0) return [...new Set(evidence)];
   // Such as `wrong answer` or `no service`.
   const named = reasons.flatMap((reason) => /^([a-z ]+): /.exec(reason)?.[1] ?? []);

@@ -1,5 +1,5 @@
 import { plural } from '../../base/plural.ts';
-import type { CheckSummary } from '../../explain/check-summary.ts';
+import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
 import type { Evidence } from '../../systems/system.ts';
@@ -193,7 +193,7 @@ function cutShort({ how, atNs, ofNs }: Ending, check: CheckSummary | null): stri
   if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
   if (check.guarantee !== undefined) return `${cut}; until then, no answer was wrong`;
   const verb = check.operations === 1 ? 'is' : 'are';
-  return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} linearizable`;
+  return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} ${promiseOf(check)}`;
 }
 
 function effectsOf({ kinds, faults }: RunFacts): Effects {
@@ -232,6 +232,7 @@ function validSentence({ check, faults }: RunFacts): string {
     return `valid: ${guarantee}, after ${plural(operations, 'operation')} ${under}`;
   }
   const verb = operations === 1 ? 'is' : 'are';
-  const what = `${plural(operations, 'operation')} on ${plural(partitions, 'key')} ${verb} linearizable`;
+  const noun = check?.consistency === undefined ? 'operation' : 'transaction';
+  const what = `${plural(operations, noun)} on ${plural(partitions, 'key')} ${verb} ${promiseOf(check)}`;
   return `valid: ${what}, ${under}`;
 }

@@ -1,3 +1,4 @@
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { ComposeProject } from '../../containers/compose-project.ts';
 
 /** What a client may offer besides operations; see `UserClient`. For a command, these are messages. */
@@ -23,6 +24,8 @@ export interface SystemDefinition extends ComposeProject {
     | { readonly command: string; readonly offers: readonly OptionalMessage[] };
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
+  /** If there is one, its clients run transactions. */
+  readonly consistency?: Consistency | undefined;
   /** The values that each setting can have; the first is the default. */
   readonly settings: Readonly<Record<string, readonly string[]>>;
 }

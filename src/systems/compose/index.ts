@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { ComposeCluster } from '../../containers/compose-cluster.ts';
@@ -19,16 +20,18 @@ export { initSystem, type NewSystem } from './init/init-system.ts';
 class WritableCluster extends ComposeCluster {
   readonly #definition: SystemDefinition;
   readonly #settings: Settings;
+  readonly #transacts: boolean;
 
   constructor(config: ClusterConfig, definition: SystemDefinition, clients: UserClientFactory) {
     super(config, definition, clients);
     this.#definition = definition;
     this.#settings = config.settings;
+    this.#transacts = hasTransactions(config.workload);
   }
 
   override async start(): Promise<void> {
     await super.start();
-    const problem = await waitForWrites(this, this.#definition);
+    const problem = await waitForWrites(this, { ...this.#definition, transacts: this.#transacts });
     if (problem === null) return await this.checkClocks();
     const settings = Object.entries(this.#settings).map(([name, value]) => `${name}=${value}`);
     const doctor = forReader.command(
@@ -95,8 +98,9 @@ export async function loadComposeSystem(path: string): Promise<System> {
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
     nodeCount: definition.nodes.length,
     nodeNames: definition.nodes,
-    workloads: ['register'],
-    workloadsOnRequest: ['counter', 'lock'],
+    workloads: [definition.consistency === undefined ? 'register' : 'transactions'],
+    workloadsOnRequest: ['register', 'counter', 'lock', 'transactions'],
+    consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),

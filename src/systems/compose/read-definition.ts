@@ -43,7 +43,7 @@ export function readDefinition(path: string): SystemDefinition {
   const yaml = new YamlFile(definitionFile(path));
   const parsed = file.safeParse(yaml.text, { reportInput: true });
   if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { name, compose, nodes, port, electionTimeout, settings = {} } = parsed.data;
+  const { name, compose, nodes, port, electionTimeout, consistency, settings = {} } = parsed.data;
   const folder = resolve(dirname(yaml.path));
   const composeFile = resolve(folder, compose);
   if (!isFile(composeFile)) throw yaml.error(['compose'], `compose: ${compose} does not exist.`);
@@ -51,7 +51,7 @@ export function readDefinition(path: string): SystemDefinition {
   const client = clientOf(yaml, folder, parsed.data);
   const electionTimeoutMs = durationMsOf(electionTimeout) ?? 0;
   return {
-    ...{ name, folder, composeFile, nodes, client, electionTimeoutMs, settings },
+    ...{ name, folder, composeFile, nodes, client, electionTimeoutMs, consistency, settings },
     port: Number(port),
   };
 }

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+import { hasTransactions, transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -18,7 +20,7 @@ interface Check {
   readonly name: string;
   readonly operation: Invocation;
   /** How the operation must end. */
-  readonly expected: { readonly type: string; readonly value?: number; readonly error?: string };
+  readonly expected: Partial<Completion>;
 }
 
 const CHECKS: readonly Check[] = [
@@ -44,6 +46,21 @@ const CHECKS: readonly Check[] = [
   },
 ];
 
+const TRANSACTION_CHECKS: readonly Check[] = [
+  {
+    name: 'a transaction reads a missing key as empty, and then its own append',
+    operation: transactionOf(['r', 'k1', null], ['append', 'k1', 1], ['r', 'k1', null]),
+    expected: {
+      type: 'ok',
+      value: [
+        ['r', 'k1', []],
+        ['append', 'k1', 1],
+        ['r', 'k1', [1]],
+      ],
+    },
+  },
+];
+
 /**
  * Starts the nodes of a program, and looks whether they do what the protocol says.
  *
@@ -65,9 +82,14 @@ export async function checkProgram(
   try {
     await cluster.start();
     const options = { home: 1, timeoutMs: TIMEOUT_MS, random: new Random(1) };
+    const checks = usesKeys(workload)
+      ? CHECKS
+      : hasTransactions(workload)
+        ? TRANSACTION_CHECKS
+        : [];
     return [
       { ...started, problem: null },
-      ...(usesKeys(workload) ? await checkAnswers(cluster, cluster.session(0, options)) : []),
+      ...(await checkAnswers(cluster, cluster.session(0, options), checks)),
       diskFinding(cluster),
       await leaderFinding(cluster),
     ];
@@ -82,12 +104,13 @@ export async function checkProgram(
 async function checkAnswers(
   cluster: ProgramCluster,
   session: Session,
+  checks: readonly Check[],
 ): Promise<readonly ClientFinding[]> {
   const findings: ClientFinding[] = [];
-  for (const { name, operation, expected } of CHECKS) {
+  for (const { name, operation, expected } of checks) {
     const { node = 1, ...end } = await invoke(session, operation);
-    const isRight = Object.entries(expected).every(
-      ([field, value]) => end[field as keyof typeof end] === value,
+    const isRight = Object.entries(expected).every(([field, value]) =>
+      isDeepStrictEqual(end[field as keyof typeof end], value),
     );
     const problem = isRight ? null : `${cluster.nameOf(node)} answered ${JSON.stringify(end)}`;
     findings.push({ name, problem });

@@ -1,5 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
+import { onlyReads, type Step, TXN } from '../../../checker/transactions/steps.ts';
+import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import { type Completion, type Invocation, NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import { type Body, ERROR_CODES, type ErrorBody, isDefinite, isError } from './messages.ts';
@@ -10,6 +12,8 @@ interface Result {
   readonly field: string;
   readonly isValid: (value: Json | undefined) => boolean;
   readonly example: Json;
+  /** What the history gets instead; undefined if the result does not fit the request. */
+  readonly convert?: (asked: Json, answer: Json | undefined) => Json | undefined;
 }
 
 /** The messages of one operation. Their types are its name, and its name with `_ok`. */
@@ -50,6 +54,22 @@ const COUNTER: Exchanges = {
   read: { fields: () => ({}), result: integerIn('value') },
 };
 
+const TRANSACTIONS: Exchanges = {
+  [TXN]: {
+    fields: ({ value }) => ({
+      txn: (value as readonly Step[]).map(([f, key, element]) => [f, keyOf(String(key)), element]),
+    }),
+    result: {
+      ...listIn('txn'),
+      example: [
+        ['append', 1, 3],
+        ['r', 2, [1, 2]],
+      ],
+      convert: (asked, answer) => answeredSteps(asked, answer, keyOf),
+    },
+  },
+};
+
 /** By workload. All others build on the key-value store. */
 const WORKLOADS: Readonly<Record<string, Exchanges>> = {
   'g-set': {
@@ -60,6 +80,8 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
     broadcast: { fields: ({ value }) => ({ message: value }) },
     read: { fields: () => ({}), result: listIn('messages') },
   },
+  transactions: TRANSACTIONS,
+  'txn-list-append': TRANSACTIONS,
   'g-counter': COUNTER,
   'pn-counter': COUNTER,
   'unique-ids': { generate: { fields: () => ({}), result: anythingIn('id') } },
@@ -100,7 +122,8 @@ export function completionOf(
   if (isError(reply)) return completionOfError(workload, operation, reply);
   const { f, value } = operation;
   const { result } = exchangeOf(workload, operation);
-  const answer = result === undefined ? value : reply[result.field];
+  const given = result === undefined ? value : reply[result.field];
+  const answer = result?.convert === undefined ? given : result.convert(value, given);
   if (reply.type === `${f}_ok` && result?.isValid(answer) !== false) {
     return { type: 'ok', value: answer ?? null };
   }
@@ -133,7 +156,8 @@ function completionOfError(workload: string, operation: Invocation, reply: Error
 
 /** How an operation ended if no reply came, or one that leaves open what happened. */
 export function withoutReply({ f, value }: Invocation, error: string): Completion {
-  return { type: f === 'read' ? 'fail' : 'info', value, error };
+  const isRead = f === TXN ? onlyReads(value) : f === 'read';
+  return { type: isRead ? 'fail' : 'info', value, error };
 }
 
 function exchangeOf(workload: string, { f }: Invocation): Exchange {

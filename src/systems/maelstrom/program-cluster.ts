@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import type { Scheduler, Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError, ProgramError } from '../../base/errors.ts';
@@ -255,7 +256,8 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   /** A key-value store is ready when it accepts a write. Nobody can tell for others. */
   async #waitUntilReady(programs: readonly ProgramNode[]): Promise<string | null> {
     const { workload } = this.#config;
-    return usesKeys(workload) ? await waitForWrite(programs, workload, this.clock) : null;
+    const hasWrites = usesKeys(workload) || hasTransactions(workload);
+    return hasWrites ? await waitForWrite(programs, workload, this.clock) : null;
   }
 
   /** Stops a node in the middle of its work. False if it is not up. */

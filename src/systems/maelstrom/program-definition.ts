@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
 
 /** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
@@ -13,6 +14,8 @@ export interface ProgramDefinition {
   readonly electionTimeoutMs: number;
   /** The values that each setting can have; the first is the default. */
   readonly settings: Readonly<Record<string, readonly string[]>>;
+  /** What it promises about transactions. */
+  readonly consistency?: Consistency | undefined;
 }
 
 export const NODE_COUNT = 3;

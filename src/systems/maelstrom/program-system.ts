@@ -1,3 +1,5 @@
+import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
+import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { environmentOf } from '../../containers/project/environment.ts';
 import { chooseSettings } from '../compose/settings.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../system.ts';
@@ -65,6 +67,9 @@ export async function programSystem(
     nodeNames: nodeNamesOf(nodeCount),
     workloads: isKeyValue ? ['register'] : [workload],
     ...(isKeyValue ? { workloadsOnRequest: KEY_WORKLOADS } : {}),
+    ...(hasTransactions(workload) && {
+      consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
+    }),
     electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),

@@ -37,9 +37,10 @@ export function readProgramDefinition(
   const yaml = new YamlFile(path);
   const parsed = file.safeParse(yaml.text, { reportInput: true });
   if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { name, node, nodes, workload, electionTimeout, settings = {} } = parsed.data;
+  const { name, node, nodes, consistency, electionTimeout, settings = {} } = parsed.data;
+  const { workload = consistency && 'transactions' } = parsed.data;
   return {
-    ...{ name, command: node, nodeCount: Number(nodes), settings },
+    ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
     folder: resolve(dirname(path)),
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
     ...(workload !== undefined && { workload }),

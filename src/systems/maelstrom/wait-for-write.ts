@@ -1,3 +1,4 @@
+import { hasTransactions, transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Scheduler } from '../../base/clock.ts';
 import type { Body } from './messages.ts';
 import { ERROR_CODES, isError } from './messages.ts';
@@ -21,17 +22,20 @@ export async function waitForWrite(
   workload: string,
   clock: Scheduler,
 ): Promise<string | null> {
-  const request = requestOf(workload, { f: 'write', key: KEY, value: 0 });
+  const write = hasTransactions(workload)
+    ? transactionOf(['append', KEY, 0])
+    : { f: 'write', key: KEY, value: 0 };
+  const request = requestOf(workload, write);
   const untilNs = clock.nowNs() + WRITE_TIMEOUT_MS * 1e6;
   const said = new Map<string, string>();
   while (clock.nowNs() < untilNs) {
     for (const program of programs) {
       const reply = await program.ask(request, REPLY_TIMEOUT_MS);
-      if (reply?.type === 'write_ok') return null;
+      if (reply?.type === `${write.f}_ok`) return null;
       if (!program.machine.isUp) return program.describe('ended after the first write');
       if (reply !== null && isError(reply, ERROR_CODES.notSupported)) {
         return (
-          `${program.name} has no 'write'. If your nodes are not a key-value store, name what they do, ` +
+          `${program.name} has no '${write.f}'. If your nodes are not a key-value store, name what they do, ` +
           'as in --workload broadcast.'
         );
       }

@@ -17,12 +17,12 @@ afterAll(() => void server.close());
 /** Replaces some methods of a correct client by wrong ones. */
 type Mistake = (correct: Required<Connection>) => Partial<Connection>;
 
-function check(mistake: Mistake, nodes: readonly ConnectOptions[] = [node]) {
+function check(mistake: Mistake, nodes: readonly ConnectOptions[] = [node], transacts = false) {
   const connect = (options: ConnectOptions): Connection => {
     const correct = connectToStore(options);
     return { ...correct, ...mistake(correct) };
   };
-  return checkClient({ name: 'client.js', connect, close: () => {} }, nodes, 1000);
+  return checkClient({ name: 'client.js', connect, close: () => {} }, nodes, 1000, transacts);
 }
 
 async function problemsOf(mistake: Mistake): Promise<readonly string[]> {
@@ -153,5 +153,44 @@ describe('the check of a client', () => {
     expect(await check(() => ({}), [isFollower, node])).toHaveLength(12);
     const [finding] = await check(() => ({ write: () => definite('read only') }));
     expect(finding?.problem).toBe('no node accepted a write. n1: read only');
+  });
+});
+
+describe('the check of transact', () => {
+  const problemsWith = async (mistake: Mistake) =>
+    (await check(mistake, [node], true)).map(({ problem }) => problem);
+
+  test('finds no problem in a correct client that has nothing else', async () => {
+    expect(await problemsWith(() => ({ read: undefined, write: undefined }) as never)).toEqual([
+      null,
+      null,
+      null,
+      null,
+    ]);
+  });
+
+  test.each<[string, Mistake]>([
+    [
+      'Turn off automatic retries',
+      ({ transact }) => ({ transact: (steps) => retry(() => transact(steps)) }),
+    ],
+    [
+      'Let the error pass',
+      ({ transact }) => ({ transact: (steps) => transact(steps).catch(() => steps) }),
+    ],
+    ['Return all operations', () => ({ transact: async () => {} })],
+    ["a method 'transact'", () => ({ transact: undefined }) as never],
+    // Like BEGIN and COMMIT: only the second answer is dangerous to lose.
+    [
+      'but the transaction committed',
+      ({ transact }) => ({
+        transact: (steps) =>
+          transact([])
+            .then(() => transact(steps))
+            .catch(definite),
+      }),
+    ],
+  ])('says: %s', async (problem, mistake) => {
+    expect((await problemsWith(mistake)).join('\n')).toContain(problem);
   });
 });

@@ -4,6 +4,7 @@ import { messageOf, UsageError } from '../../../base/errors.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
+import { TRANSACTION_CHECKS } from './check-transactions.ts';
 import { Trial } from './trial.ts';
 
 const OPERATION_TIMEOUT_MS = 2000;
@@ -23,22 +24,28 @@ export interface ClientFinding {
  *
  * @param nodes all nodes of a running store
  * @param timeoutMs how long one operation may take
+ * @param transacts whether to check `transact` instead of the other operations
  */
 export async function checkClient(
   client: UserClient,
   nodes: readonly ConnectOptions[],
   timeoutMs: number = OPERATION_TIMEOUT_MS,
+  transacts = false,
 ): Promise<readonly ClientFinding[]> {
-  const found = await findWritable(client, nodes, timeoutMs);
+  const found = await findWritable(client, nodes, timeoutMs, transacts);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
   const { trial } = found;
   const findings: ClientFinding[] = [];
   try {
-    const hasCas = await trial.cas(randomUUID(), 1, 2).then(
-      ({ error }) => error !== NOT_SUPPORTED,
-      () => true,
-    );
-    for (const { name, needsCas, run } of [...ANSWER_CHECKS, ...ERROR_CHECKS]) {
+    const hasCas =
+      !transacts &&
+      (await trial.cas(randomUUID(), 1, 2).then(
+        ({ error }) => error !== NOT_SUPPORTED,
+        () => true,
+      ));
+    for (const { name, needsCas, run } of transacts
+      ? TRANSACTION_CHECKS
+      : [...ANSWER_CHECKS, ...ERROR_CHECKS]) {
       if (needsCas && !hasCas) continue;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
       findings.push({ name, problem });
@@ -56,11 +63,12 @@ async function findWritable(
   client: UserClient,
   nodes: readonly ConnectOptions[],
   timeoutMs: number,
+  transacts: boolean,
 ): Promise<{ readonly trial: Trial } | { readonly problem: string }> {
   const refusals: string[] = [];
   for (const node of nodes) {
     const trial = await Trial.on(client, node, timeoutMs);
-    const write = await trial.write(randomUUID(), 1).catch((error) => {
+    const write = await trial.begin(transacts).catch((error) => {
       return { type: 'fail', error: contractProblem(error) };
     });
     if (write.type === 'ok') return { trial };

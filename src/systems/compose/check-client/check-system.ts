@@ -70,14 +70,15 @@ export async function checkSystem(
   onCluster(cluster);
   try {
     await cluster.start();
-    const problem = await waitForWrites(cluster, definition);
+    const transacts = definition.consistency !== undefined;
+    const problem = await waitForWrites(cluster, { ...definition, transacts });
     if (problem !== null) return [{ name: 'a node accepts writes', problem }];
     const nodes = finder.addresses.map((address) => ({ ...address, settings }));
     const leads = await checkLeads(finder, nodes);
     const state = await checkState(finder, nodes);
     const finishCatching = catchStrayErrors();
     try {
-      const findings = await checkClient(client, nodes);
+      const findings = await checkClient(client, nodes, undefined, transacts);
       const connect = await checkConnect(client, nodes, (i) => isolate(cluster, i + 1));
       return [...findings, connect, finishCatching(), leads, state].filter((each) => each !== null);
     } finally {

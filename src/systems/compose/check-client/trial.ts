@@ -1,8 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
+import { sameJson } from '../../../../checker/history/json.ts';
+import type { Step } from '../../../../checker/transactions/steps.ts';
+import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { ClientSession } from '../client/session.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
+import { anyWrite } from '../client/wait-for-writes.ts';
 import { Wire, type WireState } from './wire.ts';
 
 const POLL_MS = 20;
@@ -14,6 +18,7 @@ export class Trial {
   readonly #wire: Wire;
   readonly #timeoutMs: number;
   #session: ClientSession;
+  #transacts = false;
 
   private constructor(client: UserClient, node: ConnectOptions, wire: Wire, timeoutMs: number) {
     this.#client = client;
@@ -27,7 +32,18 @@ export class Trial {
     return new Trial(client, node, await Wire.to(node.host, node.port), timeoutMs);
   }
 
+  /** The first operation. It decides whether this trial is about transactions. */
+  begin(transacts: boolean): Promise<Completion> {
+    this.#transacts = transacts;
+    return this.#session.invoke(anyWrite(transacts));
+  }
+
+  transact(...steps: readonly Step[]): Promise<Completion> {
+    return this.#session.invoke(transactionOf(...steps));
+  }
+
   read(key: string): Promise<Completion> {
+    if (this.#transacts) return this.transact(['r', key, null]);
     return this.#session.invoke({ f: 'read', key, value: null });
   }
 
@@ -36,10 +52,14 @@ export class Trial {
     const untilMs = performance.now() + this.#timeoutMs;
     for (;;) {
       const read = await this.read(key);
-      const isFinal = read.type !== 'ok' || read.value === expected;
+      const isFinal = read.type !== 'ok' || sameJson(read.value, expected);
       if (isFinal || performance.now() > untilMs) return read;
       await sleep(POLL_MS);
     }
+  }
+
+  readListBack(key: string, expected: readonly number[]): Promise<Completion> {
+    return this.readBack(key, [['r', key, expected]]);
   }
 
   write(key: string, value: Json): Promise<Completion> {
@@ -51,10 +71,15 @@ export class Trial {
   }
 
   /** Does one operation while the connection is disturbed. Later operations use a new connection. */
-  async during(state: WireState, operate: () => Promise<Completion>): Promise<Completion> {
+  async during(
+    state: WireState,
+    operate: () => Promise<Completion>,
+    sparedReplies = 0,
+  ): Promise<Completion> {
     // Most clients connect at their first operation. This one makes sure that they are connected.
     await this.read('splitbrain-check');
     this.#wire.state = state;
+    this.#wire.sparedReplies = sparedReplies;
     try {
       return await operate();
     } finally {

@@ -8,6 +8,8 @@ export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply
 
 /** A proxy to one node on a port of this machine. It can disturb the traffic. */
 export class Wire {
+  /** So many replies still arrive, whatever the state is. */
+  sparedReplies = 0;
   #state: WireState = 'open';
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
@@ -67,8 +69,8 @@ export class Wire {
       else node.write(request);
     });
     node.on('data', (reply) => {
-      if (this.#state === 'open') client.write(reply);
-      else if (this.#state !== 'drop-replies') end();
+      if (this.#state === 'open' || this.sparedReplies-- > 0) return void client.write(reply);
+      if (this.#state !== 'drop-replies') end();
       if (this.#state === 'cut-one-reply') this.state = 'open';
     });
   }

@@ -65,6 +65,7 @@ export class CommandClient implements UserClient {
       cas: async (key, from, to) => {
         return resultOfCas(await request({ type: 'cas', key, from, to }), from);
       },
+      transact: async (txn) => assertSuccess(await request({ type: 'txn', txn })).txn,
       close: () => this.#release(options, process),
     };
   }

@@ -1,4 +1,7 @@
+import { inspect } from 'node:util';
 import type { Json } from '../../../../checker/history/event.ts';
+import { onlyReads, TXN } from '../../../../checker/transactions/steps.ts';
+import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
 import {
   type Completion,
   type Invocation,
@@ -16,6 +19,9 @@ import {
   NoConnectionError,
   type UserClient,
 } from './user-client.ts';
+
+/** Conflicts abort many transactions. Only so many in a row are a reason to leave a connection. */
+const ABORTS_MAX = 8;
 
 export interface ClientSessionOptions {
   readonly client: UserClient;
@@ -35,6 +41,7 @@ export class ClientSession implements Session {
   readonly #options: ClientSessionOptions;
   #node: NodeId;
   #connection: Connection | null = null;
+  #aborts = 0;
 
   constructor(options: ClientSessionOptions) {
     this.#options = options;
@@ -47,12 +54,16 @@ export class ClientSession implements Session {
     this.#options.onRequest(node);
     try {
       const outcome = await this.#attempt(operation);
+      this.#aborts = 0;
       return { ...outcome, node };
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      this.#moveOn(isDefinite(error));
-      const type = operation.f === 'read' || isDefinite(error) ? 'fail' : 'info';
+      const isTransaction = operation.f === TXN;
+      const isRead = isTransaction ? onlyReads(operation.value) : operation.f === 'read';
+      const type = isRead || isDefinite(error) ? 'fail' : 'info';
       const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
+      if (!isTransaction) this.#moveOn(isDefinite(error));
+      else if (!isRefused || ++this.#aborts % ABORTS_MAX === 0) this.#moveOn(false);
       return {
         type,
         value: operation.value,
@@ -72,17 +83,17 @@ export class ClientSession implements Session {
   async #attempt(operation: Invocation): Promise<Completion> {
     const startMs = performance.now();
     const { client, timeoutMs } = this.#options;
-    this.#connection ??= await this.#connect();
+    this.#connection ??= await this.#connect(operation);
     const leftMs = timeoutMs - (performance.now() - startMs);
     return await within(perform(client, this.#connection, operation), leftMs);
   }
 
   /** @throws NoConnectionError if this fails, because then no operation was sent */
-  async #connect(): Promise<Connection> {
+  async #connect({ f }: Invocation): Promise<Connection> {
     const { client, addresses, timeoutMs } = this.#options;
     const address = addresses[this.#node - 1];
     if (address === undefined) throw new Error(`there is no node ${this.#node}`);
-    const connecting = (async () => checkConnection(client, await client.connect(address)))();
+    const connecting = (async () => checkConnection(client, await client.connect(address), f))();
     try {
       return await within(connecting, timeoutMs);
     } catch (error) {
@@ -125,6 +136,15 @@ async function perform(
           'false if the key had another value.',
       );
     }
+    case TXN: {
+      const answer = await connection.transact?.(structuredClone(value));
+      const steps = answeredSteps(value, answer);
+      if (steps !== undefined) return { type: 'ok', value: steps };
+      throw new UsageError(
+        `${client.name}: transact returned ${inspect(answer, { breakLength: Infinity, compact: true })}. Return all ` +
+          "operations in their order, each read with its list of numbers: [['append', 'x', 3], ['r', 'y', [1, 2]]]",
+      );
+    }
     default:
       throw new UsageError(
         `a client of your own has no operation '${f}', only read, write and cas`,
@@ -132,12 +152,16 @@ async function perform(
   }
 }
 
-function checkConnection(client: UserClient, connection: Connection): Connection {
-  const methods = ['read', 'write'] as const;
+function checkConnection(client: UserClient, connection: Connection, f: string): Connection {
+  const methods = f === TXN ? (['transact'] as const) : (['read', 'write'] as const);
   const missing = methods.find((name) => typeof connection?.[name] !== 'function');
   if (missing === undefined) return connection;
+  const fix =
+    typeof connection?.transact === 'function'
+      ? "To test transactions instead, add 'consistency: serializable' to splitbrain.yaml"
+      : `It needs ${methods.join(' and ')}`;
   throw new UsageError(
-    `${client.name}: connect returned no object with a method '${missing}'. It needs read and write.`,
+    `${client.name}: connect returned no object with a method '${missing}'. ${fix}.`,
   );
 }
 

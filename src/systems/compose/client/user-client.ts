@@ -13,6 +13,11 @@ export interface Connection {
   write(key: string, value: Json): Promise<unknown>;
   /** True if the value was swapped, false if it was not `from`. A missing key counts as null. */
   cas?(key: string, from: Json, to: Json): Promise<boolean>;
+  /**
+   * Does these steps in one transaction, and returns them with the lists that were read. A connection that has it
+   * needs none of the methods above.
+   */
+  transact?(steps: Json): Promise<unknown>;
   close?(): unknown;
 }
 

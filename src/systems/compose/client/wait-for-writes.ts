@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
+import type { Invocation } from '../../../../workloads/workload.ts';
 import { Random } from '../../../base/random.ts';
 import type { Cluster, NodeId, Session } from '../../system.ts';
 import type { SystemDefinition } from '../definition.ts';
@@ -16,7 +18,11 @@ const POLL_MS = 100;
  */
 export async function waitForWrites(
   cluster: Cluster,
-  { nodes, port }: Pick<SystemDefinition, 'nodes' | 'port'>,
+  {
+    nodes,
+    port,
+    transacts,
+  }: Pick<SystemDefinition, 'nodes' | 'port'> & { readonly transacts?: boolean },
   timeoutMs: number = TIMEOUT_MS,
 ): Promise<string | null> {
   // Sessions are opened only once. If the client is a command, each session keeps a process until the run ends.
@@ -28,11 +34,7 @@ export async function waitForWrites(
   const untilMs = performance.now() + timeoutMs;
   do {
     for (const [node, session] of sessions) {
-      const { type, error = '' } = await session.invoke({
-        f: 'write',
-        key: randomUUID(),
-        value: 1,
-      });
+      const { type, error = '' } = await session.invoke(anyWrite(transacts === true));
       if (type === 'ok') return null;
       errors.set(node, error);
     }
@@ -40,4 +42,10 @@ export async function waitForWrites(
   } while (performance.now() < untilMs);
   const said = [...errors].map(([node, error]) => `${nodes[node - 1]}: ${error}`);
   return `no node accepted a write on port ${port}. ${said.join('; ')}`;
+}
+
+/** Changes a key that nothing else uses. */
+export function anyWrite(transacts: boolean): Invocation {
+  const key = randomUUID();
+  return transacts ? transactionOf(['append', key, 1]) : { f: 'write', key, value: 1 };
 }

@@ -2,9 +2,11 @@ import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Json } from '../../../../checker/history/event.ts';
+import type { Step } from '../../../../checker/transactions/steps.ts';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
 
 type Request =
+  | { readonly f: 'txn'; readonly steps: Json }
   | { readonly f: 'read'; readonly key: string }
   | { readonly f: 'write'; readonly key: string; readonly value: Json }
   | { readonly f: 'cas'; readonly key: string; readonly from: Json; readonly to: Json };
@@ -12,7 +14,13 @@ type Request =
 /** Starts a correct store on a port of this machine. It reads one JSON request per line, and answers likewise. */
 export async function startStore(): Promise<{ readonly port: number; readonly server: Server }> {
   const values = new Map<string, Json>();
+  const step = ([f, key, element]: Step): Step => {
+    const list = (values.get(String(key)) ?? []) as readonly Json[];
+    if (f === 'append') values.set(String(key), [...list, element]);
+    return [f, key, f === 'r' ? list : element];
+  };
   const answer = (request: Request): Json => {
+    if (request.f === 'txn') return (request.steps as readonly Step[]).map(step);
     const { f, key } = request;
     const value = values.get(key) ?? null;
     if (f === 'read') return value;
@@ -52,6 +60,7 @@ export function connectToStore(options: ConnectOptions): Required<Connection> {
     read: (key) => ask(options, { f: 'read', key }),
     write: (key, value) => ask(options, { f: 'write', key, value }),
     cas: async (key, from, to) => (await ask(options, { f: 'cas', key, from, to })) === true,
+    transact: (steps) => ask(options, { f: 'txn', steps }),
     close: () => {},
   };
 }

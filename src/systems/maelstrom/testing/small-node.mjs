@@ -12,6 +12,7 @@
 //   typed   ends when it is told to compare with something else than a number
 //   service keeps its data in Maelstrom's service lin-kv
 //   stale   each node remembers what it has read, and answers with that: a bug
+//   alone   each node runs transactions on its own data: a bug
 //   dies    ends when it is told to write 13
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,6 +33,12 @@ const print = (line) => process.stdout.write(`${line}\n`);
 const send = (dest, body, src = me) => print(JSON.stringify({ src, dest, body }));
 
 if (has('text')) print('Starting …');
+
+function step([f, key, element]) {
+  if (!Number.isInteger(key)) throw new Error('keys are integers');
+  if (f === 'append') data.set(key, [...(data.get(key) ?? []), element]);
+  return [f, key, f === 'r' ? (data.get(key) ?? null) : element];
+}
 
 function handle({ src, body }) {
   const { type, key, value, from, to, msg_id, in_reply_to } = body;
@@ -61,6 +68,10 @@ function handle({ src, body }) {
   if (type === 'follow') {
     leader = body.leader;
     return;
+  }
+  if (type === 'txn') {
+    if (me !== 'n1' && !has('alone')) return send('n1', body, src);
+    return reply({ type: 'txn_ok', txn: body.txn.map(step) });
   }
   if (has('bcast')) {
     if (type === 'topology') passed.set('neighbours', body.topology[me]);

@@ -1,0 +1,94 @@
+import type { Step } from '../../checker/transactions/steps.ts';
+import { TXN } from '../../checker/transactions/steps.ts';
+import type { Random } from '../../src/base/random.ts';
+import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
+
+const STEPS_MAX = 4;
+/** After so many appends, a new key replaces a key. Some bugs need rows that were just created, others long lists. */
+const APPENDS_PER_KEY = [2, 4, 4, 4, 4, 16];
+/** A key is read once more after so many others were changed, or at the end. That shows appends that a fault lost. */
+const UNCHECKED_MAX = 50;
+
+/** Each read shows the order of all earlier appends to its key, so the check is exact and fast. */
+export const transactions: Workload = {
+  name: 'transactions',
+  describe: 'Clients run transactions that read and append to several lists.',
+  model: 'list-append',
+  needs: 'transact',
+  reads: [],
+  writes: [TXN],
+  generator: (random, { keys }) => new TransactionGenerator(random, keys),
+};
+
+/** The same under the name that Maelstrom uses. */
+export const txnListAppend: Workload = { ...transactions, name: 'txn-list-append' };
+
+export function hasTransactions(workload: string | undefined): boolean {
+  return workload === transactions.name || workload === txnListAppend.name;
+}
+
+export function transactionOf(...steps: readonly Step[]): Invocation {
+  return { f: TXN, value: steps };
+}
+
+interface LiveKey {
+  readonly name: string;
+  appendsLeft: number;
+}
+
+class TransactionGenerator implements Generator {
+  readonly #random: Random;
+  readonly #live: LiveKey[];
+  /** Keys that may have changed and wait for their last read, oldest first; and those whose read is under way. */
+  readonly #unchecked = new Set<string>();
+  readonly #checking = new Set<string>();
+  #keysMade = 0;
+  #appends = 0;
+
+  constructor(random: Random, keys: number) {
+    this.#random = random;
+    this.#live = Array.from({ length: keys }, () => this.#freshKey());
+  }
+
+  next(_process: number, only?: 'reads' | 'writes'): Invocation {
+    const steps = Array.from({ length: 1 + this.#random.int(STEPS_MAX) }, () => this.#step(only));
+    const [oldest] = this.#unchecked;
+    if (oldest !== undefined && this.#unchecked.size > UNCHECKED_MAX && only !== 'writes') {
+      this.#unchecked.delete(oldest);
+      this.#checking.add(oldest);
+      steps.push(['r', oldest, null]);
+    }
+    return transactionOf(...steps);
+  }
+
+  completed({ value }: Invocation, { type }: Completion): void {
+    for (const [f, key] of value as readonly Step[]) {
+      const needsRead =
+        f === 'r' ? this.#checking.delete(String(key)) && type !== 'ok' : type === 'ok';
+      if (needsRead) this.#unchecked.add(String(key));
+    }
+  }
+
+  finalOperations(): readonly Invocation[] {
+    const names = [
+      ...this.#live.map(({ name }) => name),
+      ...[...this.#unchecked].slice(-2 * UNCHECKED_MAX),
+    ];
+    return [...new Set(names)].map((key) => transactionOf(['r', key, null]));
+  }
+
+  #step(only?: 'reads' | 'writes'): Step {
+    // Lower slots are drawn more often, so their keys are hot.
+    const slot = Math.min(this.#random.int(this.#live.length), this.#random.int(this.#live.length));
+    const key = this.#live[slot] as LiveKey;
+    if (only === undefined ? this.#random.chance(50) : only === 'reads')
+      return ['r', key.name, null];
+    key.appendsLeft -= 1;
+    if (key.appendsLeft === 0) this.#live[slot] = this.#freshKey();
+    return ['append', key.name, ++this.#appends];
+  }
+
+  #freshKey(): LiveKey {
+    return { name: `k${++this.#keysMade}`, appendsLeft: this.#random.pick(APPENDS_PER_KEY) };
+  }
+}
