@@ -27,11 +27,12 @@ import { benchReport } from './report/bench-report.ts';
 import { makePictures } from './report/pictures.ts';
 import { benchSim } from './sim/bench-sim.ts';
 import { benchTrackRecord } from './track-record/bench-track-record.ts';
+import { benchTransactions } from './transactions/bench-transactions.ts';
 
 /**
  * The command `npm run bench -- NAME`. `raft`, `snapshots`, `elections`, `restart` and `memory` are
  * in `raft/bench-NAME.ts`; `controls` in `checker/controls.ts`;
- * `mutants`, `nightly`, `nodes`, `recorder`, `report`, `sim` and `track-record` in `NAME/bench-NAME.ts`;
+ * `mutants`, `nightly`, `nodes`, `recorder`, `report`, `sim`, `track-record` and `transactions` in `NAME/bench-NAME.ts`;
  * `pictures` in `report/`.
  *
  * `npm run bench -- checker [--quick | --full | --only SHAPE]` is here. It measures the checker and, if Go is
@@ -64,6 +65,7 @@ async function main(folder: string): Promise<void> {
   }
   if (positionals.join() === 'nodes') return await benchNodes(ROOT, folder, isQuick);
   if (positionals.join() === 'sim') return await benchSim(ROOT, isQuick);
+  if (positionals.join() === 'transactions') return benchTransactions(ROOT, isQuick);
   if (positionals.join() === 'pictures') return await makePictures(ROOT, folder);
   if (positionals.join() === 'report') return await benchReport(ROOT, folder, isQuick);
   if (positionals.join() === 'mutants') return await benchMutants(ROOT, folder, values);
@@ -137,6 +139,7 @@ function printUsage(): void {
     'nodes',
     'sim',
     'report',
+    'transactions',
   ]) {
     process.stderr.write(`       npm run bench -- ${name} [--quick]\n`);
   }

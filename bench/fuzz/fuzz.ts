@@ -2,13 +2,15 @@ import { parseArgs } from 'node:util';
 import { smallPlan } from '../../checker/testing/histories/random-run.ts';
 import type { Tally } from '../../checker/testing/trials/harness.ts';
 import { tryMany } from '../../checker/testing/trials/try-many.ts';
+import { tryTransactions } from '../../checker/transactions/testing/trial.ts';
 import { fuzzFormats } from './fuzz-formats.ts';
 import { fuzzTargets, type Target } from './fuzz-targets.ts';
 
 /**
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
  * the search with brute force on random histories. The targets share the time. `npm run fuzz -- formats` reads
- * random histories in every form. Both stop with exit code 1 at the first mismatch.
+ * random histories in every form, and `transactions` compares their checker with brute force. All stop
+ * with exit code 1 at the first mismatch.
  */
 const BATCH = 2_000;
 const MOST_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];
@@ -16,7 +18,8 @@ const MOST_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];
 const MANY_CRASHES = 70;
 const SHOW_EVERY_MS = 5_000;
 const USAGE = 64;
-const HOW = 'usage: npm run fuzz -- checker|formats [--minutes 10] [--engine NAME] [--seed N]';
+const HOW =
+  'usage: npm run fuzz -- checker|formats|transactions [--minutes 10] [--engine NAME] [--seed N]';
 
 interface Score extends Tally {
   readonly target: Target;
@@ -49,7 +52,7 @@ async function main(): Promise<number> {
   const [what] = positionals;
   if (
     positionals.length !== 1 ||
-    !['checker', 'formats'].includes(what ?? '') ||
+    !['checker', 'formats', 'transactions'].includes(what ?? '') ||
     !(minutes > 0) ||
     !Number.isSafeInteger(seed)
   ) {
@@ -59,7 +62,7 @@ async function main(): Promise<number> {
     const known = [...new Set(all.map(({ engine }) => engine))].join(', ');
     return fail(`no engine is called '${values.engine}'; expected one of ${known}`, USAGE);
   }
-  if (what === 'formats') return sayFormats(seed, minutes);
+  if (what === 'formats' || what === 'transactions') return sayCount(what, seed, minutes);
   say(`${targets.length} targets, ${minutes} minutes, seed ${seed}\n`);
   try {
     showAll(run(targets, seed, minutes * 60_000));
@@ -69,10 +72,22 @@ async function main(): Promise<number> {
   }
 }
 
-async function sayFormats(seed: number, minutes: number): Promise<number> {
+function fuzzTransactions(firstSeed: number, forMs: number): number {
+  const endMs = performance.now() + forMs;
+  let count = 0;
+  while (performance.now() < endMs) tryTransactions(firstSeed + count++);
+  return count;
+}
+
+async function sayCount(
+  what: 'formats' | 'transactions',
+  seed: number,
+  minutes: number,
+): Promise<number> {
+  const fuzz = what === 'formats' ? fuzzFormats : fuzzTransactions;
   try {
-    say(`formats, ${minutes} minutes, seed ${seed}\n`);
-    say(`${await fuzzFormats(seed, minutes * 60_000)} histories, no mismatch\n`);
+    say(`${what}, ${minutes} minutes, seed ${seed}\n`);
+    say(`${await fuzz(seed, minutes * 60_000)} histories, no mismatch\n`);
     return 0;
   } catch (error) {
     return fail(`MISMATCH: ${error instanceof Error ? error.message : String(error)}`, 1);

@@ -10,7 +10,7 @@ const SEEDS = 10;
 
 /**
  * `npm run bench -- track-record [--quick] [--only etcd#20418]`: looks for known bugs in releases of other stores that have them,
- * and in releases that do not, with ten seeds each. Takes about 40 minutes, and writes its page after
+ * and in releases that do not, with up to ten seeds each. Takes about an hour, and writes its page after
  * each run. Runs that are in `results/benchmarks/track-record.json` are not repeated: delete it to measure again.
  * With `--quick`, it makes one run of each release and writes no page.
  */
@@ -19,11 +19,11 @@ export async function benchTrackRecord(
   folder: string,
   { isQuick, only }: { readonly isQuick: boolean; readonly only?: string | undefined },
 ): Promise<void> {
-  const bugs = BUGS.filter(({ id }) => only === undefined || only === id);
+  const bugs = BUGS.filter(({ id }) => only === undefined || id.startsWith(only));
   const runs = isQuick ? [] : [...earlierRuns(root)];
   for (const { program } of bugs) if (program !== undefined) buildProgram(join(root, program));
   for (let seed = 1; seed <= (isQuick ? 1 : SEEDS); seed++) {
-    for (const bug of bugs) {
+    for (const bug of bugs.filter(({ seeds = SEEDS }) => seed <= seeds)) {
       for (const release of [bug.brokenRelease, bug.fixedRelease]) {
         const isDone = (run: TrackedRun) =>
           run.bug === bug.id && run.release === release && run.seed === seed;
@@ -57,10 +57,10 @@ function publish(root: string, runs: readonly TrackedRun[]): void {
     title: 'Known bugs that splitbrain finds',
     command: 'npm run bench -- track-record',
     other:
-      'unmodified releases, etcd in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
+      'unmodified releases, etcd and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
     intro: `Each bug has a scenario, a file
 that says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is
-fixed. A run lasts at most as long as the scenario says, and ends when a violation is found.`,
+fixed; if there is none, on the same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found.`,
     body: bodyOf(runs),
     data: { runs },
   });

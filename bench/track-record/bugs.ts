@@ -2,24 +2,27 @@
 export interface KnownBug {
   /** The name that its project uses. */
   readonly id: string;
+  /** Its report, or a page of ours that says what is known. */
   readonly url: string;
   readonly what: string;
+  /** For `run`; or a script (`.js`) that prints a history, which must be serializable. */
   readonly scenario: string;
-  /** The options of `run` that choose a release. */
+  /** The options that choose a release. */
   optionsOf(release: string): readonly string[];
   /** What has to be built first: a folder with a program in Go, as WebAssembly. */
   readonly program?: string;
   readonly brokenRelease: string;
   readonly fixedRelease: string;
-  /** In how many of ten runs it should be found. */
-  readonly target: number;
+  /** How many runs each release gets. Default: 10 */
+  readonly seeds?: number;
 }
 
 const ETCD = 'examples/etcd';
 const HASHICORP_RAFT = 'examples/hashicorp-raft';
+const POSTGRES = 'examples/postgres';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
 
-const etcd = (system: string) => (release: string) => [
+const releaseOf = (system: string) => (release: string) => [
   '--system',
   system,
   '--set',
@@ -31,21 +34,19 @@ export const BUGS: readonly KnownBug[] = [
     id: 'etcd#20418',
     url: 'https://github.com/etcd-io/etcd/issues/20418',
     what: 'after a leader was frozen, it answers linearizable reads with old data',
-    optionsOf: etcd(ETCD),
+    optionsOf: releaseOf(ETCD),
     scenario: `${ETCD}/track-record/20418-stale-reads.yaml`,
     brokenRelease: 'v3.6.8',
     fixedRelease: 'v3.6.12',
-    target: 8,
   },
   {
     id: 'etcd#13766',
     url: 'https://github.com/etcd-io/etcd/issues/13766',
     what: 'a member that crashes under load loses a write that the others have',
-    optionsOf: etcd(`${ETCD}/under-load`),
+    optionsOf: releaseOf(`${ETCD}/under-load`),
     scenario: `${ETCD}/track-record/13766-lost-writes.yaml`,
     brokenRelease: 'v3.5.0',
     fixedRelease: 'v3.6.12',
-    target: 5,
   },
   {
     id: 'hashicorp/raft#695',
@@ -60,6 +61,39 @@ export const BUGS: readonly KnownBug[] = [
     brokenRelease: 'v1.7.3',
     // The library has no release without the bug.
     fixedRelease: IN_ORDER,
-    target: 8,
+  },
+  {
+    id: 'PostgreSQL 12.3',
+    url: 'https://jepsen.io/analyses/postgresql-12.3',
+    what: 'SERIALIZABLE misses a conflict on a row that was just inserted and updated',
+    optionsOf: releaseOf(POSTGRES),
+    scenario: `${POSTGRES}/track-record/contention.yaml`,
+    brokenRelease: '12.3',
+    fixedRelease: '15.18',
+    seeds: 5,
+  },
+  {
+    id: 'PostgreSQL 18.6 in fixed steps',
+    url: `../../${POSTGRES}/track-record/README.md`,
+    what: 'SERIALIZABLE commits a write skew if 1,500 other transactions commit meanwhile',
+    optionsOf: (release) => ['18.6', release === '18.6' ? '1500' : '1000'],
+    scenario: `${POSTGRES}/track-record/write-skew.js`,
+    brokenRelease: '18.6',
+    // No release without the bug is known.
+    fixedRelease: '18.6 with only 1,000 others',
+    seeds: 5,
+  },
+  {
+    id: 'PostgreSQL 18.6 under load',
+    url: `../../${POSTGRES}/track-record/README.md`,
+    what: 'the same bug, with random transactions beside up to 5,000 unrelated ones a second',
+    optionsOf: (release) => [
+      ...releaseOf(`${POSTGRES}/under-load`)('18.6'),
+      ...(release === '18.6' ? [] : ['--set', 'others=read-committed']),
+    ],
+    scenario: `${POSTGRES}/track-record/contention.yaml`,
+    brokenRelease: '18.6',
+    fixedRelease: '18.6 with the others READ COMMITTED',
+    seeds: 5,
   },
 ];

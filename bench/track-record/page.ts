@@ -1,7 +1,7 @@
 import { plural } from '../../src/base/plural.ts';
 import { median } from '../checker/measure.ts';
 import { BUGS, type KnownBug } from './bugs.ts';
-import { argumentsOf, type TrackedRun } from './run-bug.ts';
+import { commandOf, type TrackedRun } from './run-bug.ts';
 
 const HEAD = ['bug', 'release', 'found in', 'time until found', 'fixed release', 'stayed valid in'];
 
@@ -49,7 +49,7 @@ function sectionOf(bug: KnownBug, runs: readonly TrackedRun[]): string {
   const example = all.find(({ verdict }) => verdict === 'violation');
   const lines = [
     `## ${bug.id}`,
-    `\`\`\`sh\nnpx splitbrain ${argumentsOf(bug, bug.brokenRelease).join(' ')}\n\`\`\``,
+    `\`\`\`sh\n${commandOf(bug, bug.brokenRelease)}\n\`\`\``,
     ...(example === undefined
       ? []
       : [`Seed ${example.seed} found, for example:\n\n> ${example.sentence}`]),

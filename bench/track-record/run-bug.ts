@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { checkTransactions, type RecordedEvent } from '../../checker/index.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { runCommand } from '../run-command.ts';
 import type { KnownBug } from './bugs.ts';
@@ -15,8 +17,33 @@ export interface TrackedRun {
   readonly foundS: number | null;
 }
 
-/** The command that a user would type, without `npx splitbrain`. */
-export function argumentsOf(bug: KnownBug, release: string): readonly string[] {
+/** The command that a user would type. */
+export function commandOf(bug: KnownBug, release: string): string {
+  return isScript(bug)
+    ? `node ${bug.scenario} ${bug.optionsOf(release).join(' ')} | npx splitbrain check - --consistency serializable`
+    : `npx splitbrain ${argumentsOf(bug, release).join(' ')}`;
+}
+
+function isScript({ scenario }: KnownBug): boolean {
+  return scenario.endsWith('.js');
+}
+
+function runScript(root: string, bug: KnownBug, release: string) {
+  const words = [bug.scenario, ...bug.optionsOf(release)];
+  const lines = execFileSync(process.execPath, words, { cwd: root, encoding: 'utf8' });
+  const events = lines
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as RecordedEvent);
+  const { verdict, counterexample } = checkTransactions(events, { consistency: 'serializable' });
+  return {
+    verdict,
+    sentence: `${verdict}: ${counterexample?.explanation ?? 'no anomaly'}`,
+    foundS: counterexample && Math.round((events.at(-1)?.time ?? 0) / 1e9),
+  };
+}
+
+function argumentsOf(bug: KnownBug, release: string): readonly string[] {
   return ['run', ...bug.optionsOf(release), '--scenario', bug.scenario];
 }
 
@@ -32,6 +59,8 @@ export async function runBug(
   release: string,
   seed: number,
 ): Promise<TrackedRun> {
+  if (isScript(bug))
+    return { bug: bug.id, release, seed, rounds: 1, ...runScript(root, bug, release) };
   const options = ['--seed', `${seed}`, '--stop-on-violation', '--results', results];
   const { verdict, sentence, rounds, stream, check } = await runCommand(root, [
     // The shell would remove the quotes.

@@ -1,0 +1,47 @@
+import { type Consistency, checkTransactions, paired } from '../../checker/index.ts';
+import { Chance } from '../../checker/testing/histories/chance.ts';
+import { toyHistory } from '../../checker/transactions/testing/toy-database.ts';
+import { median } from '../checker/measure.ts';
+
+/** `node measure.js CASE`: checks one history in a process of its own, and prints a `Measured`. */
+
+export interface Case {
+  readonly transactions: number;
+  readonly hasRegisters: boolean;
+  readonly consistency: Consistency;
+  /** How many commits old the snapshots of readers may be. */
+  readonly lag: number;
+}
+
+export interface Measured {
+  readonly verdict: string;
+  /** CPU time of all threads: of the first check, and the median of later ones. */
+  readonly firstMs: number;
+  readonly laterMs: number;
+  /** The peak of the process before the first check, and until its end. */
+  readonly historyMb: number;
+  readonly memoryMb: number;
+}
+
+const { transactions, hasRegisters, consistency, lag } = JSON.parse(process.argv[2] ?? '') as Case;
+const history = paired(
+  toyHistory(new Chance(1), {
+    ...{ transactions, clients: 20, keys: 10, writesPerKey: 16, unknownPercent: 0 },
+    ...{ isRegister: () => hasRegisters, lag, lagging: 'readers' },
+  }),
+);
+
+function timeCheck(): { readonly verdict: string; readonly ms: number } {
+  const before = process.cpuUsage();
+  const { verdict } = checkTransactions(history, { consistency });
+  const { user, system } = process.cpuUsage(before);
+  return { verdict, ms: Math.round((user + system) / 1000) };
+}
+
+const peakMb = () => Math.round((process.resourceUsage().maxRSS * 1024) / 1e6);
+const historyMb = peakMb();
+const { verdict, ms: firstMs } = timeCheck();
+const memoryMb = peakMb();
+const later = Array.from({ length: Math.ceil(300_000 / transactions) }, () => timeCheck().ms);
+const measured: Measured = { verdict, firstMs, laterMs: median(later), historyMb, memoryMb };
+process.stdout.write(JSON.stringify(measured));

@@ -1,0 +1,12 @@
+name: postgres-under-load
+compose: compose.yaml
+nodes: [postgres]
+port: 5432
+client: ../client.js
+consistency: serializable
+settings:
+  # The compose file uses it as the tag of the image.
+  version: ['18.6', '15.18']
+  isolation: [serializable]
+  # The isolation level of the unrelated transactions.
+  others: [serializable, read-committed]
