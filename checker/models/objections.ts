@@ -36,7 +36,7 @@ export function unexpectedArgument({ f, input, output, outcome }: Operation): st
 }
 
 const SEVERAL =
-  'this model checks operations on one object at a time, not on several. For those, see docs/check-transactions.md, or write a model of your own: docs/write-a-model.md';
+  'this model checks operations on one object at a time, not on several. For those, pass --consistency (docs/check-transactions.md), or write a model of your own: docs/write-a-model.md';
 
 /** A write of several objects, as a transaction: `[["w",1,5],["w",2,6]]`. */
 export function severalAtOnce({ f, input }: Operation): string | null {

@@ -32,7 +32,7 @@ export const OF_READS = {
   'intermediate read (G1b)': 'An application can see the work of a transaction half done.',
   'dirty write (G0)': 'The writes of a transaction are not applied together and in order.',
   'unwritten value':
-    'The database returns data that nobody wrote, or it was not empty when the test began.',
+    'The database returns data that nobody wrote, or it was not empty when the test began (see --initial-value).',
   'duplicate append': 'A write can be applied twice, for example after a retry.',
   'incompatible orders':
     'Clients see different pasts of one key: committed writes were lost, or copies have diverged.',
@@ -47,6 +47,8 @@ const OF_CYCLES = {
     'Transactions depend on each other’s writes, so one used data that was not committed yet.',
   'reordered transactions':
     'A transaction can take effect before another one that had finished before it began.',
+  'lost write':
+    'A committed write is in no read, although later writes to its key go on. It is lost, or takes effect late.',
   'lost update':
     'A transaction changes a key without seeing another change of it. Of two increments of a counter, one would be lost.',
   'stale read':
@@ -60,12 +62,20 @@ const OF_CYCLES = {
     'Several transactions miss each other’s writes, so they see or leave data that no serial execution would.',
 } as const;
 
-/** The usual name of a cycle, with its class as Elle spells it. */
-export function nameCycle(edges: readonly Edge[]): Omit<Anomaly, 'cycle'> {
+/**
+ * The usual name of a cycle, with its class as Elle spells it.
+ *
+ * @param hasUnreadAppend whether an append comes last only because no read has it
+ */
+export function nameCycle(
+  edges: readonly Edge[],
+  hasUnreadAppend: boolean,
+): Omit<Anomaly, 'cycle'> {
   const kinds = edges.map(({ kind }) => kind);
   const order = (['realtime', 'process'] as const).find((kind) => kinds.includes(kind));
   const type = classOf(kinds);
-  const name = commonName(edges, type, order !== undefined);
+  const isLost = hasUnreadAppend && order !== undefined && type === 'G0';
+  const name = isLost ? 'lost write' : commonName(edges, type, order !== undefined);
   const code = name === 'lost update' ? 'P4' : [type, order ?? []].flat().join('-');
   return { name: `${name} (${code})`, meaning: OF_CYCLES[name] };
 }

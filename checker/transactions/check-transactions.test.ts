@@ -13,6 +13,8 @@ const all = (text: string) =>
 
 test.each([
   ['x+1 | x?[]', 'strict-serializable', 'stale read (G-single-realtime)'],
+  ['x+1 | x+2 | x?[2]', 'strict-serializable', 'lost write (G0-realtime)'],
+  ['x+1 | x+2 | x?[2,1]', 'strict-serializable', 'reordered transactions (G0-realtime)'],
   ['x?[] y+1 | y?[] x+1', 'serializable', 'write skew (G2-item)'],
   ['x?null y=1 | y?null x=1', 'serializable', 'write skew (G2-item)'],
   ['x?[] x+1 | x?[] x+2', 'snapshot-isolation', 'lost update (P4)'],
@@ -51,7 +53,7 @@ describe('an explanation', () => {
 
   test('says if no read shows the order of two writes', () => {
     expect(explained('x=1 | x=2 | x?1')).toBe(
-      'stale read (G-single-realtime): T4 read 1 from x, which is older than the 2 that T2 wrote. T2 was answered before T4 began. ' +
+      'stale read (G-single-realtime): T4 read 1 from x; suppose that T2 later replaced it by 2. T2 was answered before T4 began. ' +
         'Any other order of the writes also leads to a cycle, among T0, T2, T4.',
     );
   });
@@ -134,4 +136,20 @@ test('a recorder records transact, and toBeSerializable checks it', () => {
   expect(() => expect(recorder).toBeSerializable({ consistency: 'strict-serializable' })).toThrow(
     'not strictly serializable: stale read',
   );
+});
+
+test('an ok that contradicts its invoke is refused', () => {
+  const events = [...transactionsOf('x+1').slice(0, 1), ...transactionsOf('y+1').slice(1)];
+  expect(() => checkTransactions(events)).toThrow('expected the ok to repeat ["append","x",1]');
+});
+
+test('keys of events are independent sets, unless they only name a key of their transaction', () => {
+  const verdictWith = (...keys: string[]) =>
+    checkTransactions(
+      transactionsOf('x+1 y+1', 'y?[]').map((event, at) => ({
+        ...event,
+        key: keys[at >> 1] ?? '',
+      })),
+    ).verdict;
+  expect([verdictWith('a', 'b'), verdictWith('x', 'y')]).toEqual(['valid', 'violation']);
 });

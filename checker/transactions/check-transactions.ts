@@ -4,10 +4,11 @@ import { type History, paired } from '../history/operations.ts';
 import { FAIL, OK } from '../history/table/outcomes.ts';
 import type { Counterexample } from '../result.ts';
 import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY } from './consistency.ts';
-import { type Decision, decide, findWitnesses } from './decide.ts';
+import { type Decision, decide } from './decide.ts';
 import { type Explained, Explainer } from './explain.ts';
 import type { TransactionResult } from './result.ts';
 import { Transactions } from './transactions.ts';
+import { findWitnesses } from './versions/witnesses.ts';
 
 /** The time limit is for the search that registers and snapshot isolation can need. All else takes linear time. */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
@@ -41,7 +42,7 @@ export function checkTransactions(
   const startMs = nowMs();
   const transactions = new Transactions(paired(history).table, initialValue);
   const witnesses = findWitnesses(transactions);
-  const isSilent = countOf(transactions, OK) === 0;
+  const isSilent = countOf(transactions, OK) === 0 || transactions.keys.length === 0;
   const levels = wanted === 'all' ? CONSISTENCIES : [wanted];
   const decisions: Decision[] = [];
   for (const [at, level] of levels.entries()) {

@@ -1,4 +1,4 @@
-import { INFO, OK } from '../history/table/outcomes.ts';
+import { OK } from '../history/table/outcomes.ts';
 import { valueText } from '../history/text.ts';
 import type { Finding } from './anomalies.ts';
 import { type Consistency, isAtLeast } from './consistency.ts';
@@ -28,29 +28,8 @@ export type Decision =
 const LATE =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
-/**
- * A transaction with an unknown outcome has committed if somebody read one of its writes. Otherwise the history is
- * easiest to explain without it.
- *
- * @returns such a reader, by the row of the writer
- */
-export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
-  const { table, firstSteps, keyNumbers } = history;
-  const keys = new Set<number>();
-  for (let row = 0; row < table.length; row++) {
-    if (table.outcomes[row] !== INFO) continue;
-    for (const key of keyNumbers.subarray(firstSteps[row], firstSteps[row + 1])) keys.add(key);
-  }
-  const witnesses = new Map<number, number>();
-  for (const key of keys) {
-    const writes = new Writes(history, key);
-    if (writes.repeated === undefined) addReads(writes, false);
-    for (const { row, seenBy } of writes.versions) {
-      if (seenBy >= 0 && table.outcomes[row] === INFO) witnesses.set(row, seenBy);
-    }
-  }
-  return witnesses;
-}
+/** How often more writers are freed from the order of time, before all are. */
+const RELAXATIONS_MAX = 6;
 
 /** @throws Error if the order that was found does not replay, which is a bug in this checker */
 export function decide(
@@ -60,20 +39,28 @@ export function decide(
   hasTime: () => boolean,
 ): Decision {
   const hasSearch = consistency === 'snapshot-isolation' || history.model === 'rw-register';
-  const attempt = (timed: Timed) => decideWith(history, witnesses, { consistency, timed, hasTime });
-  if (consistency === 'strict-serializable') return attempt('all');
-  if (!hasSearch || consistency === 'read-committed') return attempt('none');
+  const attempt = (timed: Uint8Array | null) =>
+    decideWith(history, witnesses, { consistency, timed, hasTime });
+  if (!hasSearch || consistency === 'strict-serializable' || consistency === 'read-committed')
+    return attempt(null);
   // Most databases commit writes in the order of time, promised or not. To assume it spares most of the search.
-  const quick = attempt('writers');
-  return quick.verdict === 'valid' ? quick : attempt('none');
+  const timed = new Uint8Array(history.table.length);
+  for (const [step, kind] of history.kinds.entries())
+    if (kind !== READ) timed[history.rows[step] as number] = 1;
+  for (let round = 0; round < RELAXATIONS_MAX; round++) {
+    const decision = attempt(timed);
+    if (decision.verdict !== 'violation' || !('edges' in decision.finding)) return decision;
+    const edges = [...decision.finding.edges, ...decision.finding.support];
+    if (edges.every(({ kind }) => kind !== 'realtime')) return decision;
+    for (const { from } of edges) timed[from] = 0;
+  }
+  return attempt(null);
 }
-
-/** The transactions that must commit in the order of time. */
-type Timed = 'all' | 'writers' | 'none';
 
 interface Attempt {
   readonly consistency: Consistency;
-  readonly timed: Timed;
+  /** By row: 1 if it is assumed to commit in the order of time. An attempt clears those that are on a cycle. */
+  readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
 }
 
@@ -82,7 +69,7 @@ function decideWith(
   witnesses: ReadonlyMap<number, number>,
   attempt: Attempt,
 ): Decision {
-  const { consistency, hasTime } = attempt;
+  const { consistency, timed, hasTime } = attempt;
   const { table, keys } = history;
   const committed = table.outcomes
     .subarray(0, table.length)
@@ -97,6 +84,7 @@ function decideWith(
   const byReturn = addTimes(graph, history, committed, attempt);
   const { order: nodes, tangles, hasCycle } = findComponents(graph, byReturn);
   if (hasCycle) {
+    timed?.set(timed.map((isTimed, row) => (tangles[row] === 0 ? isTimed : 0)));
     const edges = graph.describe(shortestCycle(graph, tangles, byReturn));
     return { verdict: 'violation', finding: { edges, support: [] } };
   }
@@ -128,7 +116,7 @@ function addKeys(
   for (let key = 0; key < history.keys.length; key++) {
     const writes = new Writes(history, key);
     if (writes.repeated !== undefined) {
-      doubt ??= `${writes.keyName} gets the value ${valueText(writes.repeated)} more than once, so reads do not tell who wrote it; write each value only once`;
+      doubt ??= `${writes.keyName} gets the value ${valueText(writes.repeated)} more than once${writes.isList ? '' : ' (its initial value counts)'}, so reads do not tell who wrote it; write each value only once`;
       continue;
     }
     const finding = addReads(writes, hasSnapshots);
@@ -148,18 +136,18 @@ function addTimes(
   committed: Uint8Array,
   { consistency, timed }: Attempt,
 ): Int32Array {
-  const { table, kinds, firstSteps } = history;
+  const { table } = history;
+  const isStrict = consistency === 'strict-serializable';
   const byCall = select(
     new Int32Array(table.length).map((_, row) => row),
     (row) => committed[row] === 1,
   );
   const byReturn = sortRows(byCall, table.returnsAt);
   if (isAtLeast(consistency, 'strong-session-serializable'))
-    addProcessEdges(graph, table, byCall, timed === 'all');
-  const writes = (row: number) =>
-    kinds.subarray(firstSteps[row], firstSteps[row + 1]).some((kind) => kind !== READ);
-  if (timed === 'all') addRealTimeEdges(graph, table, byCall, byReturn);
-  if (timed === 'writers')
-    addRealTimeEdges(graph, table, select(byCall, writes), select(byReturn, writes));
+    addProcessEdges(graph, table, byCall, isStrict);
+  const isTimed = (row: number) => timed?.[row] === 1;
+  if (isStrict) addRealTimeEdges(graph, table, byCall, byReturn);
+  else if (timed !== null)
+    addRealTimeEdges(graph, table, select(byCall, isTimed), select(byReturn, isTimed));
   return byReturn;
 }

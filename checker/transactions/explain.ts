@@ -72,7 +72,13 @@ export class Explainer {
           : rows.map((row) => history.nameOf(row)).join(', ');
       sentences.push(`Any other order of the writes also leads to a cycle, among ${names}.`);
     }
-    const anomaly = { ...nameCycle(edges), cycle };
+    const anomaly = {
+      ...nameCycle(
+        edges,
+        edges.some((edge) => this.#isUnread(edge)),
+      ),
+      cycle,
+    };
     return { anomaly, explanation: `${anomaly.name}: ${sentences.join(' ')}`, rows };
   }
 
@@ -107,15 +113,28 @@ export class Explainer {
     const verb = isList ? 'appended' : 'wrote';
     if (edge.kind === 'wr') return `${from} ${verb} ${early} to ${key}, and ${to} read it.`;
     if (edge.kind === 'ww') {
-      const shown =
-        isList && !edge.isInferred
-          ? `, as a read by ${history.nameOf(readerOf(writes, edge))} shows`
-          : '';
-      return `${from} ${verb} ${early} to ${key} before ${to} ${verb} ${late}${shown}.`;
+      const order = `${from} ${verb} ${early} to ${key} before ${to} ${verb} ${late}`;
+      if (edge.isInferred) return `Suppose that ${order}.`;
+      if (!isList) return `${order}.`;
+      const reader = history.nameOf(readerOf(writes, edge));
+      if (!this.#isUnread(edge) || reader === to) return `${order}, as a read by ${reader} shows.`;
+      const missing = `without the ${late} that ${to} appended`;
+      return reader === from
+        ? `${from} read ${key} ${missing}, and appended ${early} itself.`
+        : `${from} appended ${early} to ${key}, and ${reader} read that ${missing}, which no other transaction ever read.`;
     }
     if (isList) return `${from} read ${key} without the ${late} that ${to} appended.`;
     const read = valueText(versionReadBy(writes, edge.from).values.at(-1));
+    if (edge.isInferred)
+      return `${from} read ${read} from ${key}; suppose that ${to} later replaced it by ${late}.`;
     return `${from} read ${read} from ${key}, which is older than the ${late} that ${to} wrote.`;
+  }
+
+  /** Whether an edge leads to an append that is in no read, so that it can only come after all that are. */
+  #isUnread({ kind, key, to, isInferred }: Edge): boolean {
+    if (kind !== 'ww' || isInferred) return false;
+    const writes = this.#writesOf(key);
+    return writes.isList && writes.versionBy(to)?.seenBy === -1;
   }
 
   /** The transactions whose answers prove an edge. */
@@ -146,10 +165,12 @@ export class Explainer {
   }
 }
 
-/** Who read the first of two appends without the second before it. If nobody did, its writer has read the list. */
-function readerOf(writes: Writes, { from }: Edge): number {
-  const { seenBy } = writes.versionBy(from) as Version;
-  return seenBy < 0 ? from : seenBy;
+/** Who read both appends, or else the first. If nobody did, the first writer has read the list. */
+function readerOf(writes: Writes, { from, to }: Edge): number {
+  return (
+    [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??
+    from
+  );
 }
 
 function versionReadBy({ initial, versions }: Writes, row: number): Version {

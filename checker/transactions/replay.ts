@@ -129,7 +129,10 @@ class Database {
   #canRead(key: number, read: Json, hidden: number, own: number): boolean {
     const { keys, initialValue } = this.#history;
     const { kind } = keys[key] as Key;
-    if (kind === APPEND || (kind === READ && sameJson(read, []))) {
+    if (
+      kind === APPEND ||
+      (kind === READ && (read === null ? this.#history.hasLists : sameJson(read, [])))
+    ) {
       return this.#canReadList(key, read ?? [], hidden, own);
     }
     const start = this.#starts[key] as number;

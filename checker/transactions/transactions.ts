@@ -1,11 +1,11 @@
 import type { Json } from '../history/event.ts';
 import { HistoryError } from '../history/history-error.ts';
-import { isList, type JsonKey, jsonKey, nameOf } from '../history/json.ts';
+import { isList, type JsonKey, jsonKey, nameOf, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { OK } from '../history/table/outcomes.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { keyText, valueText } from '../history/text.ts';
-import { kindOf, READ, type Step, WRITE } from './steps.ts';
+import { APPEND, areSteps, kindOf, READ, type Step, WRITE } from './steps.ts';
 
 const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
@@ -36,6 +36,8 @@ export class Transactions {
   readonly values: Json[];
   /** The next step on the same key; -1 after the last. */
   readonly nextOfKey: Int32Array;
+  readonly hasLists: boolean;
+  readonly #areKeysSets: boolean;
   #count = 0;
 
   /** @throws HistoryError if an operation is no transaction */
@@ -50,12 +52,25 @@ export class Transactions {
     this.kinds = new Uint8Array(most);
     this.values = new Array(most);
     this.nextOfKey = new Int32Array(most).fill(-1);
+    this.#areKeysSets = !this.#areKeysLabels();
     const numbers = new Map<JsonKey, number>();
     for (let row = 0; row < table.length; row++) {
       const operation = table.at(row);
       for (const step of this.#stepsOf(operation, row)) this.#add(row, operation, step, numbers);
       this.firstSteps[row + 1] = this.#count;
     }
+    this.hasLists = this.keys.some(({ kind }) => kind === APPEND);
+  }
+
+  /** With jepsen.independent, each key of the events has a set of keys. Others only note a key that the transaction uses. */
+  #areKeysLabels(): boolean {
+    for (let row = 0; row < this.table.length; row++) {
+      const { key, input, output } = this.table.at(row);
+      if (key === null) break;
+      const steps = output ?? input;
+      if (areSteps(steps) && steps.every((step) => nameOf(step[1]) !== key)) return false;
+    }
+    return true;
   }
 
   /** Elle's name for this kind of history. */
@@ -80,6 +95,8 @@ export class Transactions {
   #stepsOf({ f, input, output }: Operation, row: number): readonly Json[] {
     const steps = output ?? input;
     if (!isList(steps)) {
+      // Some tests of Jepsen create their tables in an operation.
+      if (f === 'init' && (steps ?? null) === null) return [];
       const problem = `expected the value of ${f} to be the steps of a transaction, such as ${EXAMPLE}`;
       return this.refuse(row, `${problem}, got ${valueText(steps)}`);
     }
@@ -103,8 +120,14 @@ export class Transactions {
     if (kind === READ && (value === undefined || !operation.output)) {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
     }
-    // Tests with jepsen.independent have a set of keys for each key of their events.
-    const name = operation.key === null ? (step as Step)[1] : [operation.key, (step as Step)[1]];
+    const name = this.#areKeysSets ? [operation.key, (step as Step)[1]] : (step as Step)[1];
+    if (kind !== READ && isList(operation.input) && operation.output) {
+      this.#expectAsked(
+        row,
+        operation.input[this.#count - (this.firstSteps[row] as number)],
+        step as Step,
+      );
+    }
     const at = this.#count++;
     let number = numbers.get(jsonKey(name));
     if (number === undefined) {
@@ -117,6 +140,14 @@ export class Transactions {
     this.keyNumbers[at] = number;
     this.kinds[at] = kind;
     this.values[at] = value;
+  }
+
+  #expectAsked(row: number, asked: Json | undefined, step: Step): void {
+    if (asked === undefined || sameJson(asked, step)) return;
+    this.refuse(
+      row,
+      `expected the ok to repeat ${valueText(asked)} of its invoke, got ${valueText(step)}`,
+    );
   }
 
   #continueKey(number: number, step: number, kind: number, row: number): void {

@@ -1,6 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { HistoryError } from '../../history/history-error.ts';
 import { isList, nameOf } from '../../history/json.ts';
+import { areSteps, TXN } from '../../transactions/steps.ts';
 
 type Tuple = readonly [key: Json, value: Json];
 
@@ -91,6 +92,7 @@ function detect({ process, type, f, key, value }: HistoryEvent): boolean | null 
   if (type !== 'invoke') return type === 'ok' && !isTuple(value) ? false : null;
   // A list as the key is part of a transaction: [[:r 9 nil] [:w 8 1]].
   if (!isTuple(value) || typeof value[0] === 'object') return false;
+  if (f === TXN && areSteps(value[1])) return true;
   if (f === 'cas') return isTuple(value[1]) ? null : false;
   return WITHOUT_ARGUMENT.has(f) && value[1] === null ? true : null;
 }

@@ -17,11 +17,11 @@ export function jepsenEvent(map: Json, position: number): HistoryEvent {
     throw new SyntaxError('this is a Jepsen results file; use history.edn from the same folder');
   }
   const { ':key': key, ':value': value, ':error': error } = fields;
-  // Elle needs no :f, and its own examples have none.
+  // Elle's own examples have no :f, and no :process if one transaction follows the other.
   const { ':f': f = areSteps(value) ? TXN : undefined } = fields;
   const event = {
     index: index ?? position,
-    process: stripColon(process),
+    process: stripColon(process ?? (f === TXN ? 0 : process)),
     type: stripColon(type),
     // A composed nemesis has operations like [:clock :start].
     f: Array.isArray(f) ? nameOf(f) : stripColon(f),

@@ -52,8 +52,9 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // In a register, the next writer is known only because it is among the readers.
-  if (row >= 0 && next !== null && isList) graph.add(row, graph.snapshotOf(next.row), WW, key);
+  // Unless a list shows it, the next writer is known only because it is among the readers.
+  if (row >= 0 && next !== null && isList && next.seenBy >= 0)
+    graph.add(row, graph.snapshotOf(next.row), WW, key);
   for (const reader of readers) {
     if (row >= 0) graph.add(row, graph.snapshotOf(reader), WR, key);
     if (hasSnapshots && next !== null && next.row !== reader)

@@ -70,7 +70,10 @@ function registerVersion(
     return writes.wrong('internal inconsistency', row, valueText(value), why);
   }
   // A key that nobody changes may also be a list.
-  const isEmptyList = versions.length === 0 && sameJson(value, NOTHING);
+  const isEmptyList =
+    versions.length === 0 &&
+    sameJson(value ?? NOTHING, NOTHING) &&
+    (value !== null || history.hasLists);
   if (isEmptyList || sameJson(value, history.initialValue)) return initial;
   const version = writes.writerOf(value);
   if (version === undefined) return writes.withoutWriter(row, value);

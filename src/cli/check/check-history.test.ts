@@ -51,3 +51,16 @@ test.each([
     stderr: expect.stringContaining(fix),
   });
 });
+
+test('EDN needs no processes if one transaction follows the other', async () => {
+  const text = '{:type :invoke :value [[:append 1 1]]}\n{:type :ok :value [[:append 1 1]]}\n';
+  expect((await check(text)).exitCode).toBe(0);
+  expect((await check(EDN.replaceAll(/:process \d/g, ''))).exitCode).toBe(64);
+});
+
+test.each([
+  EDN.replaceAll(/:value (.*)}/g, ':value [7 $1]}'),
+  `{:process 0 :type :invoke :f :init}\n{:process 0 :type :ok :f :init}\n${EDN}`,
+])('tuples of jepsen.independent and an init are understood (%#)', async (text) => {
+  expect((await check(text)).stdout).toContain('write skew');
+});

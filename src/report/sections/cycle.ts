@@ -1,15 +1,7 @@
-import type { Anomaly, Dependency } from '../../../checker/index.ts';
+import type { Anomaly } from '../../../checker/index.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import { stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
-
-const KINDS: Readonly<Record<Dependency['kind'], string>> = {
-  ww: 'write, write',
-  wr: 'write, read',
-  rw: 'read, write',
-  process: 'same process',
-  realtime: 'real time',
-};
 
 /** What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to the first. */
 export function anomalyFigure(
@@ -25,7 +17,7 @@ export function anomalyFigure(
   const items = cycle.map(({ from, kind, reason }) =>
     h('li', null, [
       box(from, byId.get(from)),
-      h('p', { class: 'edge' }, [reason, ' ', h('span', { class: 'kind' }, `(${KINDS[kind]})`)]),
+      h('p', { class: 'edge' }, [reason, ' ', h('span', { class: 'aside' }, `(${kind})`)]),
     ]),
   );
   return [
@@ -48,7 +40,7 @@ function box(id: number, operation: ReportedOperation | undefined): Html {
     operation && [
       h(
         'span',
-        { class: 'kind' },
+        { class: 'aside' },
         `process ${operation.process}${operation.outcome === 'ok' ? '' : ', no answer'}`,
       ),
       stepTexts(operation)?.map((text) => h('code', null, text)),

@@ -16,7 +16,7 @@ const NAMES: Readonly<Partial<Record<TraceLine['ev'], string>>> = {
 
 /** What may set an event apart. Each gets the state of the node before the event. */
 const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine) => boolean>> = {
-  'of an entry of an earlier term, by a leader': ({ role, log }, line) =>
+  'in which a leader counted copies of an earlier term’s entry': ({ role, log }, line) =>
     line.ev === 'commit' && role === 'leader' && (log.termAt(line.index) ?? line.term) < line.term,
   'caused by a message of an earlier term': (_, line) =>
     'cause' in line && line.cause.term < line.term,
