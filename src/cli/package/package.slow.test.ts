@@ -88,6 +88,12 @@ describe('the commands in the documents', () => {
     writeFileSync(join(folder, 'history.jsonl'), history?.code ?? '');
     const log = project.snippets.find(({ code }) => code.startsWith('{"level"'));
     writeFileSync(join(folder, 'app.log'), log?.code ?? '');
+    const txns = project.snippets.find(({ code }) => code.includes('"f":"txn"'))?.code ?? '';
+    writeFileSync(join(folder, 'transactions.jsonl'), txns);
+    writeFileSync(
+      join(folder, 'history.edn'),
+      txns.replaceAll(/"(\w+)":?/g, ' :$1 ').replaceAll('null', 'nil'),
+    );
     // What two clients recorded: one wrote, and the other one still read nothing later.
     const written = [recorded('c1', 'invoke', 'write', 5e6), recorded('c1', 'ok', 'write', 9e6)];
     const early = [recorded('c2', 'invoke', 'read', 2e6), recorded('c2', 'ok', 'read', 3e6)];
