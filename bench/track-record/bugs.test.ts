@@ -5,15 +5,21 @@ import { planRun } from '../../src/run/plan/plan.ts';
 import { loadSystem } from '../../src/systems/load-system.ts';
 import { BUGS } from './bugs.ts';
 
-const IN_CONTAINERS = BUGS.filter(({ program }) => program === undefined);
+const IN_CONTAINERS = BUGS.filter(
+  ({ program, scenario }) => program === undefined && scenario.endsWith('.yaml'),
+);
 
 test.each(IN_CONTAINERS)('the scenario for $id can run on both releases', async (bug) => {
   const [, folder = ''] = bug.optionsOf(bug.brokenRelease);
   const system = await loadSystem(join(packageFolder(), folder));
   const scenario = join(packageFolder(), bug.scenario);
-  for (const version of [bug.brokenRelease, bug.fixedRelease]) {
-    const { config } = planRun({ seed: 1, system, scenario, settings: { version } });
-    expect(config.settings.version).toBe(version);
+  for (const release of [bug.brokenRelease, bug.fixedRelease]) {
+    const assignments = bug.optionsOf(release).filter((word) => word.includes('='));
+    const settings = Object.fromEntries(assignments.map((word) => word.split('=')));
+    const { config } = planRun({ seed: 1, system, scenario, settings });
+    expect(config.settings).toMatchObject({ ...settings, version: release.split(' ')[0] });
   }
+  // A scenario that finds bugs of several releases cannot name one.
+  if (BUGS.some((other) => other !== bug && other.scenario === bug.scenario)) return;
   expect(planRun({ seed: 1, system, scenario }).config.settings.version).toBe(bug.brokenRelease);
 });
