@@ -8,7 +8,7 @@ export class Paths {
   /** How many edges all searches have followed. */
   effort = 0;
   readonly #graph: Graph;
-  /** By node: the last search that reached it, and the edge and node that lead on from it. */
+  /** For each node, the last search that reached it, and the edge and node that lead on from it. */
   readonly #searches: Int32Array;
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
