@@ -103,8 +103,11 @@ function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[]) {
     const state = new NodeState();
     let next = 0;
     for (const [at, { line: moment }] of story.entries()) {
-      for (let line = lines[next]; line && line.time <= moment.time; line = lines[++next]) {
+      for (let line = lines[next]; line && line.time <= moment.time; line = lines[next]) {
         state.add(line);
+        next += 1;
+        // After a pause, a node does much at one moment. But a vote is traced just before the write that it waited for.
+        if (line.ev !== 'vote' && keyOf(line) === keyOf(moment)) break;
       }
       states[at] = { ...states[at], [node]: state.describe() };
     }
