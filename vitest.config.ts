@@ -24,7 +24,7 @@ const config: ViteUserConfig = defineConfig({
       {
         test: {
           name: 'slow',
-          include: ['{checker,workloads,src}/**/*.slow.test.ts'],
+          include: ['{bench,checker,workloads,src}/**/*.slow.test.ts'],
           testTimeout: 600_000,
           hookTimeout: 120_000,
         },

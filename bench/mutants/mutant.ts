@@ -1,4 +1,5 @@
 import type { ServerRules } from '../../src/node/server-rules.ts';
+import type * as profiles from '../../src/raft/testing/profiles.ts';
 
 export const GROUPS = [
   'elections',
@@ -11,6 +12,29 @@ export const GROUPS = [
 ] as const;
 export type Group = (typeof GROUPS)[number];
 
+/**
+ * A profile of the simulation of the Raft core. The catalogue only names it, because nodes in Docker
+ * load the catalogue, and their image has no `testing/` folders.
+ */
+export type ProfileName = keyof typeof profiles;
+
+/** How the simulation of the Raft core detects a bug. */
+export interface Detection {
+  /** Default: `THREE_SERVERS`. */
+  readonly profile?: ProfileName;
+  /** At least one of the seeds from 1 to this one detects the bug. */
+  readonly seeds: number;
+  /** The invariants and assertions that may fail first. */
+  readonly breaks: readonly string[];
+}
+
+/** Why the simulation of the Raft core cannot detect a bug. */
+export interface Masking {
+  /** Default: `THREE_SERVERS`. */
+  readonly profile?: ProfileName;
+  readonly maskedBecause: string;
+}
+
 /** A realistic bug, as an override of one named rule of the bundled store. */
 export interface Mutant {
   /** Its id in the catalogue. Variants of one bug have a letter at the end. */
@@ -20,6 +44,8 @@ export interface Mutant {
   readonly needs: string;
   /** Made anew for each run, because some bugs need a memory of their own. */
   readonly rules: () => ServerRules;
+  /** If this is set, tests also run the bug in the simulation of the Raft core. */
+  readonly core?: Detection | Masking;
 }
 
 /** A change that is safe. A run that reports it as a violation is wrong. */
@@ -28,6 +54,8 @@ export interface LegalVariation {
   readonly change: string;
   readonly why: string;
   readonly rules: () => ServerRules;
+  /** If this is set, a test checks that the simulation of the Raft core detects nothing. */
+  readonly core?: { readonly profile: ProfileName };
 }
 
 /** A bug of the catalogue that cannot be made by overriding a rule. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LEGAL, MUTANTS, OMISSIONS } from './index.ts';
+import { CORE_ONLY, LEGAL, MUTANTS, OMISSIONS } from './index.ts';
 
 /** How many bugs each chapter of the catalogue has. */
 const CHAPTERS = { A: 19, B: 25, C: 15, D: 11, E: 11, F: 7, G: 13 };
@@ -8,7 +8,7 @@ const mutants = Object.values(MUTANTS).flat();
 
 describe('the catalogue', () => {
   it('has every id once', () => {
-    const ids = [...mutants, ...LEGAL, ...OMISSIONS].map(({ id }) => id);
+    const ids = [...mutants, ...LEGAL, ...CORE_ONLY, ...OMISSIONS].map(({ id }) => id);
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
 

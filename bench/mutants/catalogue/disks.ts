@@ -12,6 +12,7 @@ export const DISKS: readonly Mutant[] = [
     bug: 'A leader counts itself before its own write is on disk.',
     needs: 'a leader that crashes before its write is on disk, together with a follower that lags',
     rules: () => ({ raft: { ownMatchIndex: (_durable, log) => log.lastIndex } }),
+    core: { seeds: 5, breaks: ['committed on a majority'] },
   },
   {
     id: 'E4',

@@ -7,6 +7,7 @@ import { REPLICATION } from './replication.ts';
 import { SESSIONS } from './sessions.ts';
 import { SNAPSHOTS } from './snapshots.ts';
 
+export { CORE_ONLY } from './core-only.ts';
 export { LEGAL } from './legal.ts';
 export { OMISSIONS } from './omissions.ts';
 

@@ -20,6 +20,20 @@ export const LEGAL: readonly LegalVariation[] = [
     }),
   },
   {
+    id: 'N3b',
+    change: 'A server grants a pre-vote although it hears from a leader.',
+    why: 'pre-votes only start elections, and those are safe',
+    rules: () => ({ raft: { mayGrantPreVote: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
+  },
+  {
+    id: 'N3c',
+    change: 'A server also counts pre-votes that were denied.',
+    why: 'pre-votes only start elections, and those are safe',
+    rules: () => ({ raft: { countsPreVote: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
+  },
+  {
     id: 'N4',
     change: 'Election timeouts are twice as long.',
     why: 'safety does not depend on timing (§5.6)',
@@ -38,12 +52,14 @@ export const LEGAL: readonly LegalVariation[] = [
     change: 'A leader does not step down when no majority answers it.',
     why: 'it can neither commit entries nor confirm reads, and its lease ends',
     rules: () => ({ raft: { isQuorumActive: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
   },
   {
     id: 'B13',
     change: 'A late acknowledgement lowers what the leader knows about a follower.',
     why: 'the commit index never decreases, so only the next commit is delayed',
     rules: () => ({ raft: { matchIndex: (_known, reported) => reported } }),
+    core: { profile: 'THREE_SERVERS' },
   },
   {
     id: 'B17',
@@ -56,6 +72,7 @@ export const LEGAL: readonly LegalVariation[] = [
     change: 'A new leader changes the membership before it has committed an entry of its own term.',
     why: 'the bug of 2015 needs changes without a joint configuration',
     rules: () => ({ raft: { mayChangeInTerm: () => true } }),
+    core: { profile: 'MEMBERSHIP_PLAIN_RAFT' },
   },
   {
     id: 'G8',
@@ -68,18 +85,21 @@ export const LEGAL: readonly LegalVariation[] = [
     change: 'A server also resets its election timer when it denies a vote.',
     why: 'candidates that cannot win delay the others',
     rules: () => ({ raft: { resetsElectionTimer: () => true } }),
+    core: { profile: 'THREE_SERVERS' },
   },
   {
     id: 'L2',
     change: 'Leadership is transferred to a server that lacks entries.',
     why: 'it loses the election (§5.4.1)',
     rules: () => ({ raft: { mayTransferTo: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
   },
   {
     id: 'L3',
     change: 'An older snapshot replaces a newer one that is being received.',
     why: 'the newer one is sent again from the start',
     rules: () => ({ raft: { replacesIncoming: () => true } }),
+    core: { profile: 'SNAPSHOTS' },
   },
   {
     id: 'L4',

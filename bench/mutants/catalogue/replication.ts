@@ -8,6 +8,7 @@ export const REPLICATION: readonly Mutant[] = [
     needs:
       'a leader that replicates only entries of an earlier term to a majority, fails, and is followed by a server without them',
     rules: () => MISTAKES['figure-8'].rules,
+    core: { seeds: 150, breaks: ['leader completeness'] },
   },
   {
     id: 'B2',
@@ -18,6 +19,7 @@ export const REPLICATION: readonly Mutant[] = [
         quorumIndex: (matches, majority) => [...matches].sort((a, b) => b - a)[majority - 2] ?? 0,
       },
     }),
+    core: { seeds: 5, breaks: ['committed on a majority'] },
   },
   {
     id: 'B3',
@@ -39,6 +41,7 @@ export const REPLICATION: readonly Mutant[] = [
         quorumIndex: (matches, majority) => [...matches].sort().reverse()[majority - 1] ?? 0,
       },
     }),
+    core: { seeds: 10, breaks: ['committed on a majority'] },
   },
   {
     id: 'B5',
@@ -47,18 +50,28 @@ export const REPLICATION: readonly Mutant[] = [
     rules: () => ({
       raft: { matchesPrevious: (index, _term, log) => index <= log.lastIndex },
     }),
+    core: { seeds: 10, breaks: ['log matching', 'terms decrease along the log'] },
+  },
+  {
+    id: 'B5b',
+    bug: 'A follower does not check that it has the previous entry.',
+    needs: 'a follower that is behind, or has entries that were never committed',
+    rules: () => ({ raft: { matchesPrevious: () => true } }),
+    core: { seeds: 5, breaks: ['an entry leaves a gap in the log'] },
   },
   {
     id: 'B6',
     bug: 'A follower removes entries that it already has before it appends them again.',
     needs: 'a request that arrives after a later one, or is repeated',
     rules: () => ({ raft: { conflicts: () => true } }),
+    core: { seeds: 10, breaks: ['a committed entry would be removed', 'committed on a majority'] },
   },
   {
     id: 'B7',
     bug: 'A follower keeps its own entry where the leader has another one.',
     needs: 'a follower with entries that were never committed',
     rules: () => ({ raft: { conflicts: () => false } }),
+    core: { seeds: 10, breaks: ['committed on a majority', 'state machine safety'] },
   },
   {
     id: 'B9',
@@ -72,12 +85,25 @@ export const REPLICATION: readonly Mutant[] = [
     }),
   },
   {
+    id: 'B9b',
+    bug: 'A follower takes the commit index of the leader, even beyond the end of its log.',
+    needs: 'a follower that is behind',
+    rules: () => ({
+      raft: { followerCommit: (leaderCommit, _lastNew, commit) => Math.max(commit, leaderCommit) },
+    }),
+    core: {
+      seeds: 10,
+      breaks: ['the commit index is beyond the end of the log', 'state machine safety'],
+    },
+  },
+  {
     id: 'B11',
     bug: 'A late request lowers the commit index of a follower.',
     needs: 'a request that arrives after a later one',
     rules: () => ({
       raft: { followerCommit: (leaderCommit, lastNew) => Math.min(leaderCommit, lastNew) },
     }),
+    core: { seeds: 10, breaks: ['the commit index would decrease'] },
   },
   {
     id: 'B12',
@@ -86,12 +112,17 @@ export const REPLICATION: readonly Mutant[] = [
     rules: () => ({
       raft: { acknowledgedIndex: (_previous, _entries, log) => log.lastIndex },
     }),
+    core: { seeds: 60, breaks: ['committed on a majority'] },
   },
   {
     id: 'B14',
     bug: 'A new leader continues with what it knew about its followers in an earlier term.',
     needs: 'a server that leads twice, and a follower that lost entries in between',
     rules: () => ({ raft: { resetsProgress: false } }),
+    core: {
+      seeds: 60,
+      breaks: ['nextIndex is beyond the end of the log', 'committed on a majority'],
+    },
   },
   {
     id: 'B15',
@@ -99,6 +130,14 @@ export const REPLICATION: readonly Mutant[] = [
     needs:
       'a server that leads twice, and an acknowledgement from the first time that arrives in the second',
     rules: () => ({ raft: { countsAppendReply: () => true } }),
+    core: { profile: 'LATE_ACKS', seeds: 300, breaks: ['committed on a majority'] },
+  },
+  {
+    id: 'B17b',
+    bug: 'A follower assumes that its snapshot covers the previous entry of every request.',
+    needs: 'a follower that is behind, or has entries that were never committed',
+    rules: () => ({ raft: { isInSnapshot: () => true } }),
+    core: { profile: 'SNAPSHOTS', seeds: 10, breaks: ['an entry leaves a gap in the log'] },
   },
   {
     id: 'B19',

@@ -44,6 +44,11 @@ export const SNAPSHOTS: readonly Mutant[] = [
     bug: 'A server installs a snapshot that is older than its state.',
     needs: 'a snapshot that arrives late',
     rules: () => ({ raft: { installsSnapshot: () => true } }),
+    core: {
+      profile: 'SNAPSHOTS',
+      seeds: 60,
+      breaks: ['the commit index would decrease', 'compaction outside the log'],
+    },
   },
   {
     id: 'D5',
@@ -63,12 +68,18 @@ export const SNAPSHOTS: readonly Mutant[] = [
     bug: 'A server keeps its log after a snapshot that contradicts it.',
     needs: 'a server that is behind, or has uncommitted entries, and installs a snapshot',
     rules: () => ({ raft: { keepsSuffix: () => true } }),
+    core: { profile: 'SNAPSHOTS', seeds: 10, breaks: ['compaction outside the log'] },
   },
   {
     id: 'D7',
     bug: 'A server drops entries after a snapshot that it has already acknowledged.',
     needs: 'a snapshot that arrives after newer entries',
     rules: () => ({ raft: { keepsSuffix: () => false } }),
+    core: {
+      profile: 'SNAPSHOTS',
+      seeds: 20,
+      breaks: ['leader completeness', 'committed on a majority'],
+    },
   },
   {
     id: 'D8',
@@ -81,12 +92,14 @@ export const SNAPSHOTS: readonly Mutant[] = [
     bug: 'A server puts parts of different snapshots together.',
     needs: 'snapshots of several parts, and a new one or a new leader in mid-transfer',
     rules: () => ({ raft: { continuesSnapshot: () => true } }),
+    core: { profile: 'SNAPSHOTS', seeds: 30, breaks: ['snapshot label equals state'] },
   },
   {
     id: 'D9b',
     bug: 'A server accepts the parts of a snapshot in any order, and repeated ones twice.',
     needs: 'snapshots of several parts, and a part that is repeated',
     rules: () => ({ raft: { isNextPart: () => true } }),
+    core: { profile: 'SNAPSHOTS', seeds: 10, breaks: ['snapshot label equals state'] },
   },
   {
     id: 'D10',

@@ -1,7 +1,5 @@
 import type { Rules } from '../rules.ts';
-import { InvariantBroken } from './invariants.ts';
-import type { DetectedMutant } from './mutants.ts';
-import { type Profile, THREE_SERVERS } from './profiles.ts';
+import type { Profile } from './profiles.ts';
 import { Simulation } from './simulation.ts';
 
 /** A seed whose run violates an invariant. */
@@ -25,17 +23,6 @@ export function findBrokenSeed(
     }
   }
   return null;
-}
-
-/**
- * The first invariant or assertion that fails when the simulation runs a mutant. `nothing` if the
- * mutant survives all its seeds.
- */
-export function brokenInvariantOf({ override, seeds, profile }: DetectedMutant): string {
-  const found = findBrokenSeed(1, seeds, profile ?? THREE_SERVERS, override);
-  if (found === null) return 'nothing';
-  const { error } = found;
-  return error instanceof InvariantBroken ? error.invariant : error.message.replace(/ \{.*/, '');
 }
 
 /**

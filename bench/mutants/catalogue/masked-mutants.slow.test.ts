@@ -1,0 +1,14 @@
+import { describe, expect, it } from 'vitest';
+import { MASKED, simulateCore } from './testing.ts';
+
+/**
+ * The simulation checks safety, so it cannot detect a mistake that only delays progress; the
+ * `paper-*` and `thesis-*` tests do. If it does detect one, make that a bug with `seeds` and `breaks`.
+ */
+describe('the simulation of the Raft core does not detect a masked mistake', () => {
+  for (const mutant of MASKED) {
+    it(`${mutant.title} Masked because ${mutant.maskedBecause} (seeds 1 to 100)`, () => {
+      expect(simulateCore(mutant, 100)).toBeNull();
+    });
+  }
+});
