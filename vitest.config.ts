@@ -26,7 +26,7 @@ const config: ViteUserConfig = defineConfig({
           name: 'slow',
           include: ['{bench,checker,workloads,src}/**/*.slow.test.ts'],
           testTimeout: 600_000,
-          hookTimeout: 120_000,
+          hookTimeout: 600_000,
         },
       },
       {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -36,24 +36,26 @@ const endless = repeatValues(
 
 /**
  * A module for threads that runs the code. It also writes to a file all the time, to show that it
- * runs.
+ * runs. The code can do that with `beat()`.
  */
 function workerRunning(code: string): {
   readonly url: URL;
+  readonly hasStarted: () => boolean;
   readonly isRunning: () => Promise<boolean>;
 } {
   const heartbeats = join(folder, `heartbeats-${code.length}`);
   const file = join(folder, `worker-${code.length}.mjs`);
-  const beat = `appendFileSync(${JSON.stringify(heartbeats)}, '.');`;
   writeFileSync(
     file,
     `import { appendFileSync } from 'node:fs';
-    ${beat}
-    setInterval(() => ${beat.slice(0, -1)}, 5);
+    const beat = () => appendFileSync(${JSON.stringify(heartbeats)}, '.');
+    beat();
+    setInterval(beat, 5);
     export default async (task) => { ${code} };`,
   );
   return {
     url: pathToFileURL(file),
+    hasStarted: () => existsSync(heartbeats),
     isRunning: async () => {
       const before = statSync(heartbeats).size;
       await sleep(300);
@@ -63,7 +65,7 @@ function workerRunning(code: string): {
 }
 
 const FOREVER = 'await new Promise(() => undefined)';
-const BUSY = `${'for (;;) appendFileSync'}(${JSON.stringify(join(folder, 'busy'))}, '.')`;
+const BUSY = 'for (;;) beat()';
 
 test('several threads give the same result as one', async () => {
   const options = { aloneMs: 0, threads: 2, timeLimitMs: 60_000 };
@@ -101,14 +103,17 @@ test('no thread is started for an easy history or for a single object', async ()
 
 test('threads that do not stop are ended after the time limit', async () => {
   for (const code of [FOREVER, BUSY]) {
-    const { url, isRunning } = workerRunning(code);
-    const startMs = performance.now();
-    const result = await checkWithWorkers(endless, 'cas-register', {
-      ...{ worker: url, aloneMs: 20, threads: 2, timeLimitMs: 500 },
-    });
-    expect(performance.now() - startMs).toBeLessThan(10_000);
-    expect(result.verdict).toBe('inconclusive');
-    expect(result.exhausted).toContain('the time limit of 500 ms was reached');
+    const { url, hasStarted, isRunning } = workerRunning(code);
+    // On a busy machine, the time can be over before a thread has started. Then there is none to end.
+    for (let timeLimitMs = 500; !hasStarted(); timeLimitMs *= 2) {
+      const startMs = performance.now();
+      const result = await checkWithWorkers(endless, 'cas-register', {
+        ...{ worker: url, aloneMs: 20, threads: 2, timeLimitMs },
+      });
+      expect(performance.now() - startMs).toBeLessThan(timeLimitMs + 9_500);
+      expect(result.verdict).toBe('inconclusive');
+      expect(result.exhausted).toContain(`the time limit of ${timeLimitMs} ms was reached`);
+    }
     expect(await isRunning()).toBe(false);
   }
 });
@@ -154,10 +159,13 @@ test('an error in a thread rejects the check, and an abort ends all threads', as
   ).rejects.toThrow('internal error: this went wrong');
   expect(await broken.isRunning()).toBe(false);
   const stuck = workerRunning(`${FOREVER} /* until it is aborted */`);
-  const signal = AbortSignal.timeout(2_000);
-  await expect(
-    checkWithWorkers(endless, 'cas-register', { ...options, worker: stuck.url, signal }),
-  ).rejects.toThrow('timeout');
+  const abort = new AbortController();
+  const checked = checkWithWorkers(endless, 'cas-register', {
+    ...{ ...options, worker: stuck.url, signal: abort.signal },
+  });
+  while (!stuck.hasStarted()) await sleep(20);
+  abort.abort(new Error('no longer needed'));
+  await expect(checked).rejects.toThrow('no longer needed');
   expect(await stuck.isRunning()).toBe(false);
 });
 

@@ -47,8 +47,9 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
     // Each node has a volume with its data, and one with its trace.
     expect(await leftBehind()).toHaveLength(10);
     process.env.DOCKER_HOST = 'unix:///no-engine';
-    await command('report', moved);
+    const reported = await command('report', moved);
     delete process.env.DOCKER_HOST;
+    expect(reported.exitCode, reported.stderr).toBe(0);
     const events = () =>
       JSON.parse(readFileSync(join(moved, 'verdict.json'), 'utf8')).invariants?.events;
     expect(events()).toBeUndefined();

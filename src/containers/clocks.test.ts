@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,6 +22,7 @@ const hasMusl = await canRun('musl-gcc');
 const NODE = `
 const clocks = () => [Date.now(), performance.now(), Number(process.hrtime.bigint()) / 1e6];
 const report = (name, began) => console.log(name, ...clocks().map((now, i) => now - began[i]));
+console.log('started');
 const began = clocks();
 setTimeout(() => {
   report('setTimeout', began);
@@ -36,6 +38,7 @@ def measure(name, wait):
     began = clocks()
     wait()
     print(name, *((now - then) * 1000 for now, then in zip(clocks(), began)), flush=True)
+print('started', flush=True)
 measure('sleep', lambda: time.sleep(1))
 measure('Event.wait', lambda: threading.Event().wait(1))
 measure('asyncio.sleep', lambda: asyncio.run(asyncio.sleep(1)))
@@ -128,10 +131,13 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
   ])('timers of $program follow its clocks', async ({ program, args, waits }) => {
     await setClocks({ rate: 4 });
     const beganMs = performance.now();
-    const lines = (await run(program, args)).split('\n');
-    const trueMs = performance.now() - beganMs;
-    expect(trueMs).toBeGreaterThan(waits * 250 - 1);
-    expect(trueMs).toBeLessThan(waits * 1000);
+    const child = execa(program, args, { env: { LD_PRELOAD: library } });
+    // On a busy machine, an interpreter can take seconds to start.
+    await once(child.stdout, 'data');
+    const startedMs = performance.now();
+    const lines = (await child).stdout.split('\n').slice(1);
+    expect(performance.now() - beganMs).toBeGreaterThan(waits * 250 - 1);
+    expect(performance.now() - startedMs).toBeLessThan(waits * 1000);
     expect(lines).toHaveLength(waits);
     for (const line of lines) {
       const shownMs = line.split(' ').slice(1).map(Number);
