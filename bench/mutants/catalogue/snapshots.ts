@@ -107,4 +107,12 @@ export const SNAPSHOTS: readonly Mutant[] = [
     needs: 'a crash while a snapshot is written',
     rules: () => ({ node: { compactsOnlyWhenDurable: false } }),
   },
+  {
+    id: 'D10b',
+    bug: 'A server acknowledges a snapshot before it is on disk.',
+    needs: 'a server that installs a snapshot',
+    rules: () => ({
+      raft: { replyAfter: (latest, message) => (message === 'snapshotReply' ? 0 : latest) },
+    }),
+  },
 ];
