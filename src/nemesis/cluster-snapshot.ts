@@ -70,7 +70,7 @@ export class Snapshot {
 
   /** The status of each node that answered. */
   get statuses(): readonly NodeStatus[] {
-    return [...this.#byNode.values()].flatMap((each) => each.status ?? []);
+    return [...this.#byNode.values()].map(({ status }) => status).filter((each) => each !== null);
   }
 }
 

@@ -124,6 +124,7 @@ export function statusOf(
 }
 
 function getConfigurationStatus({ configuration: place, commitIndex }: Raft): ConfigurationStatus {
-  const { index, configuration } = place;
-  return { ...configuration, index, isCommitted: index <= commitIndex };
+  const { index } = place;
+  const { voters, outgoing, learners } = place.configuration;
+  return { voters, outgoing, learners, index, isCommitted: index <= commitIndex };
 }

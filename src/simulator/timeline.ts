@@ -8,6 +8,8 @@ interface Event {
   action: (() => void) | null;
 }
 
+const WAKE_UPS_PER_TURN = 16;
+
 /**
  * Virtual time. Events happen one at a time, in order of (time, sequence), each followed by all
  * microtasks that it caused.
@@ -27,6 +29,7 @@ export class Timeline implements Scheduler {
   #isRunning = false;
   /** Set when an event has ended a wait: the harness continues before the next event. */
   #isHarnessAwake = false;
+  #wakeUps = 0;
   /** Rejects the waits in progress if the simulator itself fails. */
   readonly #rejections = new Set<(error: unknown) => void>();
   #failure: { readonly error: unknown } | null = null;
@@ -83,7 +86,7 @@ export class Timeline implements Scheduler {
     this.#waits += 1;
     if (!this.#isRunning) {
       this.#isRunning = true;
-      setImmediate(() => this.#runAll());
+      setImmediate(this.#runAll);
     }
     return new Promise((resolve, reject) => {
       let isDone = false;
@@ -102,13 +105,23 @@ export class Timeline implements Scheduler {
   /**
    * If an event throws, nobody else can catch the error. So all waits fail with it, and time stops.
    */
-  #runAll(): void {
+  readonly #runAll = (): void => {
     try {
       this.#runEvents();
     } catch (error) {
       this.#failure = { error };
       for (const reject of this.#rejections) reject(error);
     }
+  };
+
+  /**
+   * A tick that a microtask asks for runs after all other microtasks, like an immediate. It saves a turn of the event
+   * loop, but timers and signals of the real process need one now and then.
+   */
+  #continueAfterMicrotasks(): void {
+    this.#wakeUps += 1;
+    if (this.#wakeUps % WAKE_UPS_PER_TURN === 0) setImmediate(this.#runAll);
+    else void Promise.resolve().then(() => process.nextTick(this.#runAll));
   }
 
   #run(event: Event): void {
@@ -125,8 +138,7 @@ export class Timeline implements Scheduler {
       this.#run(event);
       if (this.#isHarnessAwake) {
         this.#isHarnessAwake = false;
-        // All microtasks run before the next immediate.
-        setImmediate(() => this.#runAll());
+        this.#continueAfterMicrotasks();
         return;
       }
     }
