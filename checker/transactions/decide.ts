@@ -12,7 +12,7 @@ import {
 import { Graph } from './graph/graph.ts';
 import { NodeOrder } from './graph/node-order.ts';
 import { shortestCycle } from './graph/paths.ts';
-import { select, sortRows } from './graph/rows.ts';
+import { rowsWhere, select, sortRows } from './graph/rows.ts';
 import { WriteOrders } from './graph/write-orders.ts';
 import { replay } from './replay.ts';
 import { READ } from './steps.ts';
@@ -45,8 +45,8 @@ export function decide(
     return attempt(null);
   // Most databases commit writes in the order of time, promised or not. To assume it spares most of the search.
   const timed = new Uint8Array(history.table.length);
-  for (const [step, kind] of history.kinds.entries())
-    if (kind !== READ) timed[history.rows[step] as number] = 1;
+  for (let step = 0; step < history.kinds.length; step++)
+    if (history.kinds[step] !== READ) timed[history.rows[step] as number] = 1;
   for (let round = 0; round < RELAXATIONS_MAX; round++) {
     const decision = attempt(timed);
     if (decision.verdict !== 'violation' || !('edges' in decision.finding)) return decision;
@@ -71,9 +71,9 @@ function decideWith(
 ): Decision {
   const { consistency, timed, hasTime } = attempt;
   const { table, keys } = history;
-  const committed = table.outcomes
-    .subarray(0, table.length)
-    .map((outcome, row) => Number(outcome === OK || witnesses.has(row)));
+  const committed = new Uint8Array(table.length);
+  for (let row = 0; row < table.length; row++) if (table.outcomes[row] === OK) committed[row] = 1;
+  for (const row of witnesses.keys()) committed[row] = 1;
   const graph = new Graph(
     table.length,
     consistency === 'snapshot-isolation',
@@ -138,10 +138,7 @@ function addTimes(
 ): Int32Array {
   const { table } = history;
   const isStrict = consistency === 'strict-serializable';
-  const byCall = select(
-    new Int32Array(table.length).map((_, row) => row),
-    (row) => committed[row] === 1,
-  );
+  const byCall = rowsWhere(table.length, (row) => committed[row] === 1);
   const byReturn = sortRows(byCall, table.returnsAt);
   if (isAtLeast(consistency, 'strong-session-serializable'))
     addProcessEdges(graph, table, byCall, isStrict);

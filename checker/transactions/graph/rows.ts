@@ -1,6 +1,12 @@
-import { countLeading } from '../../engines/count-leading.ts';
+// The methods `filter`, `map` and `sort` of a typed array need several times its memory, and more time.
 
-// The methods `filter` and `sort` of a typed array need several times its memory, and more time.
+/** The rows from 0 to `count` that match. */
+export function rowsWhere(count: number, matches: (row: number) => boolean): Int32Array {
+  const rows = new Int32Array(count);
+  let length = 0;
+  for (let row = 0; row < count; row++) if (matches(row)) rows[length++] = row;
+  return rows.subarray(0, length);
+}
 
 export function select(rows: Int32Array, matches: (row: number) => boolean): Int32Array {
   const selected = new Int32Array(rows.length);
@@ -11,17 +17,38 @@ export function select(rows: Int32Array, matches: (row: number) => boolean): Int
   return selected.subarray(0, count);
 }
 
-/** @param times by row. Rows with equal times keep their order */
+/**
+ * A merge sort that moves only rows that are out of order. Answers come nearly in the order of their calls.
+ *
+ * @param times by row. Rows with equal times keep their order
+ */
 export function sortRows(rows: Int32Array, times: Float64Array): Int32Array {
-  const inOrder = new Float64Array(rows).map((row) => times[row] as number).sort();
-  const [sorted, taken] = [new Int32Array(rows.length), new Int32Array(rows.length)];
-  for (const row of rows) {
-    const first = countLeading(
-      rows.length,
-      (at) => (inOrder[at] as number) < (times[row] as number),
-    );
-    sorted[first + (taken[first] as number)] = row;
-    taken[first] = (taken[first] as number) + 1;
+  const sorted = rows.slice();
+  const spare = new Int32Array(rows.length);
+  for (let width = 1; width < rows.length; width *= 2) {
+    for (let middle = width; middle < rows.length; middle += 2 * width)
+      merge(sorted, spare, times, middle, width);
   }
   return sorted;
+}
+
+/** Merges the sorted runs of this width before and after `middle`. */
+function merge(
+  rows: Int32Array,
+  spare: Int32Array,
+  times: Float64Array,
+  middle: number,
+  width: number,
+): void {
+  const end = Math.min(middle + width, rows.length);
+  const earliest = times[rows[middle] as number] as number;
+  let [at, waiting] = [middle, 0];
+  while (at > middle - width && (times[rows[at - 1] as number] as number) > earliest)
+    spare[waiting++] = rows[--at] as number;
+  for (let right = middle; waiting > 0; at++) {
+    const left = spare[waiting - 1] as number;
+    const isRightFirst =
+      right < end && (times[rows[right] as number] as number) < (times[left] as number);
+    rows[at] = (isRightFirst ? rows[right++] : spare[--waiting]) as number;
+  }
 }

@@ -80,6 +80,7 @@ export class WriteOrders {
     const byPlace = (a: Chain, b: Chain) =>
       this.#order.placeOf(a.first) - this.#order.placeOf(b.first);
     for (const chains of keys) {
+      if (this.#areInOrder(chains)) continue;
       chains.sort(byPlace);
       for (let at = 1; at < chains.length; at++) {
         const [one, next] = [chains[at - 1] as Chain, chains[at] as Chain];
@@ -88,12 +89,19 @@ export class WriteOrders {
     }
   }
 
+  #areInOrder(chains: readonly Chain[]): boolean {
+    for (let at = 1; at < chains.length; at++) {
+      if (!this.#isBefore(chains[at - 1] as Chain, chains[at] as Chain)) return false;
+    }
+    return true;
+  }
+
   #isBefore({ last, readers }: Chain, { first }: Chain): boolean {
-    const [graph, order] = [this.#graph, this.#order];
-    return (
-      order.placeOf(last) < order.placeOf(graph.snapshotOf(first)) &&
-      readers.every((row) => order.placeOf(graph.snapshotOf(row)) < order.placeOf(first))
-    );
+    const graph = this.#graph;
+    const order = this.#order;
+    const place = order.placeOf(first);
+    for (const row of readers) if (order.placeOf(graph.snapshotOf(row)) >= place) return false;
+    return order.placeOf(last) < order.placeOf(graph.snapshotOf(first));
   }
 
   /** @returns a conflict that depends on no guess, if there is one */
@@ -122,15 +130,20 @@ export class WriteOrders {
     const path = this.#order.putBefore(from, to);
     const edge = this.#graph.add(from, to, kind, key);
     this.#added.push({ to, choice: this.#choices.length - 1 });
-    if (path === null) return null;
-    const cycle = [edge, ...path];
-    const involved = cycle.flatMap((one) => this.#added[one - this.#firstEdge]?.choice ?? []);
-    const reasonOf = (at: number) => this.#choices[at]?.reason;
-    return {
-      edges: this.#graph.describe(cycle, this.#firstEdge),
-      reasons: involved.flatMap((at) => reasonOf(at) ?? []),
-      guesses: new Set(involved.flatMap((at) => [...(reasonOf(at)?.guesses ?? [at])])),
-    };
+    return path && this.#conflictOf([edge, ...path]);
+  }
+
+  #conflictOf(cycle: readonly number[]): Conflict {
+    const reasons: Conflict[] = [];
+    const guesses = new Set<number>();
+    for (const edge of cycle) {
+      if (edge < this.#firstEdge) continue;
+      const at = this.#added[edge - this.#firstEdge]?.choice as number;
+      const { reason } = this.#choices[at] as Choice;
+      if (reason !== null) reasons.push(reason);
+      for (const guess of reason?.guesses ?? [at]) guesses.add(guess);
+    }
+    return { edges: this.#graph.describe(cycle, this.#firstEdge), reasons, guesses };
   }
 
   #undoFrom(choice: number): void {
