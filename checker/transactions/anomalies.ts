@@ -32,7 +32,7 @@ export const OF_READS = {
   'intermediate read (G1b)': 'An application can see the work of a transaction half done.',
   'dirty write (G0)': 'The writes of a transaction are not applied together and in order.',
   'unwritten value':
-    'The database returns data that nobody wrote, or it was not empty when the test began (see --initial-value).',
+    'The database returns data that nobody wrote, or it was not empty when the test began (for registers, see --initial-value).',
   'duplicate append': 'A write can be applied twice, for example after a retry.',
   'incompatible orders':
     'Clients see different pasts of one key: committed writes were lost, or copies have diverged.',

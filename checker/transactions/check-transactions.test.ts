@@ -51,6 +51,16 @@ describe('an explanation', () => {
     );
   });
 
+  test('tells a number from its string', () => {
+    expect(explained('x+1 | x?["1"]')).toBe(
+      'unwritten value: T2 read "1" from x, but no transaction wrote that. T0 wrote the number 1, so the client may have changed its type.',
+    );
+    const events = JSON.stringify(transactionsOf('x+1', '7?[1]')).replaceAll('"x"', '7');
+    expect(checkTransactions(JSON.parse(events)).counterexample?.explanation).toContain(
+      'T2 read [1] from key "7"',
+    );
+  });
+
   test('says if no read shows the order of two writes', () => {
     expect(explained('x=1 | x=2 | x?1')).toBe(
       'stale read (G-single-realtime): T4 read 1 from x; suppose that T2 later replaced it by 2. T2 was answered before T4 began. ' +
@@ -138,9 +148,44 @@ test('a recorder records transact, and toBeSerializable checks it', () => {
   );
 });
 
+test('a name in place of the options is refused, and undefined is the default', () => {
+  const stale = transactionsOf('x+1', 'x?[]');
+  const fix = "write { consistency: 'read-committed' }";
+  expect(() => checkTransactions(stale, 'read-committed' as never)).toThrow(fix);
+  expect(() => expect(stale).toBeSerializable('read-committed' as never)).toThrow(fix);
+  expect(stale).toBeSerializable({ consistency: undefined } as never);
+});
+
 test('an ok that contradicts its invoke is refused', () => {
   const events = [...transactionsOf('x+1').slice(0, 1), ...transactionsOf('y+1').slice(1)];
   expect(() => checkTransactions(events)).toThrow('expected the ok to repeat ["append","x",1]');
+});
+
+test.each([
+  ['x+1', 'x?[]', '["append","x",1]'],
+  ['x?[]', 'y?[]', '["r","x",null]'],
+  ['x?[]', 'x+1', '["r","x",null]'],
+])('the invoke %s with the ok %s is refused', (asked, answer, step) => {
+  const events = [...transactionsOf(asked).slice(0, 1), ...transactionsOf(answer).slice(1)];
+  expect(() => checkTransactions(events)).toThrow(`expected the ok to repeat ${step}`);
+});
+
+test('a read may leave its key and its value open', () => {
+  const [invoke, ok] = transactionsOf('x?[] y?[]');
+  const value = [
+    ['r', null, null],
+    ['read', 'y'],
+  ];
+  expect(checkTransactions([{ ...invoke, value }, ok] as never).verdict).toBe('valid');
+});
+
+test('an initial value is refused for lists, unless they are empty', () => {
+  const history = transactionsOf('x+1', 'x?[0,1]');
+  expect(() => checkTransactions(history, { initialValue: [0] })).toThrow('lists start empty');
+  expect(checkTransactions(history, { initialValue: [] }).verdict).toBe('violation');
+  expect(checkTransactions(transactionsOf('x+1 y?0 y=1'), { initialValue: 0 }).verdict).toBe(
+    'valid',
+  );
 });
 
 test('keys of events are independent sets, unless they only name a key of their transaction', () => {

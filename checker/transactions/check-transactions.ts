@@ -26,11 +26,13 @@ const ENGINE = 'dependencies';
  *
  * @throws HistoryError if the history contradicts itself, or an operation is no transaction
  * @throws RangeError if there is no such consistency
+ * @throws TypeError if the options are a name
  */
 export function checkTransactions(
   history: History,
   options: TransactionOptions = {},
 ): TransactionResult {
+  expectOptions(options);
   const { consistency: wanted = DEFAULT_CONSISTENCY, timeLimitMs = DEFAULT_TIME_LIMIT_MS } =
     options;
   const { initialValue = null, nowMs = () => globalThis.performance.now() } = options;
@@ -67,6 +69,12 @@ export function checkTransactions(
   };
 }
 
+/** `check` takes a name as its second argument. Here, a name would be ignored, and the default checked instead. */
+export function expectOptions(options: TransactionOptions): void {
+  if (typeof options !== 'string') return;
+  throw new TypeError(`expected options, got a name; write { consistency: '${options}' }`);
+}
+
 function resultOf(
   transactions: Transactions,
   decision: Decision,
@@ -77,18 +85,32 @@ function resultOf(
   const found = verdict === 'violation' ? explainer.explain(decision.finding) : null;
   const order = verdict === 'valid' ? idsOf(transactions, decision.order) : null;
   const answered = countOf(transactions, OK);
-  const shared = {
+  const operations = table.length - countOf(transactions, FAIL);
+  const exhausted = verdict === 'inconclusive' ? decision.reason : null;
+  const counterexample = found && counterexampleOf(transactions, found);
+  // Without object spread, which is a large part of the time for a small history.
+  const whole = {
     verdict,
     engine: ENGINE,
-    operations: table.length - countOf(transactions, FAIL),
-    exhausted: verdict === 'inconclusive' ? decision.reason : null,
-    counterexample: found && counterexampleOf(transactions, found),
+    operations,
+    exhausted,
+    counterexample,
+    key: null,
+    linearization: order,
+    answered,
+    explained: order ? answered : 0,
   };
   return {
-    ...{ ...shared, model, partitions: keys.length, anomaly: found?.anomaly ?? null, order },
-    results: [
-      { ...shared, key: null, linearization: order, answered, explained: order ? answered : 0 },
-    ],
+    verdict,
+    engine: ENGINE,
+    operations,
+    exhausted,
+    counterexample,
+    model,
+    partitions: keys.length,
+    anomaly: found?.anomaly ?? null,
+    order,
+    results: [whole],
   };
 }
 
@@ -116,7 +138,8 @@ function idsOf({ table: { ids } }: Transactions, rows: Int32Array): number[] {
 }
 
 function countOf({ table }: Transactions, outcome: number): number {
-  return table.outcomes
-    .subarray(0, table.length)
-    .reduce((sum, one) => sum + Number(one === outcome), 0);
+  const { outcomes, length } = table;
+  let count = 0;
+  for (let row = 0; row < length; row++) if (outcomes[row] === outcome) count += 1;
+  return count;
 }

@@ -1,5 +1,5 @@
 import type { Json } from '../history/event.ts';
-import { isList } from '../history/json.ts';
+import { isList, sameJson } from '../history/json.ts';
 
 /** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
 export type Step = readonly [f: string, key: Json, value: Json];
@@ -31,6 +31,19 @@ export function areSteps(value: unknown): value is readonly Step[] {
   return (
     Array.isArray(value) && value.length > 0 && value.every((step) => kindOf(step) !== undefined)
   );
+}
+
+/** Whether a step of an `ok` is the one that its `invoke` asked for. A read may choose its key while it runs. */
+export function repeats(step: Step, kind: number, asked: Json): boolean {
+  if (kind !== READ) return sameJson(asked, step);
+  if (!isList(asked) || (asked[0] !== step[0] && kindOf(asked) !== READ)) return false;
+  return asked[1] === null || sameJson(asked[1] as Json, step[1]);
+}
+
+/** The string of a number, or the number of a string. Database drivers often return one for the other. */
+export function twinOf(value: Json): string | number | undefined {
+  if (typeof value === 'number') return String(value);
+  return typeof value === 'string' && String(Number(value)) === value ? Number(value) : undefined;
 }
 
 /** Whether an operation is a transaction by its name. */

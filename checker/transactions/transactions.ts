@@ -5,7 +5,7 @@ import type { Operation } from '../history/operation.ts';
 import { OK } from '../history/table/outcomes.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { keyText, valueText } from '../history/text.ts';
-import { APPEND, areSteps, kindOf, READ, type Step, WRITE } from './steps.ts';
+import { APPEND, areSteps, kindOf, READ, repeats, type Step, twinOf, WRITE } from './steps.ts';
 
 const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
@@ -38,6 +38,7 @@ export class Transactions {
   readonly nextOfKey: Int32Array;
   readonly hasLists: boolean;
   readonly #areKeysSets: boolean;
+  readonly #numbers = new Map<JsonKey, number>();
   #count = 0;
 
   /** @throws HistoryError if an operation is no transaction */
@@ -53,13 +54,19 @@ export class Transactions {
     this.values = new Array(most);
     this.nextOfKey = new Int32Array(most).fill(-1);
     this.#areKeysSets = !this.#areKeysLabels();
-    const numbers = new Map<JsonKey, number>();
     for (let row = 0; row < table.length; row++) {
       const operation = table.at(row);
-      for (const step of this.#stepsOf(operation, row)) this.#add(row, operation, step, numbers);
+      for (const step of this.#stepsOf(operation, row)) this.#add(row, operation, step);
       this.firstSteps[row + 1] = this.#count;
     }
     this.hasLists = this.keys.some(({ kind }) => kind === APPEND);
+    if (this.hasLists && this.model !== 'rw-register' && !sameJson(initialValue ?? [], [])) {
+      const { firstStep } = this.keys.find(({ kind }) => kind === APPEND) as Key;
+      const problem = `lists start empty, so the initial value ${valueText(initialValue)} does not apply`;
+      const fix =
+        'leave it out, and begin the history with a transaction that appends what they held';
+      this.refuse(this.rows[firstStep] as number, `${problem}; ${fix}`);
+    }
   }
 
   /** With jepsen.independent, each key of the events has a set of keys. Others only note a key that the transaction uses. */
@@ -84,7 +91,10 @@ export class Transactions {
   }
 
   keyName(key: number): string {
-    return keyText(nameOf((this.keys[key] as Key).name));
+    const { name } = this.keys[key] as Key;
+    // A client may have turned the key 1 into "1".
+    const hasTwin = typeof name === 'string' && this.#numbers.has(twinOf(name) ?? Number.NaN);
+    return hasTwin ? `key ${valueText(name)}` : keyText(nameOf(name));
   }
 
   /** @throws HistoryError always */
@@ -107,7 +117,7 @@ export class Transactions {
     return steps;
   }
 
-  #add(row: number, operation: Operation, step: Json, numbers: Map<JsonKey, number>): void {
+  #add(row: number, operation: Operation, step: Json): void {
     const kind = kindOf(step);
     if (kind === undefined) {
       this.refuse(
@@ -121,33 +131,25 @@ export class Transactions {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
     }
     const name = this.#areKeysSets ? [operation.key, (step as Step)[1]] : (step as Step)[1];
-    if (kind !== READ && isList(operation.input) && operation.output) {
-      this.#expectAsked(
-        row,
-        operation.input[this.#count - (this.firstSteps[row] as number)],
-        step as Step,
-      );
+    if (isList(operation.input) && operation.output) {
+      const asked = operation.input[this.#count - (this.firstSteps[row] as number)];
+      if (asked !== undefined && !repeats(step as Step, kind, asked)) {
+        const problem = `expected the ok to repeat ${valueText(asked)} of its invoke`;
+        this.refuse(row, `${problem}, got ${valueText(step)}`);
+      }
     }
     const at = this.#count++;
-    let number = numbers.get(jsonKey(name));
+    let number = this.#numbers.get(jsonKey(name));
     if (number === undefined) {
       number =
         this.keys.push({ name, kind, firstStep: at, lastStep: at, writes: Number(kind !== READ) }) -
         1;
-      numbers.set(jsonKey(name), number);
+      this.#numbers.set(jsonKey(name), number);
     } else this.#continueKey(number, at, kind, row);
     this.rows[at] = row;
     this.keyNumbers[at] = number;
     this.kinds[at] = kind;
     this.values[at] = value;
-  }
-
-  #expectAsked(row: number, asked: Json | undefined, step: Step): void {
-    if (asked === undefined || sameJson(asked, step)) return;
-    this.refuse(
-      row,
-      `expected the ok to repeat ${valueText(asked)} of its invoke, got ${valueText(step)}`,
-    );
   }
 
   #continueKey(number: number, step: number, kind: number, row: number): void {

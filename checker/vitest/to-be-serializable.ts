@@ -1,5 +1,9 @@
 import type { History } from '../history/operations.ts';
-import { checkTransactions, type TransactionOptions } from '../transactions/check-transactions.ts';
+import {
+  checkTransactions,
+  expectOptions,
+  type TransactionOptions,
+} from '../transactions/check-transactions.ts';
 import { ADJECTIVES } from '../transactions/consistency.ts';
 import { inTime, type MatcherContext, type MatcherResult, matcherResult } from './matcher.ts';
 
@@ -12,9 +16,8 @@ export function toBeSerializable(
   history: History,
   options: TransactionOptions = {},
 ): MatcherResult {
-  const result = checkTransactions(history, {
-    consistency: 'serializable',
-    ...inTime(this, options),
-  });
+  expectOptions(options);
+  const { consistency = 'serializable' } = options;
+  const result = checkTransactions(history, { ...inTime(this, options), consistency });
   return matcherResult(this, options, result, ADJECTIVES[result.consistency]);
 }

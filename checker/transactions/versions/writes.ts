@@ -4,7 +4,7 @@ import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import { FAIL } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
-import { APPEND, READ } from '../steps.ts';
+import { APPEND, READ, twinOf } from '../steps.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
 /** What a key holds after one transaction has changed it. */
@@ -93,7 +93,8 @@ export class Writes {
   withoutWriter(row: number, value: Json): WrongRead {
     const failed = this.#writers.get(jsonKey(value));
     if (failed === undefined) {
-      return this.wrong('unwritten value', row, valueText(value), 'no transaction wrote that');
+      const why = `no transaction wrote that${this.#twinText(value)}`;
+      return this.wrong('unwritten value', row, valueText(value), why);
     }
     const why = `${this.history.nameOf(failed.row)}, which wrote that, failed`;
     return this.wrong('aborted read (G1a)', row, valueText(value), why, failed.row);
@@ -109,6 +110,13 @@ export class Writes {
   ): WrongRead {
     const sentence = `${this.history.nameOf(row)} read ${read} from ${this.keyName}, but ${why}.`;
     return { name, sentence, rows: [row, other] };
+  }
+
+  #twinText(value: Json): string {
+    const twin = twinOf(value);
+    const writer = twin === undefined ? undefined : this.writerOf(twin);
+    if (writer === undefined) return '';
+    return `. ${this.history.nameOf(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
   }
 
   /** A client may try a value again after it certainly failed. */
