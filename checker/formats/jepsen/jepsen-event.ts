@@ -21,7 +21,7 @@ export function jepsenEvent(map: Json, position: number): HistoryEvent {
   const { ':f': f = areSteps(value) ? TXN : undefined } = fields;
   const event = {
     index: index ?? position,
-    process: stripColon(process ?? (f === TXN ? 0 : process)),
+    process: stripColon(process ?? (f === TXN || areSteps(value) ? 0 : process)),
     type: stripColon(type),
     // A composed nemesis has operations like [:clock :start].
     f: Array.isArray(f) ? nameOf(f) : stripColon(f),

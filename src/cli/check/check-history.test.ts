@@ -27,6 +27,7 @@ test('the history of the guide gets the answer that the guide shows', async () =
 test.each([
   ['JSON Lines', JSONL],
   ['JSON Lines without f', JSONL.replaceAll('"f":"txn",', '')],
+  ['JSON Lines with another f', JSONL.replaceAll('txn', 'transfer')],
   ['EDN', EDN],
   ['EDN without :f', EDN.replaceAll(/:f +:txn/g, '')],
 ])('transactions are recognised in %s', async (_, text) => {
@@ -55,6 +56,7 @@ test.each([
 test('EDN needs no processes if one transaction follows the other', async () => {
   const text = '{:type :invoke :value [[:append 1 1]]}\n{:type :ok :value [[:append 1 1]]}\n';
   expect((await check(text)).exitCode).toBe(0);
+  expect((await check(text.replaceAll(':value', ':f :write :value'))).exitCode).toBe(0);
   expect((await check(EDN.replaceAll(/:process \d/g, ''))).exitCode).toBe(64);
 });
 

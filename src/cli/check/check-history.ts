@@ -1,6 +1,6 @@
 import type { Paired } from '../../../checker/history/pairing.ts';
 import { type CheckResult, checkTransactions } from '../../../checker/index.ts';
-import { isTransaction } from '../../../checker/transactions/steps.ts';
+import { areSteps, isTransaction } from '../../../checker/transactions/steps.ts';
 import { checkWithWorkers } from '../../../checker/workers/check-with-workers.ts';
 import { consistencyFor, type ModelOptions, modelFor, RW_REGISTER } from './model-for.ts';
 
@@ -31,5 +31,7 @@ function hasTransactions({ table }: Paired): boolean {
   const first = Array.from({ length: Math.min(LOOK_AHEAD, table.length) }, (_, row) =>
     table.at(row),
   );
-  return first.some(({ f }) => isTransaction(f));
+  // Jepsen's long-fork test calls its transactions read and write.
+  const allHaveSteps = first.length > 0 && first.every(({ input }) => areSteps(input));
+  return allHaveSteps || first.some(({ f }) => isTransaction(f));
 }
