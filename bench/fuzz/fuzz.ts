@@ -2,9 +2,9 @@ import { parseArgs } from 'node:util';
 import { smallPlan } from '../../checker/testing/histories/random-run.ts';
 import type { Tally } from '../../checker/testing/trials/harness.ts';
 import { tryMany } from '../../checker/testing/trials/try-many.ts';
-import { tryTransactions } from '../../checker/transactions/testing/trial.ts';
 import { fuzzFormats } from './fuzz-formats.ts';
 import { fuzzTargets, type Target } from './fuzz-targets.ts';
+import { fuzzTransactions } from './fuzz-transactions.ts';
 
 /**
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
@@ -72,22 +72,17 @@ async function main(): Promise<number> {
   }
 }
 
-function fuzzTransactions(firstSeed: number, forMs: number): number {
-  const endMs = performance.now() + forMs;
-  let count = 0;
-  while (performance.now() < endMs) tryTransactions(firstSeed + count++);
-  return count;
-}
-
 async function sayCount(
   what: 'formats' | 'transactions',
   seed: number,
   minutes: number,
 ): Promise<number> {
-  const fuzz = what === 'formats' ? fuzzFormats : fuzzTransactions;
   try {
     say(`${what}, ${minutes} minutes, seed ${seed}\n`);
-    say(`${await fuzz(seed, minutes * 60_000)} histories, no mismatch\n`);
+    const forMs = minutes * 60_000;
+    const count =
+      what === 'formats' ? await fuzzFormats(seed, forMs) : fuzzTransactions(seed, forMs, say);
+    say(`${count} histories, no mismatch\n`);
     return 0;
   } catch (error) {
     return fail(`MISMATCH: ${error instanceof Error ? error.message : String(error)}`, 1);

@@ -4,7 +4,7 @@ import type { Consistency } from '../consistency.ts';
 import type { Step } from '../steps.ts';
 
 /** Each key has all that was written or appended to it. */
-type State = Readonly<Record<string, readonly Json[]>>;
+type State = ReadonlyMap<Json, readonly Json[]>;
 
 /**
  * Tries every order of the commits, and every earlier state that a transaction may read: the definitions of Crooks et
@@ -24,10 +24,13 @@ export function hasExecution(
   const canRun = ({ outcome }: Operation, steps: readonly Step[], states: readonly State[]) => {
     if (outcome !== 'ok') return true;
     const now = states.at(-1) as State;
-    const fits = (state: State, [f, key, value]: Step, at: number) => {
-      if (f !== 'r') return state[String(key)] === now[String(key)];
-      const all = after(state, steps.slice(0, at))[String(key)] ?? [];
-      return isRegister(key) ? value === (all.at(-1) ?? null) : String(value ?? []) === String(all);
+    const fits = (state: State, step: Step, at: number) => {
+      const key = step[1];
+      if (step[0] !== 'r') return state.get(key) === now.get(key);
+      const all = valuesAfter(state, key, steps, at);
+      if (isRegister(key)) return step[2] === (all.at(-1) ?? null);
+      const list = (step[2] ?? []) as readonly Json[];
+      return list.length === all.length && list.every((element, place) => element === all[place]);
     };
     if (consistency === 'read-committed') {
       return steps.every((step, at) => states.some((state) => fits(state, step, at)));
@@ -49,14 +52,29 @@ export function hasExecution(
 
   return goOn(
     operations.filter(({ outcome }) => outcome !== 'fail'),
-    [{}],
+    [new Map()],
   );
 }
 
 function after(state: State, steps: readonly Step[]): State {
-  const next = { ...state };
-  for (const [f, key, value] of steps) {
-    if (f !== 'r') next[String(key)] = [...(next[String(key)] ?? []), value];
+  const next = new Map(state);
+  for (const step of steps) {
+    if (step[0] !== 'r') next.set(step[1], valuesAfter(state, step[1], steps, steps.length));
   }
   return next;
+}
+
+/** What a key has after so many of the steps. */
+function valuesAfter(
+  state: State,
+  key: Json,
+  steps: readonly Step[],
+  count: number,
+): readonly Json[] {
+  let values = state.get(key) ?? [];
+  for (let at = 0; at < count; at++) {
+    const step = steps[at] as Step;
+    if (step[0] !== 'r' && step[1] === key) values = [...values, step[2]];
+  }
+  return values;
 }

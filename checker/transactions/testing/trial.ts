@@ -1,7 +1,7 @@
 import type { Json, RecordedEvent } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { toOperations } from '../../history/operations.ts';
+import { paired, toOperations } from '../../history/operations.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { checkTransactions } from '../check-transactions.ts';
 import { CONSISTENCIES } from '../consistency.ts';
@@ -23,9 +23,10 @@ export function tryTransactions(seed: number): readonly string[] {
   const isRegister = chance.pick(KINDS_OF_KEY);
   const events = randomHistory(chance, isRegister);
   const { operations } = toOperations(events);
+  const history = paired(events);
   const isAnswered = operations.some(({ outcome }) => outcome === 'ok');
   return CONSISTENCIES.map((consistency) => {
-    const { verdict, anomaly, counterexample } = checkTransactions(events, { consistency });
+    const { verdict, anomaly, counterexample } = checkTransactions(history, { consistency });
     const fail = (problem: string) => {
       const lines = events.map((event) => JSON.stringify(event)).join('\n');
       throw new Error(

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
+import { fuzzTransactions } from './fuzz-transactions.ts';
+
+test('each history is counted once for each consistency (from seed 1)', () => {
+  const lines: string[] = [];
+  const count = fuzzTransactions(1, 50, (line) => lines.push(line));
+  const totals = lines.slice(1).map((line) => {
+    const [name, ...counts] = line.trim().split(/ +/);
+    return [name, counts.reduce((sum, one) => sum + Number(one), 0)];
+  });
+  expect(totals).toEqual(CONSISTENCIES.map((name) => [name, count]));
+});
