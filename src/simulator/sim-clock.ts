@@ -8,9 +8,6 @@ interface SimTimer {
   scheduled: Timer;
 }
 
-/** The initial time of all wall clocks. It is fixed, so that runs are repeatable. */
-const EPOCH_MS = Date.UTC(2026, 0, 1);
-
 /**
  * The clocks of one node: a monotonic clock that runs at `rate`, and a wall clock that differs from
  * it by an offset. Timers follow the monotonic clock, even if its rate changes.
@@ -42,12 +39,12 @@ export class SimClock {
   }
 
   wallMs(): number {
-    return EPOCH_MS + this.monotonicMs() + this.#offsetMs;
+    return this.#timeline.epochMs + this.monotonicMs() + this.#offsetMs;
   }
 
   /** The difference between the wall clock and the true time. */
   wallErrorMs(): number {
-    return this.wallMs() - EPOCH_MS - this.#timeline.nowNs() / 1e6;
+    return this.wallMs() - this.#timeline.epochMs - this.#timeline.nowNs() / 1e6;
   }
 
   setOffset(offsetMs: number): void {

@@ -1,5 +1,6 @@
 import TinyQueue from 'tinyqueue';
 import type { Scheduler, Timer } from '../base/clock.ts';
+import { hashOf } from '../base/random.ts';
 
 interface Event {
   readonly timeNs: number;
@@ -9,6 +10,8 @@ interface Event {
 }
 
 const WAKE_UPS_PER_TURN = 16;
+/** The day on which all runs begin. It is fixed, so that they are repeatable. */
+const DAY = { startMs: Date.UTC(2026, 0, 1), lengthMs: 86_400_000 };
 
 /**
  * Virtual time. Events happen one at a time, in order of (time, sequence), each followed by all
@@ -33,6 +36,15 @@ export class Timeline implements Scheduler {
   /** Rejects the waits in progress if the simulator itself fails. */
   readonly #rejections = new Set<(error: unknown) => void>();
   #failure: { readonly error: unknown } | null = null;
+
+  /** The true date at time 0, in ms since 1970. */
+  readonly epochMs: number;
+
+  /** @param seed decides the time of day, so that some runs see a new minute or hour begin. Default: midnight */
+  constructor(seed?: number) {
+    const timeOfDayMs = seed === undefined ? 0 : hashOf(seed, 0) % DAY.lengthMs;
+    this.epochMs = DAY.startMs + timeOfDayMs;
+  }
 
   nowNs(): number {
     return this.#nowNs;

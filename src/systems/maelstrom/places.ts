@@ -12,6 +12,8 @@ import { isWebAssembly, type ProgramDefinition, wordsOf } from './program-defini
 
 /** What differs between the clusters of one program. */
 export interface PlaceOptions {
+  /** Decides the time of day in the simulator. Default: midnight. */
+  readonly seed?: number;
   readonly environment: Readonly<Record<string, string>>;
   /** Where the nodes keep their data if they are processes. Null for a temporary folder. */
   readonly dataFolder: string | null;
@@ -29,8 +31,8 @@ export async function preparePlace(definition: ProgramDefinition): Promise<MakeP
   if (!isWebAssembly(command)) return (options) => processes(definition, options);
   const [file = '', ...args] = wordsOf(command);
   const program = await readProgram(resolve(folder, file));
-  return ({ environment: env }) => {
-    const clock = new Timeline();
+  return ({ environment: env, seed }) => {
+    const clock = new Timeline(seed);
     return {
       clock,
       timeMs: () => clock.nowNs() / 1e6,

@@ -99,6 +99,6 @@ function makeCluster(
 ): ProgramCluster {
   const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
   const environment = environmentOf(chooseSettings(definition, settings));
-  const place = makePlace({ environment, dataFolder: nodesFolder });
+  const place = makePlace({ seed: config.seed, environment, dataFolder: nodesFolder });
   return new ProgramCluster({ seed, nodes, workload, nodesFolder, tellsLeader }, place);
 }

@@ -44,7 +44,7 @@ export interface SimClusterConfig extends Omit<StoreClusterConfig, 'nodesFolder'
  * every machine.
  */
 export class SimCluster extends NetworkedCluster implements Cluster {
-  readonly clock: Timeline = new Timeline();
+  readonly clock: Timeline;
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error> = new Promise(() => {});
   protected readonly network: SimNetwork;
@@ -63,6 +63,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     const { settings } = config;
     const { syncLatencyMs, linkLatencyMs, sendsBytes = false, mistake } = settings;
     const { diskFailures, rules = mistake && MISTAKES[mistake].rules } = flaws;
+    this.clock = new Timeline(config.seed);
     this.nodes = config.nodes;
     this.network = new SimNetwork(this.clock, random.fork('network'), linkLatencyMs);
     const { nodesFolder } = config;
