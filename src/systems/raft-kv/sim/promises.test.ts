@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceRecord } from '../../../node/trace.ts';
-import type { AppendReply } from '../../../raft/messages.ts';
+import type { AppendReply, SnapshotReply } from '../../../raft/messages.ts';
 import { Promises } from './promises.ts';
 
 const START: TraceRecord = {
@@ -60,4 +60,20 @@ it('accepts an acknowledgement at the moment of the sync', () => {
 it('ignores a late acknowledgement from an earlier term', () => {
   const late = (promises: Promises) => promises.sent(2, 1, acknowledged(9, 3));
   expect(reported(late, (promises) => promises.traced(2, durable(3)))).toEqual([]);
+});
+
+it('notices an acknowledgement of a snapshot that is not on disk', () => {
+  const reply: SnapshotReply = {
+    ...{ type: 'snapshotReply', term: 4, index: 2, isInstalled: true, part: 1, readRound: 0 },
+  };
+  // The disk has an entry 2 already, but of another term.
+  const install = (promises: Promises) =>
+    promises.traced(2, { ...START, ev: 'install', index: 2, keepsSuffix: false });
+  const answer = (promises: Promises) => promises.sent(2, 1, reply);
+  const part = (promises: Promises) => promises.sent(2, 1, { ...reply, isInstalled: false });
+  const sync = (promises: Promises) => promises.traced(2, durable(2));
+  expect(reported(install, answer, sync)).toEqual([
+    'acknowledged entry 2, but its disk had only entry 1',
+  ]);
+  expect(reported(install, part, sync, answer, sync)).toEqual([]);
 });

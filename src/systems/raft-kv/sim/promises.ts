@@ -46,16 +46,19 @@ export class Promises {
     if (record.ev === 'start') node.durableIndex = record.lastIndex;
     else if (record.ev === 'truncate')
       node.durableIndex = Math.min(node.durableIndex, record.from - 1);
+    // The entry that the disk has at this index is not the one of the snapshot.
+    else if (record.ev === 'install' && !record.keepsSuffix)
+      node.durableIndex = Math.min(node.durableIndex, record.index - 1);
     else if (record.ev === 'durable') node.durableIndex = record.index;
   }
 
   sent(from: NodeId, to: NodeId, message: PeerMessage): void {
     const node = this.#of(from);
-    if (message.type === 'appendReply' && message.success) {
+    const index = acknowledgedBy(message);
+    if (index !== null) {
       this.#settle(from, node);
-      const { term, matchIndex: index } = message;
       // A late acknowledgement from an earlier term may name entries that were replaced since.
-      const isCurrent = term === node.last.term;
+      const isCurrent = message.term === node.last.term;
       if (isCurrent && index > Math.max(node.durableIndex, node.doubtful?.index ?? 0))
         node.doubtful = { index, atNs: this.#options.nowNs() };
     }
@@ -97,4 +100,10 @@ export class Promises {
     this.#nodes.set(id, node);
     return node;
   }
+}
+
+/** The last entry that the sender says it has on disk, in its log or in a snapshot. */
+function acknowledgedBy(message: PeerMessage): number | null {
+  if (message.type === 'appendReply' && message.success) return message.matchIndex;
+  return message.type === 'snapshotReply' && message.isInstalled ? message.index : null;
 }
