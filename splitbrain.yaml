@@ -14,9 +14,9 @@ claims:
     set: { reads: log }
     evidence: *evidence
 
-  # No clock in these runs is off by more than half, and the store is told so.
+  # Each run tells the store how far its clocks will be off at most, so leases are as long as they can be.
   - name: Reads by lease are linearizable while clocks keep the limit
-    set: { reads: lease, maxClockDriftPpm: 500000 }
+    set: { reads: lease }
     evidence: *evidence
 
   # The clock of the leader is slower than the store was told, so its lease ends too late.

@@ -5,9 +5,19 @@ import type { RunConfig } from '../../run/plan/config.ts';
 
 /** @param store how to call the store, as in `the bundled store` */
 export function planLines(config: RunConfig, store: string): readonly string[] {
-  const { seed, cluster, nodes, concurrency, rate, keys, workload, faults } = config;
+  const {
+    seed,
+    cluster,
+    nodes,
+    concurrency,
+    rate,
+    peakRate = rate,
+    keys,
+    workload,
+    faults,
+  } = config;
   const on = workloadByName(workload).guarantee === undefined ? ` on ${plural(keys, 'key')}` : '';
-  const load = `${plural(concurrency, 'client')}, up to ${plural(rate, 'operation')} per second${on}`;
+  const load = `${plural(concurrency, 'client')}, up to ${plural(peakRate, 'operation')} per second${on}`;
   return [
     `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${PLACES[cluster]}`,
     line('workload', `${workload}: ${load}`),

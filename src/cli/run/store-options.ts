@@ -35,8 +35,8 @@ export const STORE_OPTIONS: Readonly<Record<keyof StoreArguments, Options>> = {
   'max-clock-drift-ppm': {
     type: 'number',
     requiresArg: true,
-    describe:
-      'How much clock drift lease reads tolerate, in parts per million, such as 1000. If you pass --reads lease, you must pass this, too',
+    defaultDescription: 'as much as the clocks of the run drift',
+    describe: 'How much clock drift lease reads tolerate, in parts per million, such as 1000',
   },
   'snapshot-every': {
     type: 'number',

@@ -12,7 +12,10 @@ const REFUSED: readonly (readonly [string, RegExp])[] = [
   ['run extra', /'run' does not take the argument 'extra'\. For help, run: .* run --help$/],
   ['run --foo', /there is no option --foo\. For help, run: .* run --help$/],
   ['run --reads stal', /'stal' is not one of log, .*\. Did you mean 'stale'\?/],
-  ['run --reads lease', /--reads lease needs --max-clock-drift-ppm, such as 1000/],
+  [
+    'run --reads lease --scenario slow-leader-clock',
+    /--reads lease needs --max-clock-drift-ppm, such as 1000/,
+  ],
   ['run --nodes 2', /--nodes must be a whole number from 3 to 9, not 2/],
   ['run --workload regster', /Did you mean 'register'/],
   ['run --duration 60', /--duration: '60' is not a duration/],

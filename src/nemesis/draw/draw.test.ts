@@ -10,6 +10,7 @@ import { faultsOf } from '../testing/faults-of.ts';
 import { offerOf } from '../testing/offer.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
 import type { DrawOptions } from './options.ts';
+import type { Pace } from './timing.ts';
 
 const SEEDS = 100;
 const FIVE = [1, 2, 3, 4, 5];
@@ -184,7 +185,7 @@ const DRAWN = {
   'full-disk': ['leader', 'node'],
   'disk-error': ['leader', 'node'],
   skew: ['leader', 'node', 'nodes'],
-  membership: ['leader', 'node', 'nodes'],
+  membership: ['follower', 'leader', 'node', 'nodes'],
   cuts: ['from', 'halves', 'isolate', 'leader-minority', 'to'],
   clocks: ['rate', 'wall'],
 };
@@ -215,6 +216,33 @@ describe('drawScenario', () => {
     for (const [about, expected] of Object.entries(DRAWN)) {
       expect([...(drawn.get(about) ?? [])].sort(), about).toEqual(expected);
     }
+  });
+
+  test('removes the nodes that an isolated leader cannot reach', () => {
+    let aimed = 0;
+    forEachSeed({ kinds: ['partition', 'membership'] }, (faults) => {
+      for (const cut of faults) {
+        if (cut.kind !== 'partition' || cut.split !== 'leader-minority') continue;
+        const far = cut.order?.slice(-2).sort().join();
+        const isSoon = ({ atMs }: Fault) => atMs >= cut.atMs && atMs < cut.atMs + 75;
+        const removals = faults.filter((fault) => fault.kind === 'membership' && isSoon(fault));
+        aimed += removals.filter((fault) => namedBy(fault).join() === far).length;
+      }
+    });
+    expect(aimed).toBeGreaterThan(SEEDS / 10);
+  });
+
+  test('at a relentless pace, has far more faults, and all of them can run', () => {
+    const count = (pace: Pace) => {
+      let faults = 0;
+      for (let seed = 0; seed < SEEDS; seed++) {
+        const scenario = draw(seed, { kinds: faultKinds, pace });
+        checkScenario(scenario, { system: offerOf(), nodes: FIVE, faultPhaseMs: 20_000 });
+        faults += faultsOf(scenario).filter(isOutage).length;
+      }
+      return faults;
+    };
+    expect(count('relentless')).toBeGreaterThan(1.3 * count('hectic'));
   });
 
   test('moves clocks by 0.1 s to 60 s, or changes their speed by 10% to 50%', () => {

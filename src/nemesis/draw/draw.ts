@@ -18,8 +18,8 @@ const JITTER_PERCENT = 30;
  * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and at least
  * two faults hit the leader for three longest election timeouts or more.
  *
- * Outages are separated by time to recover, except in a series of leader faults, and if the second one waits for a
- * moment (see `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
+ * Outages are separated by time to recover, except at a relentless pace, in a series of leader faults, and if the second
+ * one waits for a moment (see `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
  *
  * A majority of the nodes stays up and connected, with five exceptions that may stop all operations: halves
  * of an even cluster, short blackouts, a leader that sends but hears nothing, a series of leader faults in a cluster

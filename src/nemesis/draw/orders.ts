@@ -1,5 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../systems/system.ts';
+import { maxRemoved } from '../changes/roster.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
 import { FAULT_TYPES, type FaultKind, typeOf } from '../faults/list.ts';
 import { isAimedAtLeader, targetOf } from '../targets/fault-aim.ts';
@@ -12,6 +13,8 @@ import type { Placed, Span, Timing } from './timing.ts';
 const SWAP_PERCENT = 50;
 /** The percentage of orders that move to the start of an outage of the leader, if one is near. */
 const MOVE_PERCENT = 50;
+/** The percentage of moved removals that are aimed at the other side of the partition. */
+const FAR_SIDE_PERCENT = 60;
 
 interface OrdersPhase extends Phase, DrawContext {
   readonly kinds: readonly FaultKind[];
@@ -45,26 +48,39 @@ export function drawOrders(
 
 /**
  * Moves some orders to the start of an outage that isolates the leader. The old leader accepts them before it
- * notices, and the new leader is given the same orders.
+ * notices, and the new leader is given the same orders. Many of these removals are aimed at the nodes that the old
+ * leader cannot reach: without them, its own side might look like a majority.
  */
 function moveToOutages(
   random: Random,
   placed: readonly Placed<FaultGroup>[],
   outages: readonly Placed<FaultGroup>[],
-  { timing, electionTimeoutMs }: OrdersPhase,
+  { timing, electionTimeoutMs, nodes }: OrdersPhase,
 ): readonly Placed<FaultGroup>[] {
-  const starts = outages.filter(({ item }) => isolatesLeader(item)).map(({ atMs }) => atMs);
+  const isolations = outages.filter(({ item }) => isolatesLeader(item));
   return placed.map((group, i) => {
     const before = placed[i - 1];
     const freeMs =
       before === undefined ? timing.leadInMs : before.atMs + before.forMs + timing.gapMs;
     const endMs = group.atMs + group.forMs;
     const lastMs = endMs - group.item.minMs - electionTimeoutMs / 2;
-    const startMs = starts.find((each) => each >= freeMs && each <= lastMs);
-    if (startMs === undefined || !random.chance(MOVE_PERCENT)) return group;
-    const atMs = startMs + random.int(Math.floor(electionTimeoutMs / 2));
-    return { ...group, atMs, forMs: endMs - atMs };
+    const outage = isolations.find(({ atMs }) => atMs >= freeMs && atMs <= lastMs);
+    if (outage === undefined || !random.chance(MOVE_PERCENT)) return group;
+    const atMs = outage.atMs + random.int(Math.floor(electionTimeoutMs / 2));
+    const isAimed = random.fork(`far side ${i}`).chance(FAR_SIDE_PERCENT);
+    const item = isAimed ? aimAtFarSide(group.item, outage.item, nodes) : group.item;
+    return { item, atMs, forMs: endMs - atMs };
   });
+}
+
+/** Makes a removal hit as many nodes as it may, on the side of the partition that has no leader at first. */
+function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly NodeId[]): FaultGroup {
+  const [[{ body }], [{ body: cut }]] = [order.parts, outage.parts];
+  if (body.kind !== 'membership' || cut.kind !== 'partition') return order;
+  // The first nodes of the order join the leader. If it is alone, every follower is on the other side.
+  const far = cut.order?.slice(-maxRemoved(nodes.length)).sort((a, b) => a - b);
+  const target = far === undefined ? 'follower' : { nodes: far };
+  return { ...order, parts: [{ body: { ...body, target } }] };
 }
 
 /** Whether an outage isolates the leader, but leaves it running. */

@@ -105,6 +105,6 @@ function drawLeaderSeries(
   return {
     parts: [hit(0), ...Array.from({ length: count - 1 }, (_, i) => hit(i + 1))],
     minMs: count * timing.blackoutMs,
-    maxMs: count * timing.faultMs,
+    maxMs: count * 3 * timing.blackoutMs,
   };
 }

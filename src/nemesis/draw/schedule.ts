@@ -1,6 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import type { FaultGroup } from './fault-group.ts';
-import { averageMs, layOut, type Placed, type Timing } from './timing.ts';
+import { averageMs, layOut, leastMs, type Placed, type Timing } from './timing.ts';
 
 /** The time for a schedule. */
 export interface Phase {
@@ -16,7 +16,8 @@ export function fill(
 ): void {
   for (;;) {
     const group = draw();
-    if (averageMs([...groups, group], timing) > faultPhaseMs) return;
+    const all = [...groups, group];
+    if (Math.max(averageMs(all, timing), leastMs(all, timing)) > faultPhaseMs) return;
     groups.push(group);
   }
 }

@@ -20,7 +20,8 @@ export interface Timing {
 /** About how many faults a phase gets, one after the other. */
 export const PACES = { calm: 8, brisk: 20, hectic: 60 } as const;
 
-export type Pace = keyof typeof PACES;
+/** `relentless`: the next fault comes before the cluster has recovered from the last one. */
+export type Pace = keyof typeof PACES | 'relentless';
 
 /** Chooses the lengths so that as many faults as the pace says fit into the fault phase, or fewer if it is short. */
 export function timingFor(
@@ -28,6 +29,15 @@ export function timingFor(
   electionTimeoutMs: number,
   pace: Pace = 'calm',
 ): Timing {
+  if (pace === 'relentless') {
+    return {
+      ...timingFor(faultPhaseMs, electionTimeoutMs, 'hectic'),
+      faultMs: electionTimeoutMs,
+      longestFaultMs: 4 * electionTimeoutMs,
+      gapMs: Math.ceil(electionTimeoutMs / 10),
+      longestGapMs: 2 * electionTimeoutMs,
+    };
+  }
   // Each follower waits between one and two election timeouts (§5.2).
   const longestElectionMs = 2 * electionTimeoutMs;
   const leaderFaultMs = 3 * longestElectionMs;
@@ -47,7 +57,7 @@ export function timingFor(
   };
 }
 
-/** Something that needs time in a schedule: at least `minMs`, at most `maxMs`. */
+/** Something that needs time in a schedule: at least `minMs`, and up to `maxMs` if that is more. */
 export interface Span {
   readonly minMs: number;
   readonly maxMs: number;
@@ -87,7 +97,7 @@ export function layOut<T extends Span>(
   drawExtra: (mostMs: number) => number,
 ): readonly Placed<T>[] {
   const wishes = items.map(({ minMs, maxMs }) => ({
-    lengthMs: drawExtra(maxMs - minMs),
+    lengthMs: drawExtra(Math.max(0, maxMs - minMs)),
     gapMs: drawExtra(timing.longestGapMs - timing.gapMs),
   }));
   const wishedMs = wishes.reduce((sum, { lengthMs, gapMs }) => sum + lengthMs + gapMs, 0);

@@ -99,6 +99,11 @@ const LIMITS = {
   snapshotEveryWalBytes: 0,
   entriesPerApplySlice: 1,
   entriesPerRequest: 1,
+  requestLength: 1,
+  inflightRequests: 1,
+  inflightLength: 1,
+  uncommittedLength: 1,
+  laggingLength: 0,
   snapshotPartLength: 2,
   segmentBytes: 1,
 } as const satisfies Partial<Record<keyof ServerConfig, number>>;

@@ -106,7 +106,7 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
       ['Duration', durationText(verdict, config.durationMs)],
       [
         'Load',
-        `${countNoun(config.concurrency, 'client')}, up to ${countNoun(config.rate, 'operation')} a second, ${countNoun(config.keys, 'key')} at a time`,
+        `${countNoun(config.concurrency, 'client')}, up to ${countNoun(config.peakRate ?? config.rate, 'operation')} a second, ${countNoun(config.keys, 'key')} at a time`,
       ],
       ...shortfallFact(verdict),
       ['Operation timeout', durationOfMs(config.operationTimeoutMs)],

@@ -35,6 +35,8 @@ export interface RunConfig {
   readonly concurrency: number;
   /** Operations a second, over all processes. */
   readonly rate: number;
+  /** The highest rate that a step of the scenario sets, if that is higher. */
+  readonly peakRate?: number;
   /** Keys in use at any time. */
   readonly keys: number;
   /** Whether the history is checked while it is recorded, and the run ends at the first violation. */

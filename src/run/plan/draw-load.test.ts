@@ -17,7 +17,7 @@ function variety(of: (config: ReturnType<typeof configs>[number]) => unknown): n
 describe('what a seed decides', () => {
   it('varies everything about a run that can be varied (seeds 1 to 60)', () => {
     expect(variety(({ nodes }) => nodes.length)).toBeGreaterThan(2);
-    expect(variety(({ rate }) => rate)).toBeGreaterThan(3);
+    expect(variety(({ rate, peakRate = rate }) => peakRate)).toBeGreaterThan(3);
     expect(variety(({ concurrency }) => concurrency)).toBeGreaterThan(3);
     expect(variety(({ keys }) => keys)).toBeGreaterThan(3);
     expect(variety(({ workload }) => workload)).toBeGreaterThan(1);
@@ -56,10 +56,46 @@ describe('what a seed decides', () => {
   });
 
   it('uses higher rates for short runs, so that clients also write after the faults', () => {
-    const rates = (durationMs: number) => new Set(configs({ durationMs }).map(({ rate }) => rate));
+    const rates = (durationMs: number) =>
+      new Set(configs({ durationMs }).map(({ rate, peakRate = rate }) => peakRate));
     expect(rates(60_000)).toEqual(new Set([50, 100, 200, 400]));
     expect(rates(20_000)).toEqual(new Set([100, 200, 400]));
     expect(rates(10_000)).toEqual(new Set([200, 400]));
+  });
+
+  it('has the drawn rate only during the faults, and only in the simulator', () => {
+    for (const seed of SEEDS) {
+      const { config, scenario } = planRun({ seed });
+      const steps = scenario.steps.filter(({ action }) => action?.type === 'clients');
+      const { rate, peakRate } = config;
+      expect(rate).toBe(50);
+      expect(steps).toEqual(
+        peakRate ? [{ atMs: 0, action: { type: 'clients', rate: peakRate } }] : [],
+      );
+      expect(planRun({ seed, scenario }).config).toMatchObject({
+        rate,
+        ...(peakRate && { peakRate }),
+      });
+    }
+    for (const options of [{ rate: 400 }, { system: raftKv('docker') }]) {
+      expect(configs(options).filter(({ peakRate }) => peakRate !== undefined)).toEqual([]);
+    }
+  });
+
+  it('gives some runs only one or two kinds of fault, and most of them many', () => {
+    const counts = configs().map(({ faults }) => faults.length);
+    expect(counts).toContain(1);
+    expect(counts).toContain(2);
+    expect(counts.filter((count) => count > 4).length).toBeGreaterThan(30);
+  });
+
+  it('tells a store with leases how far its clocks drift, unless the user does', () => {
+    const limits = (settings: Settings) =>
+      new Set(configs({ settings }).map((config) => config.settings.maxClockDriftPpm));
+    expect(limits({ reads: 'lease' })).toContain(1000);
+    expect(limits({ reads: 'lease' }).size).toBeGreaterThan(2);
+    expect(limits({ reads: 'lease', maxClockDriftPpm: 7 })).toEqual(new Set([7]));
+    expect(() => limits({ maxClockDriftPpm: 7 })).toThrow('works only with --reads lease');
   });
 
   it('keeps reads linearizable: by lease only if clocks stay within the limit', () => {

@@ -11,6 +11,8 @@ import type { PlaceName } from '../../systems/system.ts';
 export interface Load {
   readonly concurrency: number;
   readonly rate: number;
+  /** The lowest rate that shows whether the store serves, before and after the faults. */
+  readonly quietRate: number;
   readonly keys: number;
 }
 
@@ -19,12 +21,26 @@ const RATES = [50, 100, 200, 200, 400];
 const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients sometimes only read for 150 operations. They must also write after the faults. */
 const HEALED_OPERATIONS_MIN = 250;
+const FEW_KINDS_PERCENT = 25;
 
 /**
  * Containers share the machine's cores, so there are at most five. Three are rare, because they elect no leader
- * while one of them is removed and another one is cut off.
+ * while one of them is removed and another one is cut off. In the simulator, three find most for their CPU time, and
+ * seven least.
  */
-const NODE_COUNTS = { sim: [3, 3, 4, 5, 5, 5, 5, 7], others: [3, 5, 5, 5] } as const;
+const NODE_COUNTS = { sim: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 7], others: [3, 5, 5, 5] } as const;
+
+/** Most bugs show when a fault begins or ends. Slower paces leave a node behind for longer. */
+const SIM_PACES: readonly Pace[] = [
+  'calm',
+  'brisk',
+  'hectic',
+  'hectic',
+  'relentless',
+  'relentless',
+  'relentless',
+  'relentless',
+];
 
 /**
  * Draws what the user did not choose. Each value has its own random numbers, so choosing one does not change
@@ -36,7 +52,7 @@ export function drawNodeCount(random: Random, cluster: PlaceName): number {
 
 /** Containers need time to start, so only simulated nodes can be hit in the quickest succession. */
 export function drawPace(random: Random, cluster: PlaceName): Pace {
-  return cluster === 'sim' ? random.fork('pace').pick(['calm', 'brisk', 'hectic']) : 'brisk';
+  return cluster === 'sim' ? random.fork('pace').pick(SIM_PACES) : 'brisk';
 }
 
 /** @param healedMs the time after the faults. If it is short, the rate is not low */
@@ -46,13 +62,15 @@ export function drawLoad(random: Random, nodeCount: number, healedMs: number): L
   return {
     concurrency: nodeCount * random.fork('concurrency').pick(CLIENTS_PER_NODE),
     rate: RATES.find((rate) => rate >= Math.max(drawn, rateMin)) ?? drawn,
+    quietRate: RATES.find((rate) => rate >= rateMin) ?? drawn,
     keys: random.fork('keys').pick(KEYS),
   };
 }
 
 /**
  * Chooses about half of the kinds of fault ("swarm testing"). This finds more than a few faults of every kind
- * in each run: faults hide each other's consequences, and each kind gets more time.
+ * in each run: faults hide each other's consequences, and each kind gets more time. For the same reason, some seeds
+ * get only one or two kinds.
  *
  * @param options with all kinds that the system supports
  */
@@ -71,8 +89,17 @@ export function drawKinds(random: Random, options: DrawOptions): readonly FaultK
     const drawn = chosen.find((kind) => outages.includes(kind));
     chosen.unshift(drawn ?? random.fork('outage').pick(outages));
   }
-  while (chosen.length > 1 && !hasTimeFor(chosen, options)) chosen.pop();
-  return possible.filter((kind) => chosen.includes(kind));
+  const kinds = fewer(random.fork('few'), chosen);
+  while (kinds.length > 1 && !hasTimeFor(kinds, options)) kinds.pop();
+  return possible.filter((kind) => kinds.includes(kind));
+}
+
+/** Sometimes only the first kind, or that and one more. Otherwise all. */
+function fewer(random: Random, kinds: FaultKind[]): FaultKind[] {
+  if (!random.chance(FEW_KINDS_PERCENT)) return kinds;
+  const [first, ...others] = new Set(kinds);
+  if (first === undefined) return [];
+  return [first, ...random.shuffle(others).slice(0, random.pick([0, 1, 1]))];
 }
 
 function hasTimeFor(kinds: readonly FaultKind[], options: DrawOptions): boolean {

@@ -7,7 +7,7 @@ import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { kindsOf } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
-import type { RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
+import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { clientHostOf, type Settings, type System } from '../../systems/system.ts';
@@ -51,6 +51,8 @@ export function planRun(given: RunOptions): PlannedRun {
   const work = chooseWorkload(options, system, random);
   // Transactions need others to conflict with, also on a single node.
   const load = drawLoad(random, Math.max(nodeCount, work.consistency ? 5 : 1), healedMs);
+  // Operations take most of the simulator's time, and those before and after the faults hardly find anything.
+  const isQuiet = system.cluster === 'sim' && (options.rate ?? options.scenario) === undefined;
   const base = {
     seed,
     cluster: system.cluster,
@@ -63,18 +65,47 @@ export function planRun(given: RunOptions): PlannedRun {
       1,
       CONCURRENCY_MAX,
     ),
-    rate: checkCount(nameOf('rate'), options.rate ?? load.rate, 1, 100_000),
+    rate: checkCount(
+      nameOf('rate'),
+      options.rate ?? (isQuiet ? load.quietRate : load.rate),
+      1,
+      100_000,
+    ),
     keys: checkCount(nameOf('keys'), options.keys ?? load.keys, 1, 1000),
     ...(options.stopOnViolation === true ? { stopOnViolation: true } : {}),
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
   };
-  const { scenario, faults } = planFaults(options, base, system, random);
+  const { scenario: steps, faults } = planFaults(options, base, system, random);
+  const scenario = isQuiet && load.rate > base.rate ? withRate(steps, load.rate) : steps;
   const settings = chooseSettings(options, system, scenario, random);
   const drawn = drawnIn(options, system);
   const record = recordOf(system, settings, clockDriftPpmOf(scenario));
-  const config = { ...base, system: record, settings, faults, drawn };
+  const config = {
+    ...base,
+    ...peakOf(scenario, base.rate),
+    system: record,
+    settings,
+    faults,
+    drawn,
+  };
   return { system, config, scenario: { ...scenario, run: needsOf(config, options, system) } };
+}
+
+/** The same scenario, during which clients do so many operations a second. */
+function withRate(scenario: Scenario, rate: number): Scenario {
+  return {
+    ...scenario,
+    steps: [{ atMs: 0, action: { type: 'clients', rate } }, ...scenario.steps],
+  };
+}
+
+function peakOf({ steps }: Scenario, rate: number): Pick<RunConfig, 'peakRate'> {
+  const rates = withRepeated(steps).map(
+    ({ action }) => (action?.type === 'clients' && action.rate) || 0,
+  );
+  const peakRate = rates.reduce((a, b) => Math.max(a, b), rate);
+  return peakRate > rate ? { peakRate } : {};
 }
 
 /**
@@ -134,7 +165,7 @@ function chooseSettings(
   const clockDriftPpm = clockDriftPpmOf(scenario);
   const drawn = system.drawSettings?.(chosen, random.fork('settings'), clockDriftPpm) ?? {};
   try {
-    return { ...system.chooseSettings(chosen), ...drawn };
+    return system.chooseSettings({ ...drawn, ...chosen });
   } catch (error) {
     throw settingsError(error);
   }

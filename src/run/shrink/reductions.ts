@@ -40,12 +40,16 @@ function roundUp(durationMs: number): number {
 /** The first steps at once, or all of them in half of the time. */
 export const earlier: Reduction = (scenario) => {
   const { steps } = scenario;
-  const firstMs = Math.min(...steps.map(({ atMs = 0 }) => atMs));
-  if (steps.length === 0 || firstMs < SOON_MS) return [];
+  // A step that only sets the rate at the start stays there.
+  const moving = steps.filter(({ atMs, action }) => atMs !== 0 || action?.type !== 'clients');
+  const firstMs = Math.min(...moving.map(({ atMs = 0 }) => atMs));
+  if (moving.length === 0 || firstMs < SOON_MS) return [];
   const moved = (move: (atMs: number) => number) => ({
     ...scenario,
     steps: steps.map((step) =>
-      step.atMs === undefined ? step : { ...step, atMs: Math.round(move(step.atMs)) },
+      step.atMs === undefined || !moving.includes(step)
+        ? step
+        : { ...step, atMs: Math.round(move(step.atMs)) },
     ),
   });
   return [moved((atMs) => atMs - firstMs), moved((atMs) => atMs / 2)];

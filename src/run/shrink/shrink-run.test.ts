@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { planRun } from '../plan/plan.ts';
 import { simulate } from '../simulate/simulate.ts';
@@ -27,7 +28,7 @@ test('a forgotten vote takes one crash, whatever else happened (seed 1)', async 
   expect(simplest?.verdict.faults.map(({ kind }) => kind)).toEqual(['crash']);
   expect(simplest?.run.config).toMatchObject({ concurrency: 2, keys: 1, durationMs: 10_000 });
   const about = JSON.parse(readFileSync(join(folder, 'shrunk/shrunk.json'), 'utf8'));
-  const before = plan.scenario.steps.length;
+  const before = faultActions(plan.scenario).length;
   expect(about).toMatchObject({ faults: { before, left: 1 }, isMinimal: true });
   expect(join(folder, about.run)).toBe(simplest?.folder);
 

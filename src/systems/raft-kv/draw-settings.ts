@@ -28,6 +28,21 @@ const SIZES = {
   segmentBytes: [5000, 100_000],
 } as const;
 
+/**
+ * Limits that only a store under heavy load reaches, unless they are small. A command has about 100 characters. Most of
+ * them slow the store down, so few seeds draw each.
+ */
+const LIMITS = {
+  requestLength: [1, 300],
+  inflightRequests: [1, 2],
+  inflightLength: [1, 300],
+  uncommittedLength: [200, 1000, 5000],
+  laggingLength: [0, 1000],
+} as const;
+/** Snapshots are also due after so many bytes of the log. Only if the user has not said when they are. */
+const SNAPSHOT_BYTES = { snapshotEveryWalBytes: [10_000] } as const;
+const LIMIT_PERCENT = 20;
+
 /** No snapshots, no expired sessions, large parts, and every safeguard. */
 export const PLAIN_SETTINGS: Partial<StoreSettings> = {
   reads: 'index',
@@ -35,6 +50,12 @@ export const PLAIN_SETTINGS: Partial<StoreSettings> = {
   sessionTimeoutMs: 3_600_000,
   entriesPerApplySlice: 1000,
   entriesPerRequest: 1000,
+  requestLength: 1_000_000,
+  inflightRequests: 16,
+  inflightLength: 8_000_000,
+  uncommittedLength: 64_000_000,
+  laggingLength: 32_000_000,
+  snapshotEveryWalBytes: 0,
   snapshotPartLength: 1_000_000,
   segmentBytes: 100_000_000,
   preVote: true,
@@ -55,10 +76,12 @@ export function drawSettings(
   const snapshotEvery = random.fork('snapshots').pick(SNAPSHOT_EVERY);
   const sessionTimeoutMs = random.fork('sessions').pick(SESSION_TIMEOUTS_MS);
   return {
-    ...(chosen.reads === undefined ? drawReads(random.fork('reads'), clockDriftPpm) : {}),
+    ...drawReads(chosen, random.fork('reads'), clockDriftPpm),
     snapshotEvery,
     ...(sessionTimeoutMs === undefined ? {} : { sessionTimeoutMs }),
-    ...drawSizes(random),
+    ...drawSome(SIZES, 50, random),
+    ...drawSome(LIMITS, LIMIT_PERCENT, random),
+    ...(chosen.snapshotEvery === undefined && drawSome(SNAPSHOT_BYTES, LIMIT_PERCENT, random)),
     ...drawSafeguards(random.fork('safeguards')),
   };
 }
@@ -74,20 +97,32 @@ function drawSafeguards(random: Random): InternalSettings {
   };
 }
 
-function drawSizes(random: Random): Partial<StoreSettings> {
-  const drawn = Object.entries(SIZES).flatMap(([name, sizes]) => {
+/** @param percent how often each setting is drawn. Otherwise it keeps the server's default */
+function drawSome(
+  choices: Readonly<Record<string, readonly number[]>>,
+  percent: number,
+  random: Random,
+): Partial<StoreSettings> {
+  const drawn = Object.entries(choices).flatMap(([name, values]) => {
     const each = random.fork(name);
-    return each.chance(50) ? [[name, each.pick<number>(sizes)]] : [];
+    return each.chance(percent) ? [[name, each.pick(values)]] : [];
   });
   return Object.fromEntries(drawn);
 }
 
 /** Lease reads are linearizable only if no clock drifts more than `maxClockDriftPpm`. */
-function drawReads(random: Random, clockDriftPpm: number): Partial<StoreSettings> {
+function drawReads(
+  chosen: Settings,
+  random: Random,
+  clockDriftPpm: number,
+): Partial<StoreSettings> {
+  if (chosen.maxClockDriftPpm !== undefined) return {};
+  const isLeaseUseful = clockDriftPpm <= DRIFT_PPM_MAX;
+  const limit = { maxClockDriftPpm: Math.max(DRIFT_PPM, clockDriftPpm) };
+  if (chosen.reads !== undefined) return chosen.reads === 'lease' && isLeaseUseful ? limit : {};
   const reads = random.pick(READS);
   if (reads !== 'lease') return { reads };
-  if (clockDriftPpm > DRIFT_PPM_MAX) return { reads: 'index' };
-  return { reads, maxClockDriftPpm: Math.max(DRIFT_PPM, clockDriftPpm) };
+  return isLeaseUseful ? { reads, ...limit } : { reads: 'index' };
 }
 
 /**
@@ -97,7 +132,7 @@ function drawReads(random: Random, clockDriftPpm: number): Partial<StoreSettings
 export function drawMachines(random: Random): SimSettings {
   return {
     ...(random.chance(40) ? { syncLatencyMs: random.between(2, 20) } : {}),
-    ...(random.chance(25) ? { linkLatencyMs: random.between(2, 15) } : {}),
+    ...(random.chance(40) ? { linkLatencyMs: random.between(2, 15) } : {}),
     ...(random.chance(15) ? { sendsBytes: true } : {}),
   };
 }

@@ -12,6 +12,12 @@ const OF_SERVERS: Limits<InternalSettings> = {
   checkQuorum: 'switch',
   entriesPerRequest: 1,
   entriesPerApplySlice: 1,
+  requestLength: 1,
+  inflightRequests: 1,
+  inflightLength: 1,
+  uncommittedLength: 1,
+  laggingLength: 0,
+  snapshotEveryWalBytes: 0,
   snapshotPartLength: 2,
   segmentBytes: 1,
 };

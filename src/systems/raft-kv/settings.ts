@@ -14,6 +14,12 @@ export type InternalSettings = Partial<
     ServerConfig,
     | 'entriesPerRequest'
     | 'entriesPerApplySlice'
+    | 'requestLength'
+    | 'inflightRequests'
+    | 'inflightLength'
+    | 'uncommittedLength'
+    | 'laggingLength'
+    | 'snapshotEveryWalBytes'
     | 'snapshotPartLength'
     | 'segmentBytes'
     | 'preVote'
