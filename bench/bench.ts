@@ -14,6 +14,7 @@ import { publish, type Row, tableOf } from './checker/report.ts';
 import { sourceOf, sourceOfPlan } from './checker/source.ts';
 import { storedMs } from './checker/stored.ts';
 import { wholeProcess } from './checker/whole-process.ts';
+import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchNightly } from './nightly/bench-nightly.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
@@ -33,7 +34,7 @@ import { benchTransactions } from './transactions/bench-transactions.ts';
  * The command `npm run bench -- NAME`. `raft`, `snapshots`, `elections`, `restart` and `memory` are
  * in `raft/bench-NAME.ts`; `controls` in `checker/controls.ts`;
  * `mutants`, `nightly`, `nodes`, `recorder`, `report`, `sim`, `track-record` and `transactions` in `NAME/bench-NAME.ts`;
- * `pictures` in `report/`.
+ * `false-alarms` in `mutants/`; `pictures` in `report/`.
  *
  * `npm run bench -- checker [--quick | --full | --only SHAPE]` is here. It measures the checker and, if Go is
  * installed, Porcupine on the same histories. Without Go it compares with stored times. It writes
@@ -69,6 +70,7 @@ async function main(folder: string): Promise<void> {
   if (positionals.join() === 'pictures') return await makePictures(ROOT, folder);
   if (positionals.join() === 'report') return await benchReport(ROOT, folder, isQuick);
   if (positionals.join() === 'mutants') return await benchMutants(ROOT, folder, values);
+  if (positionals.join() === 'false-alarms') return await benchFalseAlarms(ROOT, values.minutes);
   const commands = Number(values.commands);
   if (positionals.join() === 'memory' && Number.isInteger(commands) && commands >= 1_000) {
     return await benchMemory(ROOT, folder, commands);
@@ -147,9 +149,10 @@ function printUsage(): void {
   process.stderr.write('       npm run bench -- snapshots\n');
   process.stderr.write('       npm run bench -- pictures\n');
   process.stderr.write(
-    '       npm run bench -- mutants [--only ID] [--budget SECONDS] [--minutes N] [--json]\n',
+    '       npm run bench -- mutants [--only ID | rare] [--budget SECONDS] [--minutes N] [--json]\n',
   );
   process.stderr.write('       npm run bench -- mutants --docker [--only ID] [--minutes N]\n');
+  process.stderr.write('       npm run bench -- false-alarms [--minutes N]\n');
   process.stderr.write('       npm run bench -- memory [--commands N], N from 1,000 on\n');
   process.exitCode = 64;
 }

@@ -1,28 +1,27 @@
 import { plural } from '../../src/base/plural.ts';
 import { notOneOf } from '../../src/cli/usage/one-of.ts';
 import { writePage } from '../page.ts';
-import { LEGAL, MUTANTS } from './catalogue/index.ts';
+import { MUTANTS, RARE } from './catalogue/index.ts';
 import { benchInDocker } from './docker/bench-in-docker.ts';
 import { dockerPart, readResults } from './docker/results.ts';
 import { IN_DOCKER } from './docker/selection.ts';
 import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';
-import { bodyOf, matrixOf, summaryOf } from './page.ts';
+import { refuse, untilMsOf } from './options.ts';
+import { bodyOf, countHits, matrixOf, summaryOf } from './page.ts';
 import { countReach } from './reach.ts';
 import type { SearchResult } from './search.ts';
 import { searchAll } from './search-all.ts';
 
-const BUDGET_SECONDS = 60;
-/** A year. Infinity would not survive the way to another process, which is JSON. */
-const NO_LIMIT_MINUTES = 525_600;
+const BUDGET_SECONDS = 30;
 /** The seeds of the runs that show why some bugs are not found. */
 const REACH_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
-const IDS = [...Object.values(MUTANTS).flat(), ...LEGAL].map(({ id }) => id);
+const IDS = Object.values(MUTANTS).flatMap((group) => group.map(({ id }) => id));
 
 export interface MutantOptions {
-  /** Ids, separated by commas. Default: all. */
+  /** Ids, separated by commas, or `rare`. Default: all. */
   readonly only?: string | undefined;
-  /** CPU seconds for each. */
+  /** CPU seconds for each search. */
   readonly budget?: string | undefined;
   /** No search begins later than this. Default: all bugs are searched for. */
   readonly minutes?: string | undefined;
@@ -44,10 +43,10 @@ export async function benchMutants(
   const budgetSeconds = Number(budget ?? BUDGET_SECONDS);
   if (!(budgetSeconds > 0)) return refuse(`--budget: '${budget}' is not a number of CPU seconds.`);
   const possible = docker ? IN_DOCKER : IDS;
-  const ids = only?.split(',') ?? possible;
+  const ids = only === 'rare' ? RARE : (only?.split(',') ?? possible);
   const unknown = ids.find((id) => !possible.includes(id));
   if (unknown !== undefined) return refuse(notOneOf('--only', unknown, possible));
-  const untilMs = performance.now() + 60_000 * Number(minutes ?? NO_LIMIT_MINUTES);
+  const untilMs = untilMsOf(minutes);
   if (Number.isNaN(untilMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
   if (docker) return await benchInDocker(root, folder, { ids, isNew: only !== undefined, untilMs });
   const results = await searchAll(ids, { budgetSeconds, untilMs }, (id, result) => {
@@ -55,7 +54,7 @@ export async function benchMutants(
   });
   const escaped = Object.values(MUTANTS)
     .flat()
-    .filter(({ id }) => results.get(id)?.found === null);
+    .filter(({ id }) => results.has(id) && countHits(results.get(id) ?? []) === 0);
   const matrix = matrixOf(results, { runs: REACH_SEEDS.length, reached: await reachOf(escaped) });
   process.stdout.write(json ? `${JSON.stringify(matrix, null, 2)}\n` : `${summaryOf(matrix)}\n`);
   if (only !== undefined) return;
@@ -66,7 +65,8 @@ export async function benchMutants(
     other: 'the bundled store',
     intro: `Each bug is one broken rule
 in the bundled store. \`splitbrain nightly\` looks for it in the simulator with default options, one seed after
-another, for at most ${budgetSeconds} CPU seconds. The ids are those of a catalogue of bugs in real Raft stores.`,
+another, for at most ${budgetSeconds} CPU seconds. The ids are those of a catalogue of bugs in real Raft stores.
+Safe changes of the algorithm have [a page of their own](false-alarms.md).`,
     body: `${bodyOf(matrix)}\n\n${dockerPart(readResults(root))}`,
     data: { budgetSeconds, ...matrix },
   });
@@ -82,9 +82,4 @@ function lineOf(id: string, { found, seeds, cpuSeconds }: SearchResult): string 
   const cost = `${plural(seeds, 'seed')}, ${cpuSeconds.toFixed(1)} CPU s`;
   if (found === null) return `${id.padEnd(4)} no violation (${cost})`;
   return `${id.padEnd(4)} ${found.evidence.join(', ')} (${cost})\n     ${found.sentence}`;
-}
-
-function refuse(message: string): void {
-  process.stderr.write(`${message}\n`);
-  process.exitCode = 64;
 }

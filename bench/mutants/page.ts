@@ -1,16 +1,19 @@
-import { LEGAL, MUTANTS, OMISSIONS } from './catalogue/index.ts';
-import { GROUPS } from './mutant.ts';
+import { median } from '../checker/measure.ts';
+import { MUTANTS, OMISSIONS, RARE } from './catalogue/index.ts';
+import { GROUPS, type Mutant } from './mutant.ts';
 import type { SearchResult } from './search.ts';
-import type { Results } from './search-all.ts';
+import { FIRST_SEEDS, type Results } from './search-all.ts';
 import { table } from './table.ts';
 
-/** A result with what was searched for. */
-type Row<T> = Omit<T, 'rules'> & SearchResult;
+/** A bug with the searches for it. */
+interface Row extends Pick<Mutant, 'id' | 'bug' | 'needs'> {
+  readonly group: string;
+  readonly searches: readonly SearchResult[];
+}
 
 /** Everything that the page shows, as data. */
 export interface Matrix {
-  readonly mutants: readonly Row<{ id: string; group: string; bug: string; needs: string }>[];
-  readonly legal: readonly Row<{ id: string; change: string; why: string }>[];
+  readonly mutants: readonly Row[];
   readonly reach: Reach;
 }
 
@@ -21,29 +24,34 @@ export interface Reach {
 }
 
 export function matrixOf(results: Results, reach: Reach): Matrix {
-  const withResult = <T extends { readonly id: string; readonly rules: unknown }>(one: T) => {
-    const { rules, ...rest } = one;
-    const result = results.get(one.id);
-    return result === undefined ? [] : [{ ...rest, ...result }];
-  };
-  const mutants = GROUPS.flatMap((group) => MUTANTS[group].map((one) => ({ group, ...one })));
-  return { mutants: mutants.flatMap(withResult), legal: LEGAL.flatMap(withResult), reach };
+  const mutants = GROUPS.flatMap((group) =>
+    MUTANTS[group].flatMap(({ id, bug, needs }) => {
+      const searches = results.get(id);
+      return searches === undefined ? [] : [{ id, group, bug, needs, searches }];
+    }),
+  );
+  return { mutants, reach };
 }
 
-/** How many mutants were found, and how many legal variations were reported as violations. */
-export function summaryOf({ mutants, legal }: Matrix): string {
-  const found = mutants.filter((row) => row.found !== null).length;
+/** How many bugs were found, and how soon the rare ones. */
+export function summaryOf({ mutants }: Matrix): string {
+  const found = mutants.filter(isFound).length;
   const percent = mutants.length === 0 ? 0 : Math.round((100 * found) / mutants.length);
-  const alarms = legal.filter((row) => row.found !== null).length;
   const bugs = `${found} of ${mutants.length} bugs were found (${percent} %).`;
-  const safe = `${alarms} of ${legal.length} safe changes were reported as violations.`;
-  return `${bugs} ${safe}${skippedText({ mutants, legal })}`;
+  const rare = mutants.filter(isRare).flatMap(({ searches }) => searches);
+  if (rare.length === 0) return bugs;
+  const hits = countHits(rare);
+  const minutes = rare.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0) / 60;
+  return (
+    `${bugs} Of ${rare.length} searches for rare bugs, ${hits} found theirs: **${(hits / minutes).toFixed(1)} in a CPU ` +
+    `minute**. CPU seconds of the median search: **${medianText(rare)}**.`
+  );
 }
 
 /** Names what nobody searched for, because the time was up. */
-function skippedText({ mutants, legal }: Pick<Matrix, 'mutants' | 'legal'>): string {
-  const searched = new Set([...mutants, ...legal].map(({ id }) => id));
-  const all = [...Object.values(MUTANTS).flat(), ...LEGAL].map(({ id }) => id);
+function skippedText({ mutants }: Matrix): string {
+  const searched = new Set(mutants.map(({ id }) => id));
+  const all = Object.values(MUTANTS).flatMap((group) => group.map(({ id }) => id));
   const skipped = all.filter((id) => !searched.has(id));
   return skipped.length === 0 ? '' : ` There was no time for ${skipped.join(', ')}.`;
 }
@@ -51,29 +59,43 @@ function skippedText({ mutants, legal }: Pick<Matrix, 'mutants' | 'legal'>): str
 /** The page below its facts, in Markdown. */
 export function bodyOf(matrix: Matrix): string {
   const sections = [
-    summaryOf(matrix),
-    foundPart(matrix),
+    `${summaryOf(matrix)}${skippedText(matrix)}`,
+    rarePart(matrix),
+    commonPart(matrix),
     escapedPart(matrix),
-    safePart(matrix),
     omittedPart(),
   ];
   return sections.join('\n\n');
 }
 
-function foundPart({ mutants }: Matrix): string {
-  const rows = mutants.flatMap(({ id, group, bug, found: by, seeds, cpuSeconds }) =>
-    by === null ? [] : [[id, group, bug, by.evidence.join(', '), seeds, cpuSeconds.toFixed(1)]],
-  );
-  return `## Found
+function rarePart({ mutants }: Matrix): string {
+  const rows = mutants.filter(isRare).map(({ id, bug, searches }) => {
+    const hits = `${countHits(searches)} of ${searches.length}`;
+    return [id, bug, evidenceOf(searches), hits, medianText(searches)];
+  });
+  return `## Rare bugs
+
+Only these show whether one method is better than another. Each is searched for ${FIRST_SEEDS.length} times, with other seeds.
+
+${table(['id', 'bug', 'found by', 'found in', 'median CPU s'], rows)}`;
+}
+
+function commonPart({ mutants }: Matrix): string {
+  const rows = mutants
+    .filter((row) => isFound(row) && !isRare(row))
+    .map(({ id, group, bug, searches }) => {
+      return [id, group, bug, evidenceOf(searches), seedsOf(searches), medianText(searches)];
+    });
+  return `## Other bugs that were found
 
 ${table(['id', 'group', 'bug', 'found by', 'seeds', 'CPU s'], rows)}`;
 }
 
 function escapedPart({ mutants, reach }: Matrix): string {
   const rows = mutants
-    .filter((row) => row.found === null)
-    .map(({ id, group, bug, needs, seeds }) => {
-      return [id, group, bug, needs, seeds, reach.reached[id] ?? 'not measured'];
+    .filter((row) => !isFound(row))
+    .map(({ id, group, bug, needs, searches }) => {
+      return [id, group, bug, needs, seedsOf(searches), reach.reached[id] ?? 'not measured'];
     });
   return `## Not found
 
@@ -83,18 +105,6 @@ that the conditions for it never occurred. Any other number means that they did,
 ${table(['id', 'group', 'bug', 'a run needs', 'seeds', 'mattered in'], rows)}`;
 }
 
-function safePart({ legal }: Matrix): string {
-  const rows = legal.map(({ id, change, why, found: by, seeds }) => {
-    const result = by === null ? `${seeds} seeds, no alarm` : `**false alarm**, seed ${by.seed}`;
-    return [id, change, why, result];
-  });
-  return `## Safe changes
-
-A violation here would be a false alarm.
-
-${table(['id', 'change', 'why it is safe', 'result'], rows)}`;
-}
-
 function omittedPart(): string {
   const rows = OMISSIONS.map(({ id, bug, why }) => [id, bug, why]);
   return `## Left out
@@ -102,4 +112,30 @@ function omittedPart(): string {
 These bugs cannot be made by overriding one rule.
 
 ${table(['id', 'bug', 'why'], rows)}`;
+}
+
+function isRare({ id }: Row): boolean {
+  return RARE.includes(id);
+}
+
+function isFound({ searches }: Row): boolean {
+  return countHits(searches) > 0;
+}
+
+export function countHits(searches: readonly SearchResult[]): number {
+  return searches.filter(({ found }) => found !== null).length;
+}
+
+function evidenceOf(searches: readonly SearchResult[]): string {
+  return [...new Set(searches.flatMap(({ found }) => found?.evidence ?? []))].join(', ');
+}
+
+function seedsOf(searches: readonly SearchResult[]): number {
+  return searches.reduce((sum, { seeds }) => sum + seeds, 0);
+}
+
+/** A search that found nothing counts as longer than all others. */
+function medianText(searches: readonly SearchResult[]): string {
+  const seconds = median(searches.map(({ found, cpuSeconds }) => (found ? cpuSeconds : Infinity)));
+  return Number.isFinite(seconds) ? seconds.toFixed(1) : 'over the limit';
 }

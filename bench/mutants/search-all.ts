@@ -1,42 +1,42 @@
-import { availableParallelism } from 'node:os';
-import { Tinypool } from 'tinypool';
+import { RARE } from './catalogue/index.ts';
+import { withPool } from './pool.ts';
 import type { SearchResult } from './search.ts';
 import type { SearchTask } from './worker.ts';
 
-/** The results by id. */
-export type Results = ReadonlyMap<string, SearchResult>;
+/** The results of all searches for a bug, by its id. */
+export type Results = ReadonlyMap<string, readonly SearchResult[]>;
 
 export interface SearchLimits {
-  /** CPU seconds for each mutant. */
+  /** CPU seconds for each search. */
   readonly budgetSeconds: number;
   /** No search begins later than this, on the clock of `performance.now()`. */
   readonly untilMs: number;
 }
 
-/** Searches for these mutants on all cores, with one process for each. */
+/** The first seed of each search for a rare bug. A single search would mostly measure luck. */
+export const FIRST_SEEDS: readonly number[] = [1, 100_001, 200_001, 300_001, 400_001];
+
+/** Searches for these mutants on all cores. */
 export async function searchAll(
   ids: readonly string[],
   { budgetSeconds, untilMs }: SearchLimits,
   onResult: (id: string, result: SearchResult) => void,
 ): Promise<Results> {
-  const pool = new Tinypool({
-    filename: new URL('./worker.js', import.meta.url).href,
-    runtime: 'child_process',
-    minThreads: 1,
-    maxThreads: Math.min(ids.length, availableParallelism()),
-    isolateWorkers: false,
+  const untilEpochMs = performance.timeOrigin + untilMs;
+  const tasks = FIRST_SEEDS.flatMap((firstSeed, i) =>
+    ids
+      .filter((id) => i === 0 || RARE.includes(id))
+      .map((id): SearchTask => ({ id, firstSeed, budgetSeconds, untilEpochMs })),
+  );
+  const results = new Map<string, readonly SearchResult[]>();
+  await withPool(async (pool) => {
+    const searches = tasks.map(async (task) => {
+      const result: SearchResult | null = await pool.run(task);
+      if (result === null) return;
+      onResult(task.id, result);
+      results.set(task.id, [...(results.get(task.id) ?? []), result]);
+    });
+    await Promise.all(searches);
   });
-  const searchFor = async (id: string): Promise<[string, SearchResult] | null> => {
-    const task: SearchTask = { id, budgetSeconds, untilEpochMs: performance.timeOrigin + untilMs };
-    const result: SearchResult | null = await pool.run(task);
-    if (result === null) return null;
-    onResult(id, result);
-    return [id, result];
-  };
-  try {
-    const results = await Promise.all(ids.map(searchFor));
-    return new Map(results.filter((result) => result !== null));
-  } finally {
-    await pool.destroy();
-  }
+  return results;
 }

@@ -4,7 +4,7 @@ import type { Verdict } from '../../src/run/records/results.ts';
 import { evidenceIn } from '../../src/run/verdict/evidence.ts';
 import { runWith } from './run-mutant.ts';
 
-/** The result of runs with the seeds 1, 2, 3 and so on. */
+/** The result of runs with one seed after another. */
 export interface SearchResult {
   /** Null if no run ended in a violation. */
   readonly found: {
@@ -25,11 +25,12 @@ export async function search(
   rules: () => ServerRules,
   plan: (seed: number) => PlannedRun,
   budgetSeconds: number,
+  firstSeed = 1,
 ): Promise<SearchResult> {
   const start = process.cpuUsage();
   const verdicts: Partial<Record<Verdict, number>> = {};
   const doubts = new Set<string>();
-  for (let seed = 1; ; seed++) {
+  for (let seed = firstSeed; ; seed++) {
     const result = await runWith(plan(seed), rules());
     const { verdict, sentence } = result;
     verdicts[verdict] = (verdicts[verdict] ?? 0) + 1;
@@ -39,6 +40,6 @@ export async function search(
     const cpuSeconds = (user + system) / 1e6;
     if (!isFound && cpuSeconds < budgetSeconds) continue;
     const found = isFound ? { seed, evidence: evidenceIn(result), sentence } : null;
-    return { found, seeds: seed, cpuSeconds, verdicts, doubts: [...doubts] };
+    return { found, seeds: seed - firstSeed + 1, cpuSeconds, verdicts, doubts: [...doubts] };
   }
 }

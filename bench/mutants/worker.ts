@@ -1,31 +1,55 @@
+import type { ServerRules } from '../../src/node/server-rules.ts';
+import type { VerdictFile } from '../../src/run/records/results.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import { planNightly } from './nightly-plan.ts';
+import { runWith } from './run-mutant.ts';
 import { type SearchResult, search } from './search.ts';
 
-/** The task of a worker process. */
-export interface SearchTask {
-  /** The id of a mutant or a legal variation. */
-  readonly id: string;
-  readonly budgetSeconds: number;
-  /** No search begins later than this, in ms since 1970. */
+interface Task {
+  /** No task begins later than this, in ms since 1970. Its result is then null. */
   readonly untilEpochMs: number;
 }
 
-const WARM_UP_SECONDS = 3;
+export interface SearchTask extends Task {
+  readonly id: string;
+  readonly firstSeed: number;
+  readonly budgetSeconds: number;
+}
+
+export interface SeedTask extends Task {
+  /** Of a legal variation; null for the unchanged store. */
+  readonly id: string | null;
+  readonly seed: number;
+}
+
+export type SeedResult = Pick<VerdictFile, 'verdict' | 'sentence'>;
+
+const WARM_UP_SECONDS = 6;
 
 /** The first runs of a process take several times longer than all others. */
 const warmUp = search(() => ({}), planNightly, WARM_UP_SECONDS);
 
-/** Returns null if it is too late to begin. */
-export default async function searchFor({
-  id,
-  budgetSeconds,
-  untilEpochMs,
-}: SearchTask): Promise<SearchResult | null> {
-  if (performance.timeOrigin + performance.now() >= untilEpochMs) return null;
+export default async function searchFor(task: SearchTask): Promise<SearchResult | null> {
+  if (isLate(task)) return null;
   await warmUp;
+  return await search(rulesOf(task.id), planNightly, task.budgetSeconds, task.firstSeed);
+}
+
+export async function runSeed(task: SeedTask): Promise<SeedResult | null> {
+  if (isLate(task)) return null;
+  await warmUp;
+  const rules = task.id === null ? {} : rulesOf(task.id)();
+  const { verdict, sentence } = await runWith(planNightly(task.seed), rules);
+  return { verdict, sentence };
+}
+
+function isLate({ untilEpochMs }: Task): boolean {
+  return performance.timeOrigin + performance.now() >= untilEpochMs;
+}
+
+function rulesOf(id: string): () => ServerRules {
   const all = [...Object.values(MUTANTS).flat(), ...LEGAL];
   const { rules } = all.find((each) => each.id === id) ?? {};
   if (rules === undefined) throw new RangeError(`there is no mutant ${id}`);
-  return await search(rules, planNightly, budgetSeconds);
+  return rules;
 }

@@ -1,4 +1,5 @@
-import { planRun } from '../../src/run/plan/plan.ts';
+import { planNightly } from '../mutants/nightly-plan.ts';
+import { table } from '../mutants/table.ts';
 import { writePage } from '../page.ts';
 import { type Measured, measureSeed } from './measure-seed.ts';
 
@@ -6,18 +7,16 @@ import { type Measured, measureSeed } from './measure-seed.ts';
 const WARM_UP_SEEDS = 10;
 const SEEDS = 100;
 const QUICK_SEEDS = 20;
-const SLOWEST = 5;
-const TARGET = 300;
 
 /**
- * `npm run bench -- sim`: how many seconds the simulator simulates in a second of CPU time, with default options
- * and all checks, and what takes the time. Writes the page under `results/benchmarks/`, except with `--quick`.
+ * `npm run bench -- sim`: how many messages and operations the runs of a night handle in a second of CPU time, with
+ * all checks, and what takes the time. Writes the page under `results/benchmarks/`, except with `--quick`.
  */
 export async function benchSim(root: string, isQuick: boolean): Promise<void> {
   const count = isQuick ? QUICK_SEEDS : SEEDS;
-  for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) await measureSeed(planRun({ seed }));
+  for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) await measureSeed(planNightly(seed));
   const seeds: Measured[] = [];
-  for (let seed = 1; seed <= count; seed++) seeds.push(await measureSeed(planRun({ seed })));
+  for (let seed = 1; seed <= count; seed++) seeds.push(await measureSeed(planNightly(seed)));
   const body = bodyOf(seeds);
   process.stdout.write(`${body}\n`);
   if (isQuick) return;
@@ -26,8 +25,8 @@ export async function benchSim(root: string, isQuick: boolean): Promise<void> {
     title: 'How fast is the simulator?',
     command: 'npm run bench -- sim',
     other: 'the bundled store',
-    intro: `Seeds 1 to ${count} with default options, one after another in a warm process, with
-their records in memory. The verdict of each is that of \`splitbrain run --seed N\`.`,
+    intro: `Seeds 1 to ${count} as \`splitbrain nightly\` runs them by default, one after another in a warm process, with
+their records in memory.`,
     body,
     data: { seeds },
   });
@@ -36,29 +35,32 @@ their records in memory. The verdict of each is that of \`splitbrain run --seed 
 
 function bodyOf(seeds: readonly Measured[]): string {
   const sum = (of: (seed: Measured) => number) => seeds.reduce((all, one) => all + of(one), 0);
-  const cpuSeconds = sum(cpuOf);
-  const speed = sum((one) => one.simulatedSeconds) / cpuSeconds;
-  const share = (part: number) => `${Math.round((100 * part) / cpuSeconds)} %`;
-  const slowest = seeds.toSorted((a, b) => speedOf(a) - speedOf(b)).slice(0, SLOWEST);
-  return `**${Math.round(speed)} simulated seconds in a second of CPU time.** The goal is ${TARGET}.
+  const cpuSeconds = sum(({ simulation, invariants, check }) => simulation + invariants + check);
+  const operations = sum((one) => Object.values(one.operations).reduce((a, b) => a + b, 0));
+  const perSecond = (count: number) =>
+    Number((count / cpuSeconds).toPrecision(2)).toLocaleString('en');
+  const share = (part: number, all: number) => `${Math.round((100 * part) / all)} %`;
+  const parts = [
+    ['simulation: nodes, network, disks, clients and faults', sum((one) => one.simulation)],
+    ["Raft's invariants, checked on the nodes' traces", sum((one) => one.invariants)],
+    ['linearizability, and the rest of the verdict', sum((one) => one.check)],
+  ] as const;
+  const phases = Object.keys(seeds[0]?.operations ?? {}).map((name) => {
+    return [
+      name,
+      share(
+        sum((one) => one.operations[name] ?? 0),
+        operations,
+      ),
+    ];
+  });
+  return `**A second of CPU time handles ${perSecond(sum((one) => one.messages))} messages between nodes and ${perSecond(operations)} operations of clients.**
+That is ${perSecond(seeds.length)} runs, or ${perSecond(sum((one) => one.simulatedSeconds))} simulated seconds. [Bugs found in a CPU minute](mutants.md) have a page of their own.
 
-| part | share of the CPU time |
-| --- | --- |
-| simulation: nodes, network, disks, clients and faults | ${share(sum((one) => one.simulation))} |
-| Raft's invariants, checked on the nodes' traces | ${share(sum((one) => one.invariants))} |
-| linearizability, and the rest of the verdict | ${share(sum((one) => one.check))} |
+${table(
+  ['part', 'share of the CPU time'],
+  parts.map(([name, seconds]) => [name, share(seconds, cpuSeconds)]),
+)}
 
-The slowest seeds:
-
-| seed | simulated seconds in a CPU second | operations |
-| --- | --- | --- |
-${slowest.map((one) => `| ${one.seed} | ${Math.round(speedOf(one))} | ${one.operations} |`).join('\n')}`;
-}
-
-function speedOf(one: Measured): number {
-  return one.simulatedSeconds / cpuOf(one);
-}
-
-function cpuOf({ simulation, invariants, check }: Measured): number {
-  return simulation + invariants + check;
+${table(['phase of a run', 'share of the operations'], phases)}`;
 }

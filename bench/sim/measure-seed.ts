@@ -1,19 +1,30 @@
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
+import { SimNetwork } from '../../src/simulator/network.ts';
 import type { System } from '../../src/systems/system.ts';
 
 /** What one run took. All parts are in seconds of CPU time. */
 export interface Measured {
   readonly seed: number;
   readonly simulatedSeconds: number;
-  /** How many operations clients did. */
-  readonly operations: number;
+  /** How many operations clients did, by the phase of the run. */
+  readonly operations: Readonly<Record<string, number>>;
+  /** How many messages the nodes sent to each other. */
+  readonly messages: number;
   readonly simulation: number;
   readonly invariants: number;
   readonly check: number;
 }
 
+let messages = 0;
+const { sendMessage } = SimNetwork.prototype;
+SimNetwork.prototype.sendMessage = function (from, to, carries, deliver) {
+  messages += 1;
+  sendMessage.call(this, from, to, carries, deliver);
+};
+
 export async function measureSeed(plan: PlannedRun): Promise<Measured> {
+  messages = 0;
   const startedAt = cpuSeconds();
   let stoppedAt = startedAt;
   let invariants = 0;
@@ -25,11 +36,17 @@ export async function measureSeed(plan: PlannedRun): Promise<Measured> {
       invariants += seconds;
     },
   });
-  const { ending, operations } = await simulate({ ...plan, system });
+  const { ending, phases } = await simulate({ ...plan, system });
   return {
     seed: plan.config.seed,
     simulatedSeconds: ending.atNs / 1e9,
-    operations: operations.ok + operations.fail + operations.info,
+    operations: Object.fromEntries(
+      phases.map(({ name, okReads, okWrites, fail, info }) => [
+        name,
+        okReads + okWrites + fail + info,
+      ]),
+    ),
+    messages,
     simulation: stoppedAt - startedAt,
     invariants,
     check: cpuSeconds() - stoppedAt - invariants,

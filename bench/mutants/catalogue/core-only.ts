@@ -1,10 +1,24 @@
 import type { LegalVariation } from '../mutant.ts';
 
 /**
- * Changes that are safe, but can stop progress. A night would be right to report a store that stops
- * serving, so only the simulation of the Raft core runs them.
+ * Safe changes that only the simulation of the Raft core runs. Nights run the first two together, as N3. The others can
+ * stop progress, and a night would be right to report a store that stops serving.
  */
 export const CORE_ONLY: readonly Required<LegalVariation>[] = [
+  {
+    id: 'N3b',
+    change: 'A server grants a pre-vote although it hears from a leader.',
+    why: 'pre-votes only start elections, and those are safe',
+    rules: () => ({ raft: { mayGrantPreVote: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
+  },
+  {
+    id: 'N3c',
+    change: 'A server also counts pre-votes that were denied.',
+    why: 'pre-votes only start elections, and those are safe',
+    rules: () => ({ raft: { countsPreVote: () => true } }),
+    core: { profile: 'THREE_SERVERS_EXTENDED' },
+  },
   {
     id: 'P1',
     change: 'The election timeout is fixed, not random.',

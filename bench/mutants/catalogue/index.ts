@@ -10,6 +10,7 @@ import { SNAPSHOTS } from './snapshots.ts';
 export { CORE_ONLY } from './core-only.ts';
 export { LEGAL } from './legal.ts';
 export { OMISSIONS } from './omissions.ts';
+export { RARE } from './rare.ts';
 
 export const MUTANTS: Readonly<Record<Group, readonly Mutant[]>> = {
   elections: ELECTIONS,

@@ -20,20 +20,6 @@ export const LEGAL: readonly LegalVariation[] = [
     }),
   },
   {
-    id: 'N3b',
-    change: 'A server grants a pre-vote although it hears from a leader.',
-    why: 'pre-votes only start elections, and those are safe',
-    rules: () => ({ raft: { mayGrantPreVote: () => true } }),
-    core: { profile: 'THREE_SERVERS_EXTENDED' },
-  },
-  {
-    id: 'N3c',
-    change: 'A server also counts pre-votes that were denied.',
-    why: 'pre-votes only start elections, and those are safe',
-    rules: () => ({ raft: { countsPreVote: () => true } }),
-    core: { profile: 'THREE_SERVERS_EXTENDED' },
-  },
-  {
     id: 'N4',
     change: 'Election timeouts are twice as long.',
     why: 'safety does not depend on timing (§5.6)',
