@@ -36,7 +36,7 @@ their records in memory.`,
 function bodyOf(seeds: readonly Measured[]): string {
   const sum = (of: (seed: Measured) => number) => seeds.reduce((all, one) => all + of(one), 0);
   const cpuSeconds = sum(({ simulation, invariants, check }) => simulation + invariants + check);
-  const operations = sum((one) => Object.values(one.operations).reduce((a, b) => a + b, 0));
+  const operations = sum((one) => one.operations);
   const perSecond = (count: number) =>
     Number((count / cpuSeconds).toPrecision(2)).toLocaleString('en');
   const share = (part: number, all: number) => `${Math.round((100 * part) / all)} %`;
@@ -45,11 +45,11 @@ function bodyOf(seeds: readonly Measured[]): string {
     ["Raft's invariants, checked on the nodes' traces", sum((one) => one.invariants)],
     ['linearizability, and the rest of the verdict', sum((one) => one.check)],
   ] as const;
-  const phases = Object.keys(seeds[0]?.operations ?? {}).map((name) => {
+  const phases = Object.keys(seeds[0]?.byPhase ?? {}).map((name) => {
     return [
       name,
       share(
-        sum((one) => one.operations[name] ?? 0),
+        sum((one) => one.byPhase[name] ?? 0),
         operations,
       ),
     ];

@@ -7,8 +7,9 @@ import type { System } from '../../src/systems/system.ts';
 export interface Measured {
   readonly seed: number;
   readonly simulatedSeconds: number;
-  /** How many operations clients did, by the phase of the run. */
-  readonly operations: Readonly<Record<string, number>>;
+  /** How many operations clients did, in all and in each phase of the run. */
+  readonly operations: number;
+  readonly byPhase: Readonly<Record<string, number>>;
   /** How many messages the nodes sent to each other. */
   readonly messages: number;
   readonly simulation: number;
@@ -36,11 +37,12 @@ export async function measureSeed(plan: PlannedRun): Promise<Measured> {
       invariants += seconds;
     },
   });
-  const { ending, phases } = await simulate({ ...plan, system });
+  const { ending, operations, phases } = await simulate({ ...plan, system });
   return {
     seed: plan.config.seed,
     simulatedSeconds: ending.atNs / 1e9,
-    operations: Object.fromEntries(
+    operations: operations.ok + operations.fail + operations.info,
+    byPhase: Object.fromEntries(
       phases.map(({ name, okReads, okWrites, fail, info }) => [
         name,
         okReads + okWrites + fail + info,
