@@ -20,6 +20,8 @@ const PAIR_PERCENT = 20;
 const SERIES_PERCENT = 30;
 /** The percentage of crashes and power cuts after which the node is back before anybody misses it. */
 const SHORT_PERCENT = 30;
+/** At a relentless pace, one of so many outages is followed by a rest. Without any, some clusters would never serve. */
+const OUTAGES_PER_REST = 8;
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
 export function drawOutages(
@@ -43,6 +45,11 @@ export function drawOutages(
     ...rest.map((source) => source.draw(random, 'any')),
   ];
   fill(groups, phase, () => {
+    if (options.pace === 'relentless' && groups.length % OUTAGES_PER_REST === 0) {
+      const [{ body }] = random.pick(sources).draw(random, 'any').parts;
+      const lengthMs = 12 * options.electionTimeoutMs;
+      return { parts: [{ body, to: 1 / 6 }], minMs: lengthMs, maxMs: lengthMs };
+    }
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
     const pair = random.chance(PAIR_PERCENT)
       ? drawPair(random, sources, options.nodes, timing)
