@@ -6,8 +6,9 @@ import { withPool } from './pool.ts';
 import { table } from './table.ts';
 import type { SeedResult, SeedTask } from './worker.ts';
 
-const SEEDS_PER_VARIATION = 1000;
-const UNCHANGED_PER_ROUND = 10;
+/** The stores take turns, so each has its share if the time is up. */
+const ROUNDS = 500;
+const UNCHANGED_PER_ROUND = 20;
 const UNCHANGED = { id: null, change: 'The store as it is.', why: '' };
 
 type Run = Omit<SeedTask, 'untilEpochMs'> & SeedResult;
@@ -21,24 +22,22 @@ type Run = Omit<SeedTask, 'untilEpochMs'> & SeedResult;
 export async function benchFalseAlarms(root: string, minutes: string | undefined): Promise<void> {
   const untilEpochMs = performance.timeOrigin + untilMsOf(minutes);
   if (Number.isNaN(untilEpochMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
-  // The stores take turns, so each has its share if the time is up. No two runs have the same seed.
-  const round = [...Array<null>(UNCHANGED_PER_ROUND).fill(null), ...LEGAL.map(({ id }) => id)];
-  const ids = Array.from({ length: SEEDS_PER_VARIATION }, () => round).flat();
+  const stores = Array.from({ length: ROUNDS }, (_, round) => storesIn(round)).flat();
   const runs: Run[] = [];
   await withPool(async (pool) => {
-    const all = ids.map(async (id, i) => {
-      const task: SeedTask = { id, seed: i + 1, untilEpochMs };
+    const all = stores.map(async (ids, i) => {
+      const task: SeedTask = { ids, seed: i + 1, untilEpochMs };
       const result: SeedResult | null = await pool.run(task, { name: 'runSeed' });
       if (result === null) return;
-      runs.push({ id, seed: task.seed, ...result });
+      runs.push({ ids, seed: task.seed, ...result });
       if (result.verdict !== 'valid')
-        print(`${id ?? 'unchanged'}, seed ${task.seed}: ${result.sentence}`);
-      if (runs.length % 1000 === 0) print(`${runs.length} of ${ids.length} runs`);
+        print(`${ids.join(' and ') || 'unchanged'}, seed ${task.seed}: ${result.sentence}`);
+      if (runs.length % 1000 === 0) print(`${runs.length} of ${stores.length} runs`);
     });
     await Promise.all(all);
   });
   const rows = [UNCHANGED, ...LEGAL].map(({ id, change, why }) => {
-    const own = runs.filter((run) => run.id === id);
+    const own = runs.filter(({ ids }) => (id === null ? ids.length === 0 : ids.includes(id)));
     const count = (verdict: Verdict) => own.filter((run) => run.verdict === verdict).length;
     const alarms = count('violation') + count('error');
     return [id ?? '', change, why, own.length, count('inconclusive'), alarms];
@@ -50,13 +49,22 @@ export async function benchFalseAlarms(root: string, minutes: string | undefined
     command: `npm run bench -- false-alarms${minutes === undefined ? '' : ` --minutes ${minutes}`}`,
     other: 'the bundled store',
     intro: `Each run is one that \`splitbrain nightly\` makes
-in the simulator with default options, and has a seed of its own. A \`violation\` or an \`error\` is a false alarm.`,
+in the simulator with default options, and has a seed of its own. A \`violation\` or an \`error\` is a false alarm.
+A changed store has two changes at once, so its run counts in two rows. Each change meets all others equally often.`,
     body: `**${alarms.length} of ${runs.length.toLocaleString('en')} runs were false alarms.**
 
 ${table(['id', 'change', 'why it is safe', 'runs', 'inconclusive', 'false alarms'], rows)}`,
     data: { runs: runs.length, alarms },
   });
   print(page);
+}
+
+/** The variations of each store of a round. Each is in two stores, with other partners than in the round before. */
+function storesIn(round: number): readonly (readonly string[])[] {
+  const ids = LEGAL.map(({ id }) => id);
+  const distance = 1 + (round % (ids.length - 1));
+  const pairs = ids.map((id, i) => [id, ids[(i + distance) % ids.length] ?? id]);
+  return [...Array<readonly string[]>(UNCHANGED_PER_ROUND).fill([]), ...pairs];
 }
 
 function print(line: string): void {

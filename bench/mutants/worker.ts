@@ -17,8 +17,8 @@ export interface SearchTask extends Task {
 }
 
 export interface SeedTask extends Task {
-  /** Of a legal variation; null for the unchanged store. */
-  readonly id: string | null;
+  /** Of the legal variations that the store has. */
+  readonly ids: readonly string[];
   readonly seed: number;
 }
 
@@ -38,9 +38,17 @@ export default async function searchFor(task: SearchTask): Promise<SearchResult 
 export async function runSeed(task: SeedTask): Promise<SeedResult | null> {
   if (isLate(task)) return null;
   await warmUp;
-  const rules = task.id === null ? {} : rulesOf(task.id)();
+  const rules = task.ids.map((id) => rulesOf(id)()).reduce(bothOf, {});
   const { verdict, sentence } = await runWith(planNightly(task.seed), rules);
   return { verdict, sentence };
+}
+
+function bothOf(one: ServerRules, other: ServerRules): ServerRules {
+  return {
+    raft: { ...one.raft, ...other.raft },
+    node: { ...one.node, ...other.node },
+    kv: { ...one.kv, ...other.kv },
+  };
 }
 
 function isLate({ untilEpochMs }: Task): boolean {
