@@ -1,4 +1,5 @@
 import yargs, { type Argv } from 'yargs';
+import { Parser } from 'yargs/helpers';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
 import { FileFormatError } from '../../checker/formats/jsonl/jsonl.ts';
 import { HistoryError } from '../../checker/index.ts';
@@ -86,6 +87,10 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
     .alias('help', 'h')
     .wrap(textWidth())
     .parserConfiguration({ 'duplicate-arguments-array': false })
+    // Of a repeated option, the last value counts. Only --set needs all of them.
+    .middleware((parsed) => {
+      if (parsed.set !== undefined) parsed.set = Parser([...words], { string: ['set'] }).set;
+    })
     .exitProcess(false)
     .fail((message, error, usage) => {
       // yargs throws its own errors for what it refuses. All others come from our commands.

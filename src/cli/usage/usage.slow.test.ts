@@ -22,6 +22,10 @@ const REFUSED: readonly (readonly [string, RegExp])[] = [
   ['run --duration 5s', /--duration must be at least 10s/],
   ['run --faults partition,crsh', /Did you mean 'crash'/],
   ['run --set reads=log', /--set works only with --system/],
+  [
+    'run --system examples/etcd --set read=x --set reads=serializable',
+    /etcd has no setting 'read'/,
+  ],
   ['run --system examples/etcd --set reads', /--set: 'reads' has no '='\. Write name=value/],
   ['run --system examples/etcd --set read=x', /etcd has no setting 'read'\. Did you mean 'reads'/],
   ['run --system examples/etcd --reads log', /--reads is an option of the bundled store/],
