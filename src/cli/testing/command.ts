@@ -25,7 +25,11 @@ export interface Started {
 
 /** Starts the compiled command as a user does. `ended` never rejects, whatever the exit code. */
 export function start(args: readonly string[]): Started {
-  const child = execa(process.execPath, [BIN, ...args], { reject: false });
+  // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can take longer.
+  const child = execa(process.execPath, [BIN, ...args], {
+    reject: false,
+    forceKillAfterDelay: false,
+  });
   const ended = (async () => {
     const { exitCode, stdout, stderr } = await child;
     return { exitCode, stdout, stderr };

@@ -14,10 +14,12 @@ export function fill(
   { faultPhaseMs, timing }: Phase,
   draw: () => FaultGroup,
 ): void {
+  let [average, least] = [averageMs(groups, timing), leastMs(groups, timing)];
   for (;;) {
     const group = draw();
-    const all = [...groups, group];
-    if (Math.max(averageMs(all, timing), leastMs(all, timing)) > faultPhaseMs) return;
+    average += averageMs([group], timing) - timing.leadInMs;
+    least += leastMs([group], timing) - timing.leadInMs;
+    if (Math.max(average, least) > faultPhaseMs) return;
     groups.push(group);
   }
 }

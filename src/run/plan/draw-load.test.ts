@@ -89,6 +89,14 @@ describe('what a seed decides', () => {
     expect(counts.filter((count) => count > 4).length).toBeGreaterThan(30);
   });
 
+  it('gives a long run fewer faults a minute than a short one', () => {
+    const most = (durationMs: number) =>
+      Math.max(
+        ...SEEDS.slice(0, 12).map((seed) => planRun({ seed, durationMs }).scenario.steps.length),
+      );
+    expect(most(3_600_000) / 60).toBeLessThan(most(60_000) / 2);
+  });
+
   it('tells a store with leases how far its clocks drift, unless the user does', () => {
     const limits = (settings: Settings) =>
       new Set(configs({ settings }).map((config) => config.settings.maxClockDriftPpm));

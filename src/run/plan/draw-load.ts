@@ -22,6 +22,8 @@ const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients sometimes only read for 150 operations. They must also write after the faults. */
 const HEALED_OPERATIONS_MIN = 250;
 const FEW_KINDS_PERCENT = 25;
+/** In a longer time, a relentless pace would have more faults than a report can show. */
+const RELENTLESS_MAX_MS = 300_000;
 
 /**
  * Containers share the machine's cores, so there are at most five. Three are rare, because they elect no leader
@@ -51,8 +53,10 @@ export function drawNodeCount(random: Random, cluster: PlaceName): number {
 }
 
 /** Containers need time to start, so only simulated nodes can be hit in the quickest succession. */
-export function drawPace(random: Random, cluster: PlaceName): Pace {
-  return cluster === 'sim' ? random.fork('pace').pick(SIM_PACES) : 'brisk';
+export function drawPace(random: Random, cluster: PlaceName, faultPhaseMs: number): Pace {
+  if (cluster !== 'sim') return 'brisk';
+  const pace = random.fork('pace').pick(SIM_PACES);
+  return pace === 'relentless' && faultPhaseMs > RELENTLESS_MAX_MS ? 'hectic' : pace;
 }
 
 /** @param healedMs the time after the faults. If it is short, the rate is not low */

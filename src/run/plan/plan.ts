@@ -188,7 +188,7 @@ function planFaults(
       options.faults ?? drawKinds(random.fork('faults'), { ...context, kinds: drawable });
     refuseImpossible(faults, system);
     refuseShort(faultPhaseMs, { ...context, kinds: faults });
-    const pace = drawPace(random, system.cluster);
+    const pace = drawPace(random, system.cluster, faultPhaseMs);
     const drawing = { ...context, kinds: faults, pace };
     const scenario = drawScenario(new Random(seed).fork('schedule'), drawing);
     return { scenario, faults };
