@@ -49,3 +49,12 @@ it('leaves it to a user who chose snapshotEvery when snapshots are due', () => {
     expect(settings).not.toHaveProperty('snapshotEveryWalBytes');
   }
 });
+
+it('never draws both small requests and few of them at a time', () => {
+  for (let seed = 0; seed < 500; seed++) {
+    const settings = drawSettings({}, new Random(seed), 0);
+    const { entriesPerRequest, requestLength, inflightRequests, inflightLength } = settings;
+    const both = [entriesPerRequest ?? requestLength, inflightRequests ?? inflightLength];
+    expect(both, `seed ${seed}`).toContain(undefined);
+  }
+});

@@ -34,11 +34,14 @@ const SIZES = {
  */
 const LIMITS = {
   requestLength: [1, 300],
-  inflightRequests: [1, 2],
-  inflightLength: [1, 300],
   uncommittedLength: [200, 1000, 5000],
   laggingLength: [0, 1000],
 } as const;
+/**
+ * How much may be under way to a follower. Only if requests can be large: with a few entries in each round trip, retries
+ * fill the log faster than it is committed, and even a correct store never serves again.
+ */
+const WINDOWS = { inflightRequests: [1, 2], inflightLength: [1, 300] } as const;
 /** Snapshots are also due after so many bytes of the log. Only if the user has not said when they are. */
 const SNAPSHOT_BYTES = { snapshotEveryWalBytes: [10_000] } as const;
 const LIMIT_PERCENT = 20;
@@ -75,12 +78,15 @@ export function drawSettings(
 ): Partial<StoreSettings> {
   const snapshotEvery = random.fork('snapshots').pick(SNAPSHOT_EVERY);
   const sessionTimeoutMs = random.fork('sessions').pick(SESSION_TIMEOUTS_MS);
+  const sizes = { ...drawSome(SIZES, 50, random), ...drawSome(LIMITS, LIMIT_PERCENT, random) };
+  const { entriesPerRequest, requestLength } = { ...sizes, ...chosen };
+  const hasSmallRequests = (entriesPerRequest ?? requestLength) !== undefined;
   return {
     ...drawReads(chosen, random.fork('reads'), clockDriftPpm),
     snapshotEvery,
     ...(sessionTimeoutMs === undefined ? {} : { sessionTimeoutMs }),
-    ...drawSome(SIZES, 50, random),
-    ...drawSome(LIMITS, LIMIT_PERCENT, random),
+    ...sizes,
+    ...(!hasSmallRequests && drawSome(WINDOWS, LIMIT_PERCENT, random)),
     ...(chosen.snapshotEvery === undefined && drawSome(SNAPSHOT_BYTES, LIMIT_PERCENT, random)),
     ...drawSafeguards(random.fork('safeguards')),
   };
