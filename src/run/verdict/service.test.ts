@@ -65,6 +65,20 @@ describe('a store after the last fault', () => {
     expect(problems({ unreadKeys: 2 })[0]).toMatch(/^2 keys could not be read for 40 s after/);
   });
 
+  it('serves if a few writes fail, and then clients only read', () => {
+    const failed = writes('not_leader').map((event, i) => ({ ...event, time: 10e9 + i * 1e8 }));
+    const reads = (error?: string) =>
+      writes(error)
+        .slice(1)
+        .map((event) => ({ ...event, f: 'read' }));
+    expect(problems({ history: [...failed, ...reads()] })).toEqual([]);
+    expect(problems({ history: [...failed, ...reads('timeout')] })).toHaveLength(1);
+    const both = [...writes('not_leader'), ...reads()].sort(
+      (a, b) => (a.time ?? 0) - (b.time ?? 0),
+    );
+    expect(problems({ history: both })).toHaveLength(1);
+  });
+
   it('does not serve if writes fail for a long time, even before the first fault', () => {
     const pause = [...writes().slice(0, 3), ...writes('not_leader').slice(3, 9)];
     const history = [...pause, ...writes().slice(9)];

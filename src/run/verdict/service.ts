@@ -8,6 +8,8 @@ import type { Convergence } from './convergence.ts';
 const SERVES_WITHIN_MS = 5000;
 /** With fewer failed writes, it could be a coincidence. */
 const FAILED_WRITES_MIN = 5;
+/** Clients sometimes only read. If the store answers that, so long a time without writes is not part of an outage. */
+const WITHOUT_WRITES_MS = 2000;
 
 /** An outage that is certainly the store's own. */
 const OUTAGE_MIN_MS = 30_000;
@@ -106,11 +108,17 @@ function outagesIn({ history, reads }: ServiceRecords, { startNs, endNs }: Phase
     if (unanswered >= FAILED_WRITES_MIN) longestNs = Math.max(longestNs, atNs - sinceNs);
     [sinceNs, unanswered] = [atNs, 0];
   };
+  let lastWriteNs = startNs;
   for (const { process, type, f, error, time = 0 } of history) {
-    const isWrite = process !== 'nemesis' && type !== 'invoke' && !reads.includes(f);
-    if (!isWrite || time < startNs || time > endNs) continue;
-    if (type === 'ok' || error === 'mismatch') end(time);
-    else unanswered += 1;
+    if (process === 'nemesis' || time < startNs || time > endNs) continue;
+    if (!reads.includes(f)) {
+      lastWriteNs = time;
+      if (type === 'ok' || error === 'mismatch') end(time);
+      else if (type !== 'invoke') unanswered += 1;
+    } else if (type === 'ok' && time - lastWriteNs > WITHOUT_WRITES_MS * 1e6) {
+      end(lastWriteNs);
+      sinceNs = time;
+    }
   }
   end(endNs);
   const longestS = Math.round(longestNs / 1e9);
