@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { packageFolder, packageVersion } from '../../base/package-folder.ts';
-import { BIN, temporaryFolder } from '../testing/command.ts';
+import { BIN, outsideNpm, temporaryFolder } from '../testing/command.ts';
 
 let folder: string;
 let remove: () => void;
@@ -11,11 +11,6 @@ beforeEach(() => {
   ({ path: folder, remove } = temporaryFolder());
 });
 afterEach(() => remove());
-
-/** npm may have started these tests. Commands started here must not notice. */
-const outsideNpm = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$)/.test(name)),
-);
 
 const shell = (line: string, cwd: string, env: Readonly<Record<string, string>> = {}) =>
   execa('sh', ['-c', line], {

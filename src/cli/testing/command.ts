@@ -6,6 +6,11 @@ import { packageFolder } from '../../base/package-folder.ts';
 
 export const BIN: string = join(packageFolder(), 'bin/splitbrain.js');
 
+/** npm may have started the tests. A command that gets this environment does not notice. */
+export const outsideNpm: NodeJS.ProcessEnv = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$)/.test(name)),
+);
+
 /** Code that prints the peak memory of a process, in KiB, when it exits. */
 const PRINT_PEAK =
   "data:text/javascript,process.on('exit',()=>process.stderr.write('\\n'+process.resourceUsage().maxRSS))";
