@@ -100,3 +100,16 @@ test('what is no event at all is an error too', () => {
   expect(() => toOperations([null as unknown as HistoryEvent])).toThrow(HistoryError);
   expect(() => toOperations(events({ index: -1 }))).toThrow('line 1: expected index to be');
 });
+
+test.each([
+  ['history.edn', /got a string; for a file, pass \(await readOperations\(file\)\)\.history/],
+  [undefined, /got undefined; pass an array of events$/],
+  [null, /got null; pass an array of events$/],
+  [Promise.resolve([]), /got a promise; await it first$/],
+  [{ history: [] }, /got an object; pass its \.history$/],
+  [{ events: [] }, /got an object; pass its \.events$/],
+  [{}, /got an object; pass an array of events$/],
+])('says what to pass instead of %o', (value, message) => {
+  expect(() => toOperations(value as never)).toThrow(TypeError);
+  expect(() => toOperations(value as never)).toThrow(message);
+});

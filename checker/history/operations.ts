@@ -24,8 +24,11 @@ export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Pair
  * returned as it is.
  *
  * @throws HistoryError at the first event that contradicts the format or an earlier event
+ * @throws TypeError if this is no history
  */
 export function paired(history: History): Paired {
+  const problem = whatElse(history);
+  if (problem !== null) throw new TypeError(`expected a history, got ${problem}`);
   if ('table' in history) return history;
   if (areOperations(history)) return pairedOperations(history);
   // Most operations have two events.
@@ -33,6 +36,18 @@ export function paired(history: History): Paired {
   let place = 0;
   for (const event of history) pairing.add(withIndex(event, place++));
   return pairing.paired;
+}
+
+/** What a caller without types has passed instead of a history, and how to fix it. Null if it is one. */
+function whatElse(value: unknown): string | null {
+  if (typeof value === 'string')
+    return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";
+  if (typeof value !== 'object' || value === null)
+    return `${value === null ? 'null' : typeof value}; pass an array of events`;
+  if ('table' in value || Symbol.iterator in value) return null;
+  if ('then' in value) return 'a promise; await it first';
+  const member = ['history', 'events'].find((name) => name in value);
+  return `an object; pass ${member === undefined ? 'an array of events' : `its .${member}`}`;
 }
 
 function areOperations(
