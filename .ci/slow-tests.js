@@ -5,6 +5,7 @@
  * after it, once more, what failed in Docker: whoever sees only the end of a log sees why it is red.
  */
 import { spawn } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 
 const VITEST = 'node_modules/vitest/vitest.mjs';
@@ -31,6 +32,9 @@ function run(args, { isHeld }) {
   });
 }
 
+const builtAt = () => statSync('dist/bundle/command.js').mtimeMs;
+
+const builtBefore = builtAt();
 const [slow, docker] = await Promise.all([
   run(['--project', 'slow'], { isHeld: true }),
   run(['--project', 'docker', '--max-workers', '2'], { isHeld: false }),
@@ -41,3 +45,10 @@ if (docker.code !== 0) {
   process.stdout.write(`\nThe Docker tests failed:\n${docker.output.slice(Math.max(0, at))}`);
 }
 process.exitCode = Math.max(slow.code, docker.code);
+// Otherwise this would show only now and then, in whichever test starts a command during the build.
+if (builtAt() !== builtBefore) {
+  process.stdout.write(
+    '\ndist/ was built again while the tests used it. No test may start a build.\n',
+  );
+  process.exitCode = 1;
+}
