@@ -1,6 +1,6 @@
 import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
-import { areSteps, TXN } from '../transactions/steps.ts';
+import { areSteps, TXN } from '../history/steps.ts';
 
 /** What a method of a client means. */
 export interface Method {

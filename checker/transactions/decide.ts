@@ -1,3 +1,4 @@
+import { READ } from '../history/steps.ts';
 import { OK } from '../history/table/outcomes.ts';
 import { valueText } from '../history/text.ts';
 import type { Finding } from './anomalies.ts';
@@ -15,7 +16,6 @@ import { shortestCycle } from './graph/paths.ts';
 import { rowsWhere, select, sortRows } from './graph/rows.ts';
 import { WriteOrders } from './graph/write-orders.ts';
 import { replay } from './replay.ts';
-import { READ } from './steps.ts';
 import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { Writes } from './versions/writes.ts';

@@ -1,9 +1,9 @@
 import { countLeading } from '../engines/count-leading.ts';
 import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../history/json.ts';
+import { APPEND, READ } from '../history/steps.ts';
 import { FAIL, OK } from '../history/table/outcomes.ts';
 import { type Consistency, isAtLeast } from './consistency.ts';
-import { APPEND, READ } from './steps.ts';
 import type { Key, Transactions } from './transactions.ts';
 
 /** How a database could have run the transactions. Moments are integers, and only compared with each other. */

@@ -2,10 +2,19 @@ import type { Json } from '../history/event.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { isList, type JsonKey, jsonKey, nameOf, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import {
+  APPEND,
+  areSteps,
+  kindOf,
+  READ,
+  repeats,
+  type Step,
+  twinOf,
+  WRITE,
+} from '../history/steps.ts';
 import { OK } from '../history/table/outcomes.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { keyText, valueText } from '../history/text.ts';
-import { APPEND, areSteps, kindOf, READ, repeats, type Step, twinOf, WRITE } from './steps.ts';
 
 const EXAMPLE = '[["append","x",1],["r","y",null]]';
 

@@ -1,8 +1,8 @@
 import type { Json } from '../../checker/history/event.ts';
 import { nameOf } from '../../checker/history/json.ts';
+import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
 import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
-import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/transactions/steps.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
 import type { ReportedOperation } from './data/operations.ts';

@@ -1,5 +1,5 @@
 import type { Json } from '../../checker/history/event.ts';
-import type { Step } from '../../checker/transactions/steps.ts';
+import type { Step } from '../../checker/history/steps.ts';
 
 /**
  * The steps of a transaction with what a store has read.

@@ -1,5 +1,5 @@
-import type { Step } from '../../checker/transactions/steps.ts';
-import { TXN } from '../../checker/transactions/steps.ts';
+import type { Step } from '../../checker/history/steps.ts';
+import { TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
 

@@ -1,7 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { HistoryError } from '../../history/history-error.ts';
 import { isList, nameOf } from '../../history/json.ts';
-import { areSteps, TXN } from '../../transactions/steps.ts';
+import { areSteps, TXN } from '../../history/steps.ts';
 
 type Tuple = readonly [key: Json, value: Json];
 

@@ -1,7 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { shapeProblem } from '../../history/event-shape.ts';
 import { nameOf } from '../../history/json.ts';
-import { areSteps, TXN } from '../../transactions/steps.ts';
+import { areSteps, TXN } from '../../history/steps.ts';
 
 /**
  * Converts Jepsen's map of an operation to an event. `:type`, `:f` and `:process` lose the colon of

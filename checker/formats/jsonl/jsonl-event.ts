@@ -1,7 +1,7 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 import { shapeProblem } from '../../history/event-shape.ts';
 import { jsonKey } from '../../history/json.ts';
-import { areSteps, TXN } from '../../transactions/steps.ts';
+import { areSteps, TXN } from '../../history/steps.ts';
 import { isTimeText } from '../values/time-units.ts';
 
 type Fields = { -readonly [K in keyof HistoryEvent]?: unknown };

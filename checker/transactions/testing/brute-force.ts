@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Step } from '../../history/steps.ts';
 import type { Consistency } from '../consistency.ts';
-import type { Step } from '../steps.ts';
 
 /** Each key has all that was written or appended to it. */
 type State = ReadonlyMap<Json, readonly Json[]>;

@@ -1,5 +1,5 @@
 import type { EventType, RecordedEvent } from '../../history/event.ts';
-import type { Step } from '../steps.ts';
+import type { Step } from '../../history/steps.ts';
 
 const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 'r' };
 

@@ -1,6 +1,6 @@
 import type { EventType, Json, RecordedEvent } from '../../history/event.ts';
+import type { Step } from '../../history/steps.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
-import type { Step } from '../steps.ts';
 
 export interface Plan {
   readonly transactions: number;

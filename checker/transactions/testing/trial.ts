@@ -2,10 +2,10 @@ import type { Json, RecordedEvent } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { paired, toOperations } from '../../history/operations.ts';
+import type { Step } from '../../history/steps.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { checkTransactions } from '../check-transactions.ts';
 import { CONSISTENCIES } from '../consistency.ts';
-import type { Step } from '../steps.ts';
 import { hasExecution } from './brute-force.ts';
 import { type Plan, toyHistory } from './toy-database.ts';
 

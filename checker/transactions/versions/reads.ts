@@ -1,8 +1,8 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
+import { READ } from '../../history/steps.ts';
 import { valueText } from '../../history/text.ts';
 import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
-import { READ } from '../steps.ts';
 import type { Key } from '../transactions.ts';
 import { ListReads, listText } from './list-reads.ts';
 import { Version, type Writes } from './writes.ts';

@@ -1,10 +1,10 @@
 import { countLeading } from '../../engines/count-leading.ts';
 import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
+import { APPEND, READ, twinOf } from '../../history/steps.ts';
 import { FAIL } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
-import { APPEND, READ, twinOf } from '../steps.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
 /** What a key holds after one transaction has changed it. */

@@ -1,6 +1,6 @@
 import type { Paired } from '../../../checker/history/pairing.ts';
+import { areSteps, isTransaction } from '../../../checker/history/steps.ts';
 import { type CheckResult, checkTransactions } from '../../../checker/index.ts';
-import { areSteps, isTransaction } from '../../../checker/transactions/steps.ts';
 import { checkWithWorkers } from '../../../checker/workers/check-with-workers.ts';
 import { consistencyFor, type ModelOptions, modelFor, RW_REGISTER } from './model-for.ts';
 

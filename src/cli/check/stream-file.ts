@@ -4,6 +4,7 @@ import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
 import { floatsAmong } from '../../../checker/formats/floats.ts';
 import { locateErrors } from '../../../checker/formats/locate-errors.ts';
 import { refuseMissing } from '../../../checker/formats/log/missing.ts';
+import { isTransaction } from '../../../checker/history/steps.ts';
 import {
   Checker,
   check,
@@ -12,7 +13,6 @@ import {
   type StreamResult,
   type StreamViolation,
 } from '../../../checker/index.ts';
-import { isTransaction } from '../../../checker/transactions/steps.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Checked, CheckFileOptions } from './check-file.ts';
 import { atOf, hasEarlierEvent } from './earlier-event.ts';

@@ -1,5 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
-import { type Step, TXN } from '../../../checker/transactions/steps.ts';
+import { type Step, TXN } from '../../../checker/history/steps.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../systems/system.ts';
 

@@ -1,5 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
-import { isTransaction } from '../../../checker/transactions/steps.ts';
+import { isTransaction } from '../../../checker/history/steps.ts';
 import type { Counterexample } from '../../explain/check-summary.ts';
 import { isRead } from './is-read.ts';
 import type { ReportedOperation } from './operations.ts';

@@ -1,5 +1,5 @@
+import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { onlyReads, TXN } from '../../../checker/transactions/steps.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 

@@ -1,6 +1,6 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
-import { onlyReads, type Step, TXN } from '../../../checker/transactions/steps.ts';
+import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import { type Completion, type Invocation, NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';

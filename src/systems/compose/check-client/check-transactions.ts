@@ -1,5 +1,5 @@
 import { sameJson } from '../../../../checker/history/json.ts';
-import type { Step } from '../../../../checker/transactions/steps.ts';
+import type { Step } from '../../../../checker/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import type { Check } from './check.ts';
 import type { Trial } from './trial.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
-import type { Step } from '../../../../checker/transactions/steps.ts';
+import type { Step } from '../../../../checker/history/steps.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { ClientSession } from '../client/session.ts';

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import type { Json } from '../../../../checker/history/event.ts';
-import { onlyReads, TXN } from '../../../../checker/transactions/steps.ts';
+import { onlyReads, TXN } from '../../../../checker/history/steps.ts';
 import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
 import {
   type Completion,

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Json } from '../../../../checker/history/event.ts';
-import type { Step } from '../../../../checker/transactions/steps.ts';
+import type { Step } from '../../../../checker/history/steps.ts';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
 
 type Request =

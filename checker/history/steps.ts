@@ -1,5 +1,5 @@
-import type { Json } from '../history/event.ts';
-import { isList, sameJson } from '../history/json.ts';
+import type { Json } from './event.ts';
+import { isList, sameJson } from './json.ts';
 
 /** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
 export type Step = readonly [f: string, key: Json, value: Json];
