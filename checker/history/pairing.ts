@@ -2,7 +2,15 @@ import type { HistoryEvent, Json } from './event.ts';
 import { EventPairing } from './event-pairing.ts';
 import { merged } from './merged.ts';
 import type { ClockKind, Operation } from './operation.ts';
-import { type Columns, columnsFor, put, setLogPosition } from './table/columns.ts';
+import { isWithoutAnswers } from './steps.ts';
+import {
+  type Columns,
+  columnsFor,
+  IN_OUTPUT,
+  inputOf,
+  put,
+  setLogPosition,
+} from './table/columns.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, OK } from './table/outcomes.ts';
 import { OperationTable, TableRow } from './table/table.ts';
@@ -87,7 +95,10 @@ export class Pairing extends EventPairing {
   protected override complete(row: number, event: HistoryEvent, outcome: number): void {
     const columns = this.#columns;
     columns.outcomes[row] = outcome;
-    if (outcome === OK) columns.outputs[row] = event.value;
+    if (outcome === OK) {
+      if (isWithoutAnswers(inputOf(columns, row), event.value)) columns.inputs[row] = IN_OUTPUT;
+      columns.outputs[row] = event.value;
+    }
     if (outcome === FAIL && event.error !== undefined) put(columns.errors, row, event.error);
     if (outcome === INFO) this.#givenUpAt.set(columns.ids[row] as number, this.at);
     else columns.returnsAt[row] = this.at;

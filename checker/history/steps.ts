@@ -40,6 +40,26 @@ export function repeats(step: Step, kind: number, asked: Json): boolean {
   return asked[1] === null || sameJson(asked[1] as Json, step[1]);
 }
 
+/** The value of the `invoke` that belongs to these steps of an `ok`: the same steps, but reads have no answers. */
+export function withoutAnswers(steps: readonly Step[]): readonly Step[] {
+  return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
+}
+
+/** True only if `asked` is exactly `withoutAnswers(steps)`. Keys and values that are objects are not looked into. */
+export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
+  if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;
+  for (let at = 0; at < steps.length; at++) {
+    const one = asked[at];
+    const step = steps[at] as Step;
+    const kind = kindOf(step);
+    if (kind === undefined || !isList(one) || one.length !== 3) return false;
+    const value = kind === READ ? null : step[2];
+    if (one[0] !== step[0] || !Object.is(one[1], step[1]) || !Object.is(one[2], value))
+      return false;
+  }
+  return true;
+}
+
 /** The string of a number, or the number of a string. Database drivers often return one for the other. */
 export function twinOf(value: Json): string | number | undefined {
   if (typeof value === 'number') return String(value);

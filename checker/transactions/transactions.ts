@@ -81,9 +81,10 @@ export class Transactions {
   /** With jepsen.independent, each key of the events has a set of keys. Others only note a key that the transaction uses. */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {
-      const { key, input, output } = this.table.at(row);
+      const operation = this.table.at(row);
+      const { key } = operation;
       if (key === null) break;
-      const steps = output ?? input;
+      const steps = operation.output ?? operation.input;
       if (areSteps(steps) && steps.every((step) => nameOf(step[1]) !== key)) return false;
     }
     return true;
@@ -111,7 +112,14 @@ export class Transactions {
     throw new HistoryError(this.table.lineOf(row), this.table.at(row).id, problem);
   }
 
-  #stepsOf({ f, input, output }: Operation, row: number): readonly Json[] {
+  /** What the `invoke` asked for, if that still has to be compared with the `ok`. */
+  #askedOf(operation: Operation, row: number): Json | undefined {
+    return this.table.repeatsInput(row) ? undefined : operation.input;
+  }
+
+  #stepsOf(operation: Operation, row: number): readonly Json[] {
+    const { f, output } = operation;
+    const input = this.#askedOf(operation, row);
     const steps = output ?? input;
     if (!isList(steps)) {
       // Some tests of Jepsen create their tables in an operation.
@@ -140,8 +148,9 @@ export class Transactions {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
     }
     const name = this.#areKeysSets ? [operation.key, (step as Step)[1]] : (step as Step)[1];
-    if (isList(operation.input) && operation.output) {
-      const asked = operation.input[this.#count - (this.firstSteps[row] as number)];
+    const input = this.#askedOf(operation, row);
+    if (isList(input) && operation.output) {
+      const asked = input[this.#count - (this.firstSteps[row] as number)];
       if (asked !== undefined && !repeats(step as Step, kind, asked)) {
         const problem = `expected the ok to repeat ${valueText(asked)} of its invoke`;
         this.refuse(row, `${problem}, got ${valueText(step)}`);

@@ -1,5 +1,9 @@
 import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
+import { type Step, withoutAnswers } from '../steps.ts';
+
+/** Stands for the input of a transaction that its output repeats. Such inputs would be a third of a history's memory. */
+export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
 /**
  * Operations as columns, one row each. A row takes about 65 bytes, far less than the two events of an
@@ -21,7 +25,8 @@ export interface Columns {
   readonly keys: Int32Array;
   /** Positions in `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  readonly inputs: (Json | undefined)[];
+  /** Read them with `inputOf`. */
+  readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
   /** The errors of failed operations. Ends with the last one that has an error. */
   readonly errors: (string | undefined)[];
@@ -60,7 +65,7 @@ export function columnsFor(rows: number, old?: Columns): Columns {
     fs: integer(1),
     keys: integer(2),
     outcomes: new Uint8Array(memory, rows * (BYTES_PER_ROW - 1), rows),
-    inputs: new Array<Json | undefined>(rows),
+    inputs: new Array<Json | undefined | typeof IN_OUTPUT>(rows),
     outputs: new Array<Json | undefined>(rows),
     errors: old?.errors ?? [],
     logIndices: old?.logIndices ?? [],
@@ -80,6 +85,11 @@ export function columnsFor(rows: number, old?: Columns): Columns {
     columns.outputs[row] = old.outputs[row];
   }
   return columns;
+}
+
+export function inputOf({ inputs, outputs }: Columns, row: number): Json | undefined {
+  const input = inputs[row];
+  return input === IN_OUTPUT ? withoutAnswers(outputs[row] as readonly Step[]) : input;
 }
 
 /** Stores the position in the replicated log, as far as a node has reported it. */

@@ -1,6 +1,6 @@
 import type { Json } from '../event.ts';
 import type { Meaning, Operation, Outcome } from '../operation.ts';
-import type { Columns, Names } from './columns.ts';
+import { type Columns, IN_OUTPUT, inputOf, type Names } from './columns.ts';
 import { NameNumbers } from './name-numbers.ts';
 import { FAIL, OUTCOMES, outcomeNumber } from './outcomes.ts';
 import type { Rows } from './rows.ts';
@@ -59,6 +59,11 @@ export class OperationTable implements Rows {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
+  /** Whether this is a transaction whose output is known to repeat its input. */
+  repeatsInput(position: number): boolean {
+    return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
+  }
+
   pick(positions: Int32Array): OperationTable {
     const own =
       this.#positions === null ? positions : positions.map((position) => this.#row(position));
@@ -91,7 +96,7 @@ export class OperationTable implements Rows {
         names ??= new NameNumbers(fs);
         own.fs[row] = names.numberOf(meaning.f);
       }
-      if ('input' in meaning) own.inputs[row] = meaning.input;
+      own.inputs[row] = 'input' in meaning ? meaning.input : operation.input;
     }
     if (own === null) return this;
     const all = { processes, fs: names?.all ?? fs, keys };
@@ -139,7 +144,7 @@ export class OperationTable implements Rows {
       process: processOf(columns.processes[row] as number, processes),
       f: fs[columns.fs[row] as number] as string,
       key: keys[columns.keys[row] as number] as string | null,
-      input: columns.inputs[row],
+      input: inputOf(columns, row),
       output: columns.outputs[row],
       outcome: OUTCOMES[columns.outcomes[row] as number] as Outcome,
       callAt: columns.callsAt[row] as number,
@@ -227,7 +232,7 @@ export class TableRow implements Operation {
   }
 
   get input(): Json | undefined {
-    return this.#columns.inputs[this.#row];
+    return inputOf(this.#columns, this.#row);
   }
 
   get output(): Json | undefined {
