@@ -27,7 +27,7 @@ export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Pair
  * @throws TypeError if this is no history
  */
 export function paired(history: History): Paired {
-  const problem = whatElse(history);
+  const problem = whyNoHistory(history);
   if (problem !== null) throw new TypeError(`expected a history, got ${problem}`);
   if ('table' in history) return history;
   if (areOperations(history)) return pairedOperations(history);
@@ -39,7 +39,7 @@ export function paired(history: History): Paired {
 }
 
 /** What a caller without types has passed instead of a history, and how to fix it. Null if it is one. */
-function whatElse(value: unknown): string | null {
+function whyNoHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";
   if (typeof value !== 'object' || value === null)

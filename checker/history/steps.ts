@@ -45,7 +45,7 @@ export function withoutAnswers(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
 }
 
-/** True only if `asked` is exactly `withoutAnswers(steps)`. Keys and values that are objects are not looked into. */
+/** True only if `asked` is exactly `withoutAnswers(steps)`. Objects and lists in a step are compared by identity. */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;
   for (let at = 0; at < steps.length; at++) {

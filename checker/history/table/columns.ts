@@ -2,7 +2,7 @@ import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
 import { type Step, withoutAnswers } from '../steps.ts';
 
-/** Stands for the input of a transaction that its output repeats. Such inputs would be a third of a history's memory. */
+/** Stored instead of a transaction's input if its output has the same steps. This saves a quarter of the memory. */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
 /**
