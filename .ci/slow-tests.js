@@ -7,10 +7,14 @@
 import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
+import { endWhenSilent } from './end-when-silent.js';
 
 const VITEST = 'node_modules/vitest/vitest.mjs';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
+
+/** Longer than the time limit of any test. */
+const SILENCE_MINUTES = 20;
 
 /** Tools do not colour what they write into a pipe unless they are told to. */
 const env = process.stdout.hasColors?.() ? { FORCE_COLOR: '1', ...process.env } : process.env;
@@ -20,15 +24,22 @@ function run(args, { isHeld }) {
   const stdio = ['ignore', 'pipe', 'pipe'];
   const child = spawn(process.execPath, [VITEST, 'run', ...args], { stdio, env });
   const parts = [];
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.on('data', (part) => {
-      parts.push(part);
-      if (!isHeld) process.stdout.write(part);
-    });
-  }
+  const add = (part) => {
+    parts.push(part);
+    if (!isHeld) process.stdout.write(part);
+  };
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', add);
+  let isStuck = false;
+  endWhenSilent(child, SILENCE_MINUTES * 60_000, (processes) => {
+    isStuck = true;
+    const what = `The tests printed nothing for ${SILENCE_MINUTES} minutes. These processes were killed`;
+    add(Buffer.from(`\n${what}:\n${processes}\n`));
+  });
   if (isHeld) setPriority(child.pid, constants.priority.PRIORITY_LOW);
   return new Promise((resolve) => {
-    child.on('close', (code) => resolve({ code: code ?? 1, output: `${Buffer.concat(parts)}` }));
+    child.on('close', (code) => {
+      resolve({ code: isStuck ? 1 : (code ?? 1), output: `${Buffer.concat(parts)}` });
+    });
   });
 }
 

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { commandFed, temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
@@ -33,21 +33,14 @@ function fileOf(name: string, lines: readonly (string | Event)[]): string {
 }
 
 /** Runs the command at the end of a message, as it is typed. */
-function typed(message: string): string {
+async function typed(message: string): Promise<string> {
   const command =
     /(?:^|: )((?:awk [^\n]* )?(?:node|npx) [^\n]*check [^\n]*--(?:fields|json)\b[^\n]*)$/m.exec(
       message,
     )?.[1];
   if (command === undefined) throw new Error(`no command in: ${message}`);
-  try {
-    return execFileSync('sh', ['-c', command], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-  } catch (error) {
-    const { stdout, stderr } = error as { stdout: string; stderr: string };
-    return stdout + stderr;
-  }
+  const { stdout, stderr } = await execa('sh', ['-c', command], { stdin: 'ignore', reject: false });
+  return `${stdout}\n${stderr}`;
 }
 
 test('the printed command knows where the errors of gRPC are', async () => {
@@ -63,7 +56,7 @@ test('the printed command knows where the errors of gRPC are', async () => {
     const file = fileOf('grpc.jsonl', operations);
     const { stderr } = await commandHere('check', file, '--model', 'kv');
     expect(stderr).toContain(',error=code');
-    expect(typed(stderr)).toContain('valid: ');
+    expect(await typed(stderr)).toContain('valid: ');
   }
 });
 
@@ -120,7 +113,7 @@ test.each<[string, readonly (string | Event)[]]>([
 ])('the printed command reads %s', async (_, lines) => {
   const { stderr, exitCode } = await commandHere('check', fileOf("it's a.log", lines));
   expect(exitCode).toBe(64);
-  expect(typed(stderr)).toMatch(/^violation: .*\n.* read null from (?:x|the register)/);
+  expect(await typed(stderr)).toMatch(/^violation: .*\n.* read null from (?:x|the register)/);
 });
 
 test('the printed command has all files and options', async () => {
@@ -138,9 +131,9 @@ test('the printed command has all files and options', async () => {
   expect(command).toContain(
     `${files.join(' ')} --initial-value 5 --fields f=op,process=worker --merge`,
   );
-  expect(typed(stderr)).toContain('read null from x');
+  expect(await typed(stderr)).toContain('read null from x');
   const folder = await commandHere('check', join(path, 'clients'));
-  expect(typed(folder.stderr)).toMatch(/^valid: |^violation: /);
+  expect(await typed(folder.stderr)).toMatch(/^valid: |^violation: /);
 });
 
 test('for standard input, the message has the option', async () => {
@@ -157,7 +150,7 @@ test('the printed command leaves out lines that were delivered twice', async () 
   for (const twice of [some, [...lines, ...lines]]) {
     const { stderr } = await commandHere('check', fileOf('twice.jsonl', twice), '--json');
     expect(stderr).toContain('the line is the same as line ');
-    expect(typed(stderr)).toContain('"verdict":"violation"');
+    expect(await typed(stderr)).toContain('"verdict":"violation"');
   }
 });
 
