@@ -147,6 +147,7 @@ export function pageDataOf(
   return {
     ...(areEvents && { areEvents }),
     endNs,
+    ...(operations.every(({ key }) => key === null) && { isKeyless: true }),
     keys: keys.list.map(visible),
     functions: functions.list.map(visible),
     errors: errors.list.map(visible),

@@ -46,6 +46,8 @@ export interface PageData {
   /** Whether times are positions of events, `EVENT_NS` apart, because the history has no times. */
   readonly areEvents?: boolean;
   readonly endNs: number;
+  /** Whether operations have no key: they are transactions, or all on one object. */
+  readonly isKeyless?: boolean;
   readonly keys: readonly string[];
   readonly functions: readonly string[];
   readonly errors: readonly string[];

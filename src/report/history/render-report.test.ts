@@ -34,6 +34,11 @@ test('a valid history has a page, too', () => {
   expect(dataOf(html).operations.text).toEqual(['write 1', 'read → 1']);
 });
 
+test('the timeline offers to choose a key only if there are keys', () => {
+  expect(pageOf()).toContain('<label>Key ');
+  expect(pageOf(STALE.map(({ key, ...event }) => event))).toContain('<label hidden>Key ');
+});
+
 test('without times, the page names events', () => {
   const history = STALE.map(({ time, ...event }) => event);
   const html = pageOf(history);

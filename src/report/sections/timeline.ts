@@ -58,7 +58,7 @@ function timeline(data: PageData, about: string): Html {
     'timeline',
     'Timeline',
     h('div', { class: 'toolbar' }, [
-      h('label', null, ['Key ', h('select', { id: 'timeline-key' })]),
+      h('label', { hidden: data.isKeyless }, ['Key ', h('select', { id: 'timeline-key' })]),
       h('span', { class: 'buttons' }, [
         button('left', '◀', 'Earlier'),
         button('right', '▶', 'Later'),

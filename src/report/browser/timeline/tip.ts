@@ -14,8 +14,9 @@ export function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
   const startNs = cell(ops.startNs, i);
   const lengthNs = ops.lengthNs[i] ?? null;
   const node = ops.node[i] ?? null;
+  const key = data.isKeyless === true ? '' : `${data.keys[cell(ops.key, i)]}: `;
   return [
-    `${data.keys[cell(ops.key, i)]}: ${ops.text[i]}`,
+    `${key}${ops.text[i]}`,
     [
       ['outcome', OUTCOME_TEXTS[cell(ops.outcome, i)] ?? data.violationName],
       ['error', data.errors[ops.error[i] ?? -1]],
