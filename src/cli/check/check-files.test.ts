@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { check } from '../../../checker/index.ts';
 import { randomHistory } from '../../../checker/testing/histories/random-history.ts';
 import {
@@ -9,10 +9,13 @@ import {
   folder,
   type Line,
   linesOf,
+  removeFiles,
   resultsOf,
   verdictsOf,
 } from '../testing/history-files.ts';
 import type { CheckFilesOptions } from './check-files.ts';
+
+afterAll(removeFiles);
 
 test('a violation counts even if every operation failed', async () => {
   const lines = linesOf('0 1 2 acquire fail').map((line) =>

@@ -1,15 +1,18 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import type { FileResult } from '../check/check-file.ts';
 import { type CheckFilesOptions, checkFiles } from '../check/check-files.ts';
 
-/** A folder for the files of one test file, which is removed at the end. */
+/** A folder for the files of a test file, which must call `afterAll(removeFiles)`. */
 export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Test files may share this module. A hook in it would count only for the first of them. */
+export function removeFiles(): void {
+  rmSync(folder, { recursive: true, force: true });
+}
 
 export const OPTIONS: CheckFilesOptions = {
   ...{ timeLimitMs: 60_000, memoryLimitBytes: 2 ** 30, allowTruncated: false, stream: false },

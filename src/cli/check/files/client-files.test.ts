@@ -1,14 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import {
   fileOf,
   folder,
   type Line,
   linesOf,
+  removeFiles,
   resultsOf,
   verdictsOf,
 } from '../../testing/history-files.ts';
+
+afterAll(removeFiles);
 
 /** What one client wrote is unknown to a client that reads later. */
 const WRITER = '0 1 9 write 7';
