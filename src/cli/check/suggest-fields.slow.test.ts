@@ -1,12 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { commandFed, temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
+// Below `npm test`, messages would name npx. These tests do the same however they were started.
+vi.stubEnv('npm_execpath', undefined);
 
 type Event = Readonly<Record<string, unknown>>;
 
@@ -35,7 +37,7 @@ function fileOf(name: string, lines: readonly (string | Event)[]): string {
 /** Runs the command at the end of a message, as it is typed. */
 async function typed(message: string): Promise<string> {
   const command =
-    /(?:^|: )((?:awk [^\n]* )?(?:node|npx) [^\n]*check [^\n]*--(?:fields|json)\b[^\n]*)$/m.exec(
+    /(?:^|: )((?:awk [^\n]* )?node [^\n]*check [^\n]*--(?:fields|json)\b[^\n]*)$/m.exec(
       message,
     )?.[1];
   if (command === undefined) throw new Error(`no command in: ${message}`);
