@@ -36,6 +36,23 @@ describe('a store that reports nothing about itself', () => {
   });
 });
 
+describe('a store that takes long to heal', () => {
+  it.each([2000, 8000])('still has all the time to recover after %i ms (seed 1)', async (ms) => {
+    const system = plainStore({ abilities: ABILITIES, evidence: [] }, (cluster) => {
+      const heal = cluster.heal.bind(cluster);
+      cluster.heal = async () => {
+        await cluster.clock.sleep(ms);
+        await heal();
+      };
+    });
+    const { verdict } = await run({ seed: 1, system, faults: FAULTS });
+    expect(verdict.sentence).toMatch(/^valid: /);
+    const healed = verdict.phases.find(({ name }) => name === 'healed');
+    // A sixth of 20 s, less the pause after the last operation.
+    expect((healed?.endNs ?? 0) - (healed?.startNs ?? 0)).toBeGreaterThan(3.2e9);
+  });
+});
+
 describe('a store that can tell who leads', () => {
   it('is read while each node leads, if leadership can be transferred (seed 1)', async () => {
     const system = plainStore({ abilities: [...ABILITIES, 'transfer'], evidence: ['leader'] });

@@ -22,6 +22,9 @@ import { Watch } from './watch.ts';
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
 
+/** Healing may take this share of the time for recovery. If it takes more, the run is made longer. */
+const HEALING_SHARE = 0.25;
+
 const NS_PER_MS = 1_000_000;
 
 /** How far a run has got, for the progress display. */
@@ -122,7 +125,8 @@ export class Stages {
     const healedNs = faultsNs + faultsMs * NS_PER_MS;
     const finalNs = healedNs + healedMs * NS_PER_MS;
     this.#begin('warm-up');
-    const clients = Promise.all(this.#clients.map((client) => client.work(finalNs, stop)));
+    const working = this.#clients.map((client) => client.work(finalNs, stop));
+    let clients = Promise.all(working);
     // Errors of the clients are thrown where `clients` is awaited, so they must end what comes before.
     clients.catch(() => stop.set());
     await sleepUntil(this.#cluster.clock, faultsNs, stop);
@@ -133,6 +137,15 @@ export class Stages {
     // The simulator's clock waits for the machine, and a run must be the same whenever it is repeated.
     const lookBack = this.#config.cluster === 'docker' ? watchMachine() : null;
     if (!stop.stopped) this.#begin('healed');
+    // On a busy machine, starting containers again can take all the time in which clients should see the store recover.
+    const lateNs = this.#cluster.clock.nowNs() - healedNs;
+    if (lateNs > HEALING_SHARE * healedMs * NS_PER_MS) {
+      const goOn = async (client: Client, i: number) => {
+        await working[i];
+        await client.work(finalNs + lateNs, stop);
+      };
+      clients = Promise.all(this.#clients.map(goOn));
+    }
     // The final reads and the comparison of the nodes must include all nodes.
     await Promise.all([clients, this.#restore(stop)]);
     if (stop.stopped) return;
