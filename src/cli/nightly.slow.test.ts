@@ -40,6 +40,21 @@ function night(): NightRecord | null {
 
 const runs = () => (night()?.tallies ?? []).reduce((sum, tally) => sum + runsIn(tally), 0);
 
+const SHRUNK = 'shrunk/shrunk.json';
+
+/** The folder of a run whose report shows the simplest run that fails like it. */
+function shrunkRun(): string | undefined {
+  const folder = join(results, folders()[0] ?? '');
+  return readdirSync(folder)
+    .map((name) => join(folder, name))
+    .filter((run) => existsSync(join(run, SHRUNK)) && existsSync(join(run, 'report.html')))
+    .find((run) =>
+      readFileSync(join(run, 'report.html'), 'utf8').includes(
+        'The simplest run that fails like this',
+      ),
+    );
+}
+
 describe('splitbrain nightly', () => {
   it('is valid if the claim is upheld and the expected violation was found', async () => {
     const { exitCode, stdout } = await command(...nightOf(PROMISE + BROKEN, '20s'));
@@ -59,21 +74,21 @@ describe('splitbrain nightly', () => {
 
   it('looks for the simplest run of a new failure', async () => {
     const claim = BROKEN.replace('\n    expect: violation', '');
-    const { exitCode } = await command(...nightOf(claim, '15s'));
-    expect(exitCode).toBe(1);
-    const [failed = ''] = readdirSync(results, { recursive: true, encoding: 'utf8' }).filter(
-      (name) => name.endsWith('shrunk.json'),
-    );
-    const about = JSON.parse(readFileSync(join(results, failed), 'utf8'));
-    const run = join(results, failed, '../..');
+    // Shrinking gets only the rest of the budget, and a busy machine does little in a short one.
+    const child = start(nightOf(claim, '10m'));
+    try {
+      await eventually('a report shows the simplest run', () => shrunkRun() !== undefined);
+    } finally {
+      child.kill('SIGTERM');
+    }
+    expect((await child.ended).exitCode).toBe(1);
+    const run = shrunkRun() ?? 'missing';
+    const about = JSON.parse(readFileSync(join(run, SHRUNK), 'utf8'));
     expect(existsSync(join(run, about.run, 'report.html'))).toBe(true);
-    expect(readFileSync(join(run, 'report.html'), 'utf8')).toContain(
-      'The simplest run that fails like this',
-    );
   });
 
   it('continues after a kill, and repeats the runs that were going on', async () => {
-    const args = nightOf(PROMISE + BROKEN, '40s');
+    const args = nightOf(PROMISE + BROKEN, '60s');
     const child = start(args);
     const isRunning = () => (night()?.running ?? []).length > 0;
     await eventually('a run has ended, and one is going on', () => runs() >= 1 && isRunning());

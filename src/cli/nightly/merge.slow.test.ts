@@ -10,7 +10,8 @@ beforeEach(() => {
 afterEach(() => remove());
 
 it('two machines share a night, and the merged one has the runs of both', async () => {
-  const shared = ['--docker', 'never', '--budget', '6s', '--duration', '10s', '--json'];
+  // The first run begins only if 5 s are left.
+  const shared = ['--docker', 'never', '--budget', '12s', '--duration', '10s', '--json'];
   const results = [1, 2].map((index) => join(folder, `shard-${index}`));
   const shards = await Promise.all(
     results.map((path, i) =>
