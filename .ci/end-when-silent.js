@@ -14,7 +14,7 @@ export function endWhenSilent(child, limitMs, onEnd) {
     const family = familyOf(child.pid, rows);
     onEnd([title, ...family.map(({ line }) => line)].join('\n'));
     for (const { pid } of family) kill(pid);
-    // An orphan may still hold their other ends.
+    // A process that has lost its parent was not killed, and may keep these pipes open.
     child.stdout.destroy();
     child.stderr.destroy();
   }, limitMs);

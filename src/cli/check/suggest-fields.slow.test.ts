@@ -7,7 +7,7 @@ import { commandHere } from '../testing/command-here.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
-// Below `npm test`, messages would name npx. These tests do the same however they were started.
+// If npm started the tests, messages would suggest `npx splitbrain` instead of `node`.
 vi.stubEnv('npm_execpath', undefined);
 
 type Event = Readonly<Record<string, unknown>>;

@@ -21,6 +21,8 @@ async function watch(commands: string, limitMs: number): Promise<string> {
 test('a silent process is named and killed, with those below it', async () => {
   const output = await watch('sleep 7001 & echo started; wait', 500);
   expect(output).toMatch(/ sh -c sleep 7001.*\n.* (sh -c )?sleep 7001.*\nended: SIGKILL$/);
+  const running = async () => (await execa('ps', ['-Ao', 'args'])).stdout;
+  await expect.poll(running, { timeout: 60_000 }).not.toMatch(/^(sh -c )?sleep 7001/m);
 });
 
 test('a process that ends by itself leaves no timer behind', async () => {
