@@ -52,6 +52,8 @@ export class ComposeCluster implements Cluster {
   readonly #abort = new AbortController();
   /** Closes what this process has opened. */
   readonly #closers: (() => void)[] = [];
+  /** The last start or power cut of each node. */
+  readonly #turns = new Map<NodeId, Promise<unknown>>();
   #fail: (error: Error) => void = () => {};
   #starting: Promise<RunningCluster> | null = null;
   #stopping: Promise<void> | null = null;
@@ -135,7 +137,7 @@ export class ComposeCluster implements Cluster {
 
   async restart(node: NodeId): Promise<void> {
     const { observer, portWatch } = this.#requireRunning();
-    await this.#parts.processes.start(node);
+    await this.#inTurn(node, () => this.#parts.processes.start(node));
     const deadlineMs = performance.now() + RESTART_TIMEOUT_MS;
     do {
       await portWatch.update(node);
@@ -159,10 +161,11 @@ export class ComposeCluster implements Cluster {
     const { disks } = this.#requireRunning();
     if (disks === null) throw new HarnessError('this cluster was started without power cuts');
     const { processes } = this.#parts;
-    // The node must not see that its disk is gone, so it never runs again.
-    await processes.pause(node);
-    if (processes.state(node) === 'paused') await disks.cutPower(node);
-    await processes.crash(node);
+    await this.#inTurn(node, async () => {
+      // All processes of the node are gone first, so none can see its disk fail.
+      await processes.crash(node);
+      await disks.cutPower(node);
+    });
   }
 
   async skew(node: NodeId, skew: Skew): Promise<void> {
@@ -240,6 +243,13 @@ export class ComposeCluster implements Cluster {
 
   async observe(hasTraffic = false, hasState = false): Promise<readonly Observation[]> {
     return await this.#requireRunning().observer.observe(hasTraffic, hasState);
+  }
+
+  /** Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is being shut down. */
+  #inTurn(node: NodeId, action: () => Promise<void>): Promise<void> {
+    const done = (this.#turns.get(node) ?? Promise.resolve()).then(action, action);
+    this.#turns.set(node, done);
+    return done;
   }
 
   async #stop(): Promise<void> {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
 import { ComposeCluster } from './compose-cluster.ts';
-import { docker } from './docker/docker-cli.ts';
+import { docker, tryDocker } from './docker/docker-cli.ts';
 import { baseImage } from './docker/images.ts';
 import { findRuns } from './docker/leftovers/engine-runs.ts';
 import { skipsDocker } from './docker/testing/engine.ts';
@@ -12,6 +12,12 @@ import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chat
 
 const isSkipped = await skipsDocker('power cuts');
 const RUN_ID = `test-${process.pid}-disks`;
+
+/** Creates a file only once, and never syncs it. A second process reports if the disk fails under it. */
+const ENTRYPOINT = `
+[ -e /configured ] || { echo configured > /data/configuration; touch /configured; }
+(while :; do ls /data >/dev/null && : >> /data/probe; sleep 0.01; done) &
+exec node /chatter/node.mjs`;
 
 describe.skipIf(isSkipped)('power cuts', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-disks-'));
@@ -21,7 +27,7 @@ describe.skipIf(isSkipped)('power cuts', () => {
     const composeFile = join(folder, 'compose.yaml');
     const a = {
       ...{ image: baseImage(), hostname: 'a', environment: { PEERS: 'a' } },
-      command: 'node /chatter/node.mjs',
+      command: ['sh', '-c', ENTRYPOINT],
       volumes: [`${dirname(CHATTER.composeFile)}/node.mjs:/chatter/node.mjs:ro`, 'data:/data'],
     };
     writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
@@ -46,21 +52,34 @@ describe.skipIf(isSkipped)('power cuts', () => {
     return (value as NodeReport | null)?.starts;
   }
 
-  const sync = () => docker(['exec', `splitbrain-${RUN_ID}-n1`, 'sync', '-f', '/data/starts']);
+  const node = `splitbrain-${RUN_ID}-n1`;
+  const inNode = (...command: readonly string[]) => docker(['exec', node, ...command]);
+  const sync = () => inNode('sync', '-f', '/data/starts');
+
+  test('keep what was written before the clients started', async () => {
+    await cluster.powerCut(1);
+    await cluster.restart(1);
+    expect((await inNode('cat', '/data/configuration')).trim()).toBe('configured');
+    expect(await starts()).toBe(2);
+  });
 
   test('lose what was not synced, and nothing else', async () => {
-    expect(await starts()).toBe(1);
-    await cluster.crash(1);
-    await cluster.restart(1);
-    expect(await starts()).toBe(2);
     await sync();
     await cluster.crash(1);
     await cluster.restart(1);
     expect(await starts()).toBe(3);
-    // The third start was never synced. When the node is killed, Linux writes its files; a power cut comes first.
+    // The third start was never synced.
     await cluster.powerCut(1);
     await cluster.restart(1);
     expect(await starts()).toBe(3);
+  });
+
+  test('are never seen by a process, even if the node is paused or restarted meanwhile', async () => {
+    await cluster.pause(1);
+    await Promise.all([cluster.powerCut(1), cluster.restart(1)]);
+    await inNode('touch', '/data/alive');
+    const { stdout, stderr } = await tryDocker(['logs', node]);
+    expect(stdout + stderr).not.toMatch(/Input\/output error|I\/O error|EIO/);
   });
 
   test('leave nothing behind', async () => {

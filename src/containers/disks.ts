@@ -1,3 +1,5 @@
+import { posix } from 'node:path';
+import { shellWord } from '../base/command-line.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../systems/system.ts';
 import { docker } from './docker/docker-cli.ts';
@@ -8,6 +10,7 @@ import { HolderShell } from './network/holder-shell.ts';
 const SIZE = '8G';
 /** How often Linux writes down by itself what no program has synced. By default it does so after 5 s. */
 const COMMIT_S = 300;
+const MOUNT_OPTIONS = `commit=${COMMIT_S}`;
 
 /** What it takes to create block devices, to mount them, and to open the folders of any user. */
 const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
@@ -24,19 +27,25 @@ export interface NodeVolume {
   readonly volume: string;
 }
 
+interface Disk extends NodeVolume {
+  /** Such as `/dev/loop3`. */
+  readonly device: string;
+}
+
 /**
  * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file system each. If a
  * file system is shut down without notice, everything that was not synced is lost, whatever the store is written in.
  *
- * A container keeps the devices open. When it is gone, and no node uses them any more, Linux removes them.
+ * A container keeps the file systems mounted. Otherwise Linux would sync one as soon as its node is killed. When the
+ * container is gone, and no node uses the devices any more, Linux removes them.
  */
 export class Disks {
   readonly #shell: HolderShell;
-  readonly #devices: ReadonlyMap<NodeVolume, string>;
+  readonly #disks: readonly Disk[];
 
-  private constructor(shell: HolderShell, devices: ReadonlyMap<NodeVolume, string>) {
+  private constructor(shell: HolderShell, disks: readonly Disk[]) {
     this.#shell = shell;
-    this.#devices = devices;
+    this.#disks = disks;
   }
 
   /**
@@ -73,37 +82,63 @@ export class Disks {
       ...['--device-cgroup-rule', 'b 7:* rmw', image, 'sleep', 'infinity'],
     ]);
     const shell = new HolderShell(name);
-    const devices = new Map<NodeVolume, string>();
+    const disks: Disk[] = [];
     for (const [number, volume] of volumes.entries()) {
-      devices.set(volume, (await shell.run(newDisk(number))).trim());
+      const device = (await shell.run(newDisk(number))).trim();
+      await shell.run(`mkdir -p /mnt${device} && ${mount(device)}`);
+      disks.push({ ...volume, device });
     }
-    return new Disks(shell, devices);
+    return new Disks(shell, disks);
   }
 
   /** What a compose file says about the volumes, by name. */
   get volumes(): ReadonlyMap<string, object> {
     return new Map(
-      [...this.#devices].map(([{ volume }, device]) => [
+      this.#disks.map(({ volume, device }) => [
         volume,
-        { driver: 'local', driver_opts: { type: 'ext4', device, o: `commit=${COMMIT_S}` } },
+        { driver: 'local', driver_opts: { type: 'ext4', device, o: MOUNT_OPTIONS } },
       ]),
     );
   }
 
-  /** Loses what was not synced. The node must be paused, and be killed before it runs again. */
+  /** Makes everything durable that was written so far. */
+  async sync(): Promise<void> {
+    for (const { device } of this.#disks) await this.#shell.run(`sync --file-system /mnt${device}`);
+  }
+
+  /**
+   * Loses what was not synced. The node must be down, and stay down until this is done.
+   *
+   * @throws HarnessError if something else keeps a disk mounted
+   */
   async cutPower(node: NodeId): Promise<void> {
-    for (const [{ node: owner }, device] of this.#devices) {
-      if (owner !== node) continue;
-      // A second mount shows the file system that the node uses. It starts anew when nobody has it mounted.
-      await this.#shell.run(
-        `(set -e; mount ${device} /mnt; trap 'umount /mnt' EXIT; xfs_io -x -c shutdown /mnt)`,
-      );
+    const disks = this.#disks.filter((disk) => disk.node === node);
+    for (const { device } of disks) {
+      await this.#shell.run(`xfs_io -x -c shutdown /mnt${device} && umount /mnt${device}`);
     }
+    for (const disk of disks) await this.#shell.run(recover(disk));
   }
 
   close(): void {
     this.#shell.close();
   }
+}
+
+function mount(device: string): string {
+  return `mount -t ext4 -o ${MOUNT_OPTIONS} ${device} /mnt${device}`;
+}
+
+/**
+ * Shell commands that start a file system again after its shutdown. That works only after its last mount is gone: until
+ * then, a new mount gets the dead one, in which every call fails.
+ */
+function recover({ volume, device }: Disk): string {
+  const isInUse = `[ -e /proc/fs/ext4/${posix.basename(device)} ]`;
+  const problem = `something keeps the volume '${volume}' mounted, so its disk cannot start again`;
+  return [
+    `for attempt in $(seq 100); do ${isInUse} || break; sleep 0.1; done`,
+    `if ${isInUse}; then echo ${shellWord(problem)}; false; else ${mount(device)}; fi`,
+  ].join('\n');
 }
 
 /** Shell commands that make a disk and print its device. Without `lost+found`, as some stores want an empty folder. */

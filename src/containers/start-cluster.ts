@@ -90,6 +90,8 @@ export async function startCluster(
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
   await docker(['update', '--restart', 'no', ...nodes]);
+  // Entrypoints rarely sync the files that they create. On a real machine, these have long reached the disk.
+  await disks?.sync();
   portWatch.onStarted();
   return { ...network, observer, portWatch, clocks, disks };
 }

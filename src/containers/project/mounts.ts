@@ -58,22 +58,27 @@ export function volumesOfNodes(
   nodes: ReadonlyMap<NodeId, string>,
   file: ComposeFile,
 ): NodeVolume[] {
-  const written = Object.entries(services).flatMap(([service, { volumes = [] }]) =>
+  const mounted = Object.entries(services).flatMap(([service, { volumes = [] }]) =>
     volumes.map(placeOf).flatMap(({ kind, source, isReadOnly }) => {
-      return kind === 'volume' && source !== undefined && !isReadOnly ? [{ service, source }] : [];
+      return kind === 'volume' && source !== undefined ? [{ service, source, isReadOnly }] : [];
     }),
   );
   return [...nodes].flatMap(([node, name]) => {
-    const own = written.filter(({ service }) => service === name);
+    const written = mounted.filter(({ service, isReadOnly }) => service === name && !isReadOnly);
+    const own = [...new Set(written.map(({ source }) => source))];
     if (own.length === 0) {
       const fix = `Mount a named volume where ${name} keeps its data, such as ${name}-data:/data.`;
       throw file.error(['services', name], `a power cut needs to know the data of ${name}. ${fix}`);
     }
-    return own.map(({ source: volume }) => {
-      const other = written.find(({ service, source }) => source === volume && service !== name);
+    return own.map((volume) => {
+      // Even a read-only mount would keep the disk from starting again.
+      const other = mounted.find(({ service, source }) => source === volume && service !== name);
       if (other === undefined) return { node, volume };
       const problem = `${other.service} uses the volume '${volume}' of ${name} too, and would lose power with it`;
-      throw file.error(['services', other.service, 'volumes'], `${problem}. Remove it there.`);
+      throw file.error(
+        ['services', other.service, 'volumes'],
+        `${problem}. Remove it there, even if it is read-only.`,
+      );
     });
   });
 }

@@ -218,6 +218,21 @@ describe('a power cut', () => {
       "services.backup.volumes: backup uses the volume 'data2' of db2 too",
     );
   });
+
+  test('is refused if another service or node only reads that volume', () => {
+    expect(find({ db1, db2, metrics: { volumes: ['logs1:/logs:ro'] } })).toThrow(
+      "services.metrics.volumes: metrics uses the volume 'logs1' of db1 too",
+    );
+    const seed = { type: 'volume', source: 'data1', target: '/seed', read_only: true };
+    expect(find({ db1, db2: { volumes: [...db2.volumes, seed] } })).toThrow(
+      "services.db2.volumes: db2 uses the volume 'data1' of db1 too",
+    );
+  });
+
+  test('gives a volume one disk, even if its node mounts it twice', () => {
+    const twice = { volumes: ['data1:/data', 'data1:/again', 'data1:/view:ro'] };
+    expect(find({ db1: twice, db2 })().map(({ volume }) => volume)).toEqual(['data1', 'data2']);
+  });
 });
 
 describe('the project of a run', () => {
