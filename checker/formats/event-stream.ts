@@ -1,15 +1,15 @@
 import type { HistoryEvent } from '../history/event.ts';
 import { CutOffError } from './bytes/chunks.ts';
+import { type Line, linesOf, readPieces, textOf } from './bytes/lines.ts';
 import { FileFormatError } from './file-format-error.ts';
-import { createReader, detectAfterText, detectFormat, type FormatName } from './format.ts';
-import { IndependentKeys } from './jepsen/independent.ts';
-import { type Line, linesOf, readPieces, textOf } from './lines.ts';
 import { locateErrors, type Place } from './locate-errors.ts';
-import { type Fields, NO_FIELDS, parseFields } from './log/fields.ts';
 import type { ValueOptions } from './log/log-reader.ts';
-import { isBeforeTable } from './log/text/table.ts';
-import type { Reader } from './reader.ts';
-import { unreadForm } from './unread-forms.ts';
+import { IndependentKeys } from './reading/independent.ts';
+import { type Fields, NO_FIELDS, parseFields } from './reading/reading.ts';
+import { createReader, detectAfterText, detectFormat, type FormatName } from './records/format.ts';
+import { isBeforeTable } from './records/log/table.ts';
+import type { Reader } from './records/records.ts';
+import { unreadForm } from './records/unread-forms.ts';
 import type { ClockStart } from './values/event-times.ts';
 
 /** In characters. */

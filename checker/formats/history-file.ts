@@ -1,8 +1,8 @@
 import type { HistoryEvent } from '../history/event.ts';
 import { EventStream, type HistoryFileOptions } from './event-stream.ts';
 import { withFloats } from './floats.ts';
-import type { FormatName } from './format.ts';
 import { refuseMissing } from './log/missing.ts';
+import type { FormatName } from './records/format.ts';
 
 /** What is known of a file after reading it. */
 export interface ReadFile {

@@ -1,7 +1,7 @@
 import type { CommandModule } from 'yargs';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
-import { formatNames } from '../../checker/formats/format.ts';
-import { parseFields } from '../../checker/formats/log/fields.ts';
+import { parseFields } from '../../checker/formats/reading/reading.ts';
+import { formatNames } from '../../checker/formats/records/format.ts';
 import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';

@@ -1,8 +1,8 @@
 import type { RecordedEvent } from '../../history/event.ts';
 import { outcomeAfter } from '../../history/timed-operation.ts';
 import { findingIn } from '../../models/failures.ts';
-import type { Clients } from './clients.ts';
-import { endingOf, errorIn, kindOf, wordOf } from './ending.ts';
+import type { Clients } from '../reading/clients.ts';
+import { endingOf, errorIn, kindOf, wordOf } from '../reading/ending.ts';
 
 type Fields = { -readonly [K in keyof RecordedEvent]?: unknown };
 

@@ -1,7 +1,7 @@
 import { eventsOf, type TimedOperation } from '../../history/timed-operation.ts';
-import { Clients } from './clients.ts';
-import { endingOf } from './ending.ts';
-import { isEtcdRecord, operationsOfEtcd } from './etcd-record.ts';
+import { Clients } from '../reading/clients.ts';
+import { endingOf } from '../reading/ending.ts';
+import { isEtcdRecord, operationsOfEtcd } from '../records/json/etcd-record.ts';
 import { eventIn, inOurCase } from './foreign-event.ts';
 
 /** Fields that only events have. To ignore one would change the operation. */

@@ -1,5 +1,5 @@
-import { wordOf } from '../jsonl/ending.ts';
-import { Shapes } from '../unread/shapes.ts';
+import { wordOf } from '../reading/ending.ts';
+import { inNanoseconds, momentAt, placesIn } from '../reading/moment.ts';
 import {
   FIELD_NAMES,
   type Fields,
@@ -8,10 +8,10 @@ import {
   isObject,
   type Members,
   memberName,
-} from './fields.ts';
-import { inNanoseconds, momentAt, placesIn } from './moment.ts';
+} from '../reading/reading.ts';
+import { timeIn, timeMembers } from '../records/log/time-in-text.ts';
+import { Shapes } from '../unread/shapes.ts';
 import { addOther, addOthers, nameOfOther, pathOfHolder } from './other-members.ts';
-import { timeIn, timeMembers } from './text/time-in-text.ts';
 
 /** An event, or an operation with the times of its call and return, as it would be in JSON Lines. */
 type Fitted = Record<string, unknown>;

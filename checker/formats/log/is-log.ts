@@ -1,8 +1,8 @@
+import { NO_FIELDS } from '../reading/reading.ts';
+import { LogRecords } from '../records/log/log-records.ts';
+import { headerIn } from '../records/log/table.ts';
+import { hasTypedValues } from '../records/log/typed-values.ts';
 import { EventFitter } from './events.ts';
-import { NO_FIELDS } from './fields.ts';
-import { LogRecords } from './records.ts';
-import { headerIn } from './text/table.ts';
-import { hasTypedValues } from './text/typed-values.ts';
 
 /** JSON that is read as it is. */
 const JSON_LINE = /^[[{\s]*(?:[[{]\s*"|$)/;

@@ -1,16 +1,16 @@
 import type { HistoryEvent } from '../../history/event.ts';
+import type { Line } from '../bytes/lines.ts';
 import { FileFormatError } from '../file-format-error.ts';
-import { JsonlReader } from '../jsonl/jsonl-reader.ts';
-import type { Line } from '../lines.ts';
-import type { Cut, Reader } from '../reader.ts';
+import type { Fields } from '../reading/reading.ts';
+import { JsonlReader } from '../records/json/jsonl-reader.ts';
+import { Cells } from '../records/log/cell.ts';
+import { type LogRecord, LogRecords } from '../records/log/log-records.ts';
+import { isPrintedWith } from '../records/log/printed-object.ts';
+import type { Header } from '../records/log/table.ts';
+import type { Cut, Reader } from '../records/records.ts';
 import type { ClockStart, EventTimes } from '../values/event-times.ts';
 import { EventFitter } from './events.ts';
-import type { Fields } from './fields.ts';
 import { Processes } from './processes.ts';
-import { type LogRecord, LogRecords } from './records.ts';
-import { Cells } from './text/cell.ts';
-import { isPrintedWith } from './text/printed-object.ts';
-import type { Header } from './text/table.ts';
 
 /** What is known of the values in a table. */
 export interface ValueOptions {

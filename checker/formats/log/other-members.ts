@@ -1,5 +1,5 @@
-import { FIELD_NAMES, isObject, type Members } from './fields.ts';
-import { timeMembers } from './text/time-in-text.ts';
+import { FIELD_NAMES, isObject, type Members } from '../reading/reading.ts';
+import { timeMembers } from '../records/log/time-in-text.ts';
 
 /** Objects may be nested so deeply. Deeper ones are taken as one value. */
 const DEEPEST = 5;

@@ -1,5 +1,5 @@
-import { kindOf, looksLikeError } from '../jsonl/ending.ts';
 import { isCall } from '../jsonl/foreign-event.ts';
+import { kindOf, looksLikeError } from '../reading/ending.ts';
 import { isHarmless, lastName } from './harmless.ts';
 import { Shapes } from './shapes.ts';
 

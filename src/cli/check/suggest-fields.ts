@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
+import { firstEqualLine } from '../../../checker/formats/bytes/repeated-line.ts';
 import { pipedThrough, STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
-import type { Guess } from '../../../checker/formats/log/guess/guess.ts';
-import { guessFields, guessFieldsIn } from '../../../checker/formats/log/guess/guess-fields.ts';
-import { firstEqualLine } from '../../../checker/formats/repeated-line.ts';
+import type { Guess } from '../../../checker/formats/reading/guess/guess.ts';
+import { guessFields, guessFieldsIn } from '../../../checker/formats/reading/guess/guess-fields.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import type { CheckFilesOptions } from './check-files.ts';

@@ -1,7 +1,7 @@
 import { EventStream, type HistoryFileOptions } from '../../../../checker/formats/event-stream.ts';
 import { FileFormatError } from '../../../../checker/formats/file-format-error.ts';
-import type { FormatName } from '../../../../checker/formats/format.ts';
 import { type FilePart, readPart } from '../../../../checker/formats/operations-file.ts';
+import type { FormatName } from '../../../../checker/formats/records/format.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { oldestFirst, rotatedFrom } from './rotated.ts';
 

@@ -1,0 +1,105 @@
+import { constants } from 'node:buffer';
+import { FileFormatError } from '../file-format-error.ts';
+import { readChunks } from './chunks.ts';
+import { pipedThrough } from './standard-input.ts';
+
+const NEWLINE = 0x0a;
+/** Stands before each text of a JSON text sequence (RFC 7464), as `jq --seq` writes it. */
+const RECORD_SEPARATOR = '\x1e';
+
+/** A line of a file, without its newline. */
+export interface Line {
+  readonly text: string;
+  /** From 1. */
+  readonly number: number;
+  /** Whether it ends with a newline. Only the last line can lack one. */
+  readonly ended: boolean;
+}
+
+/** Some complete lines of a file; or the last line, if it has no newline. */
+export interface Piece {
+  /** Without the last newline. */
+  readonly bytes: Buffer;
+  readonly ended: boolean;
+}
+
+/**
+ * Reads files in large pieces that end with a line. A line may begin in one file and end in the next.
+ *
+ * @param begin is called before each file is read
+ * @throws FileFormatError if a file cannot be read
+ */
+export async function* readPieces(
+  files: readonly string[],
+  begin: () => void,
+): AsyncGenerator<Piece> {
+  let rest: Buffer[] = [];
+  let restBytes = 0;
+  for (const file of files) {
+    begin();
+    for await (const chunk of readChunks(file)) {
+      const end = chunk.lastIndexOf(NEWLINE);
+      if (end < 0) {
+        rest.push(chunk);
+        restBytes += chunk.length;
+        if (restBytes > constants.MAX_STRING_LENGTH) throw tooLong(file);
+        continue;
+      }
+      const whole = chunk.subarray(0, end);
+      yield { bytes: rest.length === 0 ? whole : Buffer.concat([...rest, whole]), ended: true };
+      rest = end + 1 < chunk.length ? [chunk.subarray(end + 1)] : [];
+      restBytes = chunk.length - end - 1;
+    }
+  }
+  const bytes = Buffer.concat(rest);
+  if (bytes.length > 0) yield { bytes, ended: false };
+}
+
+function tooLong(file: string): FileFormatError {
+  const fix = `write one object per line: ${pipedThrough("jq -c '.[]'", file)}`;
+  return new FileFormatError(file, null, `has a line of more than 512 MiB; ${fix}`);
+}
+
+/**
+ * Decodes a piece, without record separators and the byte order mark that a file may begin with.
+ *
+ * @param before how many lines of the file come before it
+ * @throws FileFormatError if a complete line is not UTF-8
+ */
+export function textOf(piece: Piece, file: string, before: number): string {
+  const text = decode(piece, file, before);
+  if (!text.includes(RECORD_SEPARATOR)) return text;
+  return `\n${text}`.replaceAll(`\n${RECORD_SEPARATOR}`, '\n').slice(1);
+}
+
+function decode({ bytes, ended }: Piece, file: string, before: number): string {
+  // A truncated line may end in the middle of a character, so it need not be valid UTF-8.
+  if (!ended) return new TextDecoder('utf-8', { ignoreBOM: before > 0 }).decode(bytes);
+  const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: before > 0 });
+  try {
+    return utf8.decode(bytes);
+  } catch (cause) {
+    const line = before + 1 + badLine(bytes);
+    const command = pipedThrough('iconv -f ISO-8859-1 -t UTF-8', file);
+    const problem = `expected text in UTF-8, got other bytes; if it is Latin-1, convert it: ${command}`;
+    throw new FileFormatError(file, line, problem, { cause });
+  }
+}
+
+/** Splits a piece's text into lines. */
+export function linesOf(text: string, ended: boolean, before: number): Line[] {
+  if (!ended) return [{ text, number: before + 1, ended }];
+  return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));
+}
+
+/** The first line that is not UTF-8, from 0. */
+function badLine(bytes: Buffer): number {
+  let from = 0;
+  for (let line = 0; ; line++) {
+    const end = bytes.indexOf(NEWLINE, from);
+    const part = bytes.subarray(from, end < 0 ? bytes.length : end);
+    if (!part.equals(Buffer.from(part.toString('utf8')))) return line;
+    if (end < 0) return line;
+    from = end + 1;
+  }
+}

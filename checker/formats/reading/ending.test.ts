@@ -1,0 +1,200 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { check } from '../../check.ts';
+import type { RecordedEvent } from '../../history/event.ts';
+import type { TimedOperation } from '../../history/timed-operation.ts';
+import { eventsIn } from '../jsonl/operation-record.ts';
+import { Clients } from './clients.ts';
+
+const WRITE = { process: 0, f: 'write', input: 7, callAt: 10, returnAt: 20 };
+const read = (output: unknown, callAt: number, more: object = {}) => {
+  return { process: 1, f: 'read', output, callAt, returnAt: callAt + 5, ...more };
+};
+
+/** The verdict of a file with these objects, or what is wrong with one of them. */
+function verdictOf(records: readonly object[], model = 'cas-register'): string {
+  const clients = new Clients();
+  const events: RecordedEvent[] = [];
+  for (const record of records) {
+    const some = eventsIn(structuredClone(record), events.length, clients);
+    if (typeof some === 'string') return some;
+    events.push(...(some as RecordedEvent[]));
+  }
+  return check(events, model).verdict;
+}
+
+test.each<object>([
+  { error: 'timeout' },
+  { err: 'context deadline exceeded' },
+  { exception: { code: 14, toString: 1 } },
+  { Err: 'connection reset' },
+  { timedOut: true },
+  { status: { code: 2, message: 'deadline exceeded' } },
+  { status: { status_code: 'ERROR' } },
+  { timeout: true },
+  { is_timeout: true, failed: false },
+  { isUnknown: true },
+  { acked: false },
+  { error: 'ErrMaybe' },
+  { ok: false },
+  { success: false, error: 'connection reset' },
+  { status: 'timeout' },
+  { status: 'fail' },
+  { status: 503 },
+  { code: 'DeadlineExceeded' },
+  { status: 'DEADLINE_EXCEEDED' },
+  { status: 'Unavailable' },
+  { error: 404 },
+  { result: 'ERROR', message: 'connection reset' },
+  { type: 'info' },
+  { outcome: 'info', error: 'timeout' },
+  ...[null, '', 0, -1, '0001-01-01T00:00:00Z', '9223372036854775807'].map((returnAt) => ({
+    returnAt,
+  })),
+])('after %j, nobody knows whether a write happened', (ending) => {
+  const write = { ...WRITE, ...ending };
+  expect(verdictOf([write, read(null, 30), read(7, 40)])).toBe('valid');
+  expect(verdictOf([write, read(7, 30), read(null, 40)])).toBe('violation');
+  // Its client goes on.
+  expect(verdictOf([write, read(null, 30, { process: 0 }), read(7, 40)])).toBe('valid');
+});
+
+test.each<object>([{ type: 'fail' }, { outcome: 'fail', error: 'timeout' }, { error: 'locked' }])(
+  'after %j, a write certainly did not happen',
+  (ending) => {
+    expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
+    expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
+  },
+);
+
+test.each<object>([
+  {},
+  { error: null, err: '', ok: true },
+  { err: 'OK' },
+  { error: false, errorCode: 0, status: 200 },
+  { status: 'success', type: 'ok' },
+  { status: { code: 'STATUS_CODE_OK', message: '' } },
+  { timeout: false, hasError: false, acked: true },
+  { timeout: 5000 },
+  { result: 'OK' },
+  { error: 201 },
+])('with %j, a write happened', (ending) => {
+  expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('valid');
+  expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('violation');
+});
+
+test('a failure that says something about the object is an answer', () => {
+  const cas = (from: number, error: string) => {
+    return { ...WRITE, f: 'cas', input: [from, 9], callAt: 30, returnAt: 40, error };
+  };
+  expect(verdictOf([WRITE, cas(8, 'mismatch'), read(7, 50)])).toBe('valid');
+  expect(verdictOf([WRITE, cas(7, 'mismatch')])).toBe('violation');
+  expect(verdictOf([WRITE, read(undefined, 30, { error: 'not-found' })])).toBe('violation');
+  expect(verdictOf([WRITE, read(undefined, 30, { status: 404 })])).toBe('violation');
+  expect(verdictOf([WRITE, read(undefined, 30, { status: 'KeyNotFound' })])).toBe('violation');
+  expect(verdictOf([WRITE, read(null, 30, { error: 'timeout' }), read(7, 50)])).toBe('valid');
+});
+
+test.each<[object, string]>([
+  [{ status: 'green' }, 'expected status to be "ok", "fail", "info" or "mismatch", got green'],
+  [
+    { code: 'ConnReset' },
+    'got ConnReset; if it is an error, pass --fields error=code; if it does not matter, ignore=code',
+  ],
+  [{ status: 409 }, 'got 409; if it is an error, pass --fields error=status'],
+  [{ result: 'ConnReset' }, 'if it is an error, pass --fields error=result'],
+  [{ result: 7 }, 'got 7; write what was answered as output'],
+  [{ ok: 'yes' }, 'expected ok to be true or false, got yes'],
+  [{ outcome: 'done' }, 'expected outcome to be "ok"'],
+  [{ outcome: 200 }, 'got 200; if it is an error or a code, name its place error= in --fields'],
+  [{ status: 'ok', returnAt: null }, 'expected returnAt to be set, because it is ok'],
+  [{ ok: true, error: 'timeout' }, 'expected one outcome, got ok and an error, timeout'],
+  [{ type: 'fail', status: 'info' }, 'expected one outcome, got fail and status, info'],
+])('%j is refused by name', (ending, problem) => {
+  expect(verdictOf([{ ...WRITE, ...ending }])).toContain(problem);
+});
+
+test('faults are never clients, whatever their events are called', () => {
+  const fault = { process: 'nemesis', f: 'kill' };
+  const events = ['start', 'error', 'start', 'end'].map((type) => ({ ...fault, type }));
+  const write = { process: 0, f: 'write', value: 7 };
+  const wrote = ['start', 'end'].map((type) => ({ ...write, type }));
+  expect(verdictOf([...events, { ...fault, type: 'info' }, ...wrote])).toBe('valid');
+});
+
+test('any record is read or refused', () => {
+  const names = ['type', 'f', 'process', 'callAt', 'returnAt', 'error', 'ok', 'status', 'outcome'];
+  const words = fc.constantFrom<unknown>('end', 'timeout', 'ok', 'READ', 'cas', 'mismatch', '', 7);
+  const value = fc.oneof(words, fc.jsonValue({ maxDepth: 2 }));
+  fc.assert(
+    fc.property(fc.array(fc.dictionary(fc.constantFrom(...names), value)), (records) => {
+      const clients = new Clients();
+      for (const record of records) eventsIn(record, 0, clients);
+    }),
+    { seed: 20_261_224, numRuns: 2_000 },
+  );
+});
+
+test('the client of a lock keeps its name, because it matters who releases it', () => {
+  const acquire = { process: 0, f: 'acquire', callAt: 0, returnAt: 10 };
+  const release = { process: 0, f: 'release', callAt: 20, returnAt: 30 };
+  const doubtful = [{ ...acquire, error: 'timeout' }, release];
+  expect(() => verdictOf(doubtful, 'lock')).toThrow('process 0 is used again');
+});
+
+test('a list of operations is understood like a file, as far as it has such fields', () => {
+  const verdict = (...operations: readonly object[]) => {
+    return check(operations as readonly TimedOperation[], 'cas-register').verdict;
+  };
+  const write = { ...WRITE, error: 'timeout' };
+  expect(verdict(write, read(null, 30), read(7, 40))).toBe('valid');
+  expect(verdict(WRITE, read(undefined, 30, { error: 'not-found' }))).toBe('violation');
+  expect(verdict(WRITE, read(null, 30, { error: 'timeout' }), read(7, 40))).toBe('valid');
+  const cas = { ...WRITE, f: 'cas', input: [7, 9], callAt: 30, returnAt: 40, error: 'mismatch' };
+  expect(verdict(WRITE, cas)).toBe('violation');
+});
+
+test.each<readonly [call: string, end: string]>([
+  ['call', 'return'],
+  ['begin', 'end'],
+  ['start', 'success'],
+  ['Started', 'Completed'],
+  ['request', 'response'],
+  ['INVOKE', 'OK'],
+])('events of the types %s and %s are understood', (call, end) => {
+  const f = call === 'INVOKE' ? (name: string) => name.toUpperCase() : (name: string) => name;
+  const write = { process: 0, f: f('write'), value: 7 };
+  const get = { process: 1, f: f('read') };
+  const wrote = [
+    { ...write, type: call },
+    { ...write, type: end },
+  ];
+  const saw = (value: unknown) => [
+    { ...get, type: call },
+    { ...get, type: end, value },
+  ];
+  expect(verdictOf([...wrote, ...saw(7)])).toBe('valid');
+  expect(verdictOf([...wrote, ...saw(null)])).toBe('violation');
+});
+
+test.each<object>([
+  { type: 'timeout' },
+  { type: 'error' },
+  { type: 'failed', error: 'connection reset' },
+  { type: 'unknown' },
+  { type: 'end', error: 'timeout' },
+  { type: 'return', ok: false },
+  { type: 'ok', error: 'timeout' },
+])('after an event with %j, nobody knows whether a write happened', (end) => {
+  const write = { process: 0, f: 'write', value: 7 };
+  const saw = (value: unknown) => [
+    { process: 0, f: 'read', type: 'invoke' },
+    { process: 0, f: 'read', type: 'ok', value },
+  ];
+  const begin = [
+    { ...write, type: 'invoke' },
+    { ...write, ...end },
+  ];
+  expect(verdictOf([...begin, ...saw(null), ...saw(7)])).toBe('valid');
+  expect(verdictOf([...begin, ...saw(7), ...saw(null)])).toBe('violation');
+});

@@ -1,0 +1,118 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../../../history/event.ts';
+import { EdnReader } from './edn-reader.ts';
+
+function read(text: string): HistoryEvent[] {
+  const reader = new EdnReader('history.edn');
+  for (const [index, line] of text.split('\n').entries()) {
+    reader.add({ text: line, number: index + 1, ended: true });
+  }
+  const cut = reader.end();
+  if (cut !== null) throw new Error(`history.edn:${cut.line}: ${cut.problem}`);
+  return reader.events;
+}
+
+const call = (value: string) => `{:process 0, :type :invoke, :f :write, :value ${value}}`;
+const valuesIn = (text: string) => read(text).map(({ value }) => value);
+
+test.each<[string, string]>([
+  ['a map', `#_${call('2')}`],
+  ['a map over two lines', `#_\n${call('2').replace(', ', '\n')}`],
+  ['a tagged map', `#_#jepsen.history.Op${call('2')}`],
+  ['two forms, by two marks in a row', `#_ #_ ${call('2')} ${call('3')}`],
+  ['a list', `#_[${call('2')} ${call('3')}]`],
+  ['a set, a string and names', `#_#{1 "}"} #_"; {\\"" #_ :a/b #_ \\{ #_ 1.5 #_#inst "2026"`],
+  ['a comment with a mark in it', '; #_'],
+])('#_ leaves out %s between operations', (_, leftOut) => {
+  for (const [open, close] of [[''], ['[', ']']]) {
+    const text = `${open}${call('1')}\n${leftOut}\n${call('4')} ${leftOut}\n${close ?? ''}`;
+    expect(valuesIn(text)).toEqual([1, 4]);
+  }
+});
+
+test.each([
+  [`${call('1')} #_`, 'history.edn:1: expected a form after #_'],
+  [`[${call('1')}\n#_]`, 'history.edn:2: expected a form after #_, got ]'],
+  [`#_{:a`, 'history.edn:1: expected } to close'],
+  [call('[1 #_]'), 'history.edn:1: expected a form, got ]'],
+])('%s is an error, because nothing is left out', (text, problem) => {
+  expect(() => valuesIn(text)).toThrow(problem);
+});
+
+/** EDN that stands between forms and means nothing. */
+const nothing = fc
+  .array(
+    fc.constantFrom(
+      ' ',
+      ',',
+      '\n',
+      ' ; {"\n',
+      '#_ [1 {:a #{2}}]',
+      '#_ #_ :a "]" ',
+      '#_ ##NaN ',
+      '#_\\{ ',
+    ),
+    { maxLength: 3 },
+  )
+  .map((all) => ` ${all.join('')}`);
+
+test('comments, commas and #_ change nothing, wherever they stand', () => {
+  const forms = [
+    '{',
+    ':process',
+    '7',
+    ':type',
+    ':ok',
+    ':f',
+    ':read',
+    ':value',
+    '[',
+    '1',
+    '{',
+    ':a',
+    '2',
+    '}',
+  ];
+  const tokens = [...forms, ']', '}'];
+  const noise = fc.array(nothing, { minLength: tokens.length, maxLength: tokens.length });
+  fc.assert(
+    fc.property(noise, nothing, (before, after) => {
+      const text = tokens.map((token, index) => `${before[index]}${token}`).join('');
+      const event = { index: 0, process: 7, type: 'ok', f: 'read', value: [1, { ':a': 2 }] };
+      expect(read(`${text}${after}`)).toEqual([event]);
+    }),
+    { seed: 20_261_224, numRuns: 500 },
+  );
+});
+
+test('nonsense is a SyntaxError or an error with its line', () => {
+  const pieces = fc.constantFrom(
+    '{',
+    '}',
+    '[',
+    ')',
+    '#',
+    '#_',
+    '^',
+    '"',
+    '\\',
+    ':',
+    '\n',
+    ';',
+    '##',
+    '1/',
+    'a',
+    call('1'),
+  );
+  fc.assert(
+    fc.property(fc.array(pieces, { maxLength: 12 }), (all) => {
+      try {
+        read(all.join(''));
+      } catch (error) {
+        expect((error as Error).message).toMatch(/^history\.edn:\d+: /);
+      }
+    }),
+    { seed: 20_261_224, numRuns: 3_000 },
+  );
+});

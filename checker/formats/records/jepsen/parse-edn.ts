@@ -1,0 +1,218 @@
+import type { Json } from '../../../history/event.ts';
+import { MAX_DEPTH } from '../../../history/event-shape.ts';
+import { nameOf } from '../../../history/json.ts';
+import { readAtom } from './edn-atom.ts';
+import { type EdnKind, EdnKinds } from './edn-kinds.ts';
+import { characterOf, unescapeEdn } from './edn-text.ts';
+
+/** How many characters of the input an error shows. */
+const MOST_SHOWN = 20;
+const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
+/** Whitespace, commas and comments between forms. */
+const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
+const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
+const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
+const ATOM = /[^\s,()[\]{}"\\;]+/y;
+/** The members of an operation whose values are compared with those of other operations. */
+const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
+const TAG = /^#[a-zA-Z]/;
+
+/**
+ * Parses one EDN form (github.com/edn-format/edn) into JSON:
+ *
+ * - A keyword becomes the string `:name`, and a symbol the string `name`.
+ * - A list or vector becomes an array, a set a sorted array, a map an object.
+ * - Some numbers become strings: see `readAtom`.
+ * - Tags and metadata are ignored.
+ *
+ * Different values that would become the same string are refused. In an operation's map this
+ * applies only to `:value` and `:key`, because nothing else is compared. A set still equals the
+ * sorted list of its elements, and a map's key `1` equals its key `"1"`.
+ *
+ * @param kinds the types of the strings seen earlier in the same file
+ * @throws SyntaxError if the text is not exactly one form
+ */
+export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
+  const { value, rest } = parseFirstEdn(text, kinds);
+  if (rest !== '')
+    throw new SyntaxError(`expected one form, got more: ${rest.slice(0, MOST_SHOWN)}`);
+  return value;
+}
+
+/** Like `parseEdn`, but returns the text after the first form as `rest`, without leading space. */
+export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; rest: string } {
+  const parser = new Parser(text, kinds);
+  const value = parser.form();
+  parser.skip();
+  return { value, rest: parser.rest };
+}
+
+class Parser {
+  readonly #text: string;
+  /** Null while parsing a value that is never compared. */
+  #kinds: EdnKinds | null;
+  #at = 0;
+  #depth = 0;
+
+  constructor(text: string, kinds: EdnKinds) {
+    this.#text = text;
+    this.#kinds = kinds;
+  }
+
+  get atEnd(): boolean {
+    return this.#at >= this.#text.length;
+  }
+
+  get rest(): string {
+    return this.#text.slice(this.#at);
+  }
+
+  skip(): void {
+    this.#match(SEPARATORS);
+  }
+
+  form(): Json {
+    // The operation's own map adds one level.
+    if (this.#depth > MAX_DEPTH + 1) {
+      throw new SyntaxError(`expected forms and tags nested ${MAX_DEPTH} deep at most`);
+    }
+    this.#depth += 1;
+    const form = this.#form();
+    this.#depth -= 1;
+    return form;
+  }
+
+  #form(): Json {
+    this.skip();
+    const two = this.#text.slice(this.#at, this.#at + 2);
+    if (two === '#_') {
+      this.#at += 2;
+      this.#discard();
+      return this.form();
+    }
+    if (two === '#{') return this.#items('#{').sort(compareTexts);
+    const first = two.charAt(0);
+    if (first === '(' || first === '[') return this.#items(first);
+    if (first === '{') return this.#map();
+    if (first === '"') return this.#record(unescapeEdn(this.#string()), 'a string');
+    if (first === '\\') {
+      return this.#record(characterOf(this.#match(CHARACTER)?.[0] ?? first), 'a character');
+    }
+    return this.#atom();
+  }
+
+  #items(open: string): Json[] {
+    this.#at += open.length;
+    const items: Json[] = [];
+    while (!this.#closes(open)) items.push(this.form());
+    return items;
+  }
+
+  /** @param namespace that of the keys without one, as in `#:a{:b 1}` */
+  #map(namespace = ''): Json {
+    const isOperation = this.#depth === 1;
+    this.#at += 1;
+    const members: [string, Json][] = [];
+    while (!this.#closes('{')) {
+      const key = this.form();
+      const name = inNamespace(typeof key === 'string' ? key : nameOf(key), namespace);
+      if (this.#closes('{')) throw new SyntaxError('expected a value for every key of a map');
+      const kinds = this.#kinds;
+      if (isOperation && !COMPARED.has(name)) this.#kinds = null;
+      members.push([name, this.form()]);
+      this.#kinds = kinds;
+    }
+    const map = Object.fromEntries(members);
+    if (this.#kinds === null || Object.keys(map).length === members.length) return map;
+    const names = members.map(([name]) => name);
+    const twice = names.find((name, at) => names.indexOf(name) < at);
+    throw new SyntaxError(`expected the keys of a map to differ, got ${twice} twice`);
+  }
+
+  /** Skips to the next form, or past the closing bracket. @returns whether it was the bracket */
+  #closes(open: string): boolean {
+    for (;;) {
+      this.skip();
+      if (this.atEnd) throw new SyntaxError(`expected ${CLOSING[open]}, got the end`);
+      if (this.#text.charAt(this.#at) === CLOSING[open]) {
+        this.#at += 1;
+        return true;
+      }
+      // Skip discarded forms here, because the closing bracket may follow one.
+      if (!this.#text.startsWith('#_', this.#at)) return false;
+      this.#at += 2;
+      this.#discard();
+    }
+  }
+
+  /** Leaves out the next form: it is not compared. */
+  #discard(): void {
+    const kinds = this.#kinds;
+    this.#kinds = null;
+    this.form();
+    this.#kinds = kinds;
+  }
+
+  #string(): string {
+    const text = this.#match(STRING)?.[1];
+    if (text === undefined) throw new SyntaxError('expected " at the end of a string');
+    return text;
+  }
+
+  #atom(): Json {
+    const atom = this.#match(ATOM)?.[0];
+    if (atom === undefined) {
+      throw new SyntaxError(
+        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MOST_SHOWN)}`,
+      );
+    }
+    if (/^#(?!#)/.test(atom)) return this.#tagged(atom);
+    if (atom.startsWith('^')) {
+      this.#at -= atom.length - 1;
+      this.#discard();
+      return this.form();
+    }
+    const known = readAtom(atom);
+    if (known === null) return this.#unreadable(atom);
+    const { value, kind } = known;
+    return kind === null ? value : this.#record(String(value), kind);
+  }
+
+  /** Reads what follows a token that begins with `#`. */
+  #tagged(tag: string): Json {
+    const next = this.#text.charAt(this.#at);
+    if (tag.startsWith('#:') && next === '{') return this.#map(tag.slice(2));
+    if (tag === '#' && next === '"') {
+      return this.#record(this.#string(), 'a regular expression');
+    }
+    if (!TAG.test(tag)) this.#unreadable(tag + next);
+    return this.form();
+  }
+
+  /** A value that is not compared may hold anything, such as `#object[Thread 0x1f "main"]`. */
+  #unreadable(token: string): string {
+    if (this.#kinds === null) return token;
+    throw new SyntaxError(`expected a value, got ${token.slice(0, MOST_SHOWN)}`);
+  }
+
+  #record(text: string, kind: EdnKind): string {
+    return this.#kinds?.record(text, kind) ?? text;
+  }
+
+  #match(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.#at;
+    const match = pattern.exec(this.#text);
+    if (match !== null) this.#at = pattern.lastIndex;
+    return match;
+  }
+}
+
+function compareTexts(a: Json, b: Json): number {
+  return JSON.stringify(a) < JSON.stringify(b) ? -1 : 1;
+}
+
+function inNamespace(name: string, namespace: string): string {
+  if (namespace === '' || !name.startsWith(':')) return name;
+  if (name.startsWith(':_/')) return `:${name.slice(3)}`;
+  return name.includes('/') ? name : `:${namespace}/${name.slice(1)}`;
+}

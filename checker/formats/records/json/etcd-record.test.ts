@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { check } from '../../../check.ts';
+import { eventsIn } from '../../jsonl/operation-record.ts';
+import { JsonlReader } from './jsonl-reader.ts';
+
+const WRITE = { process: 1, f: 'write', key: 'x', input: 7, callAt: 0, returnAt: 10 };
+
+test('an operation is a call and a return, with the times as they are written', () => {
+  const about = { process: 1, f: 'write', key: 'x', recorder: 0 };
+  expect(eventsIn({ ...WRITE, callAt: '2026-12-21T12:09:00Z' }, 0)).toEqual([
+    { ...about, type: 'invoke', value: 7, time: '2026-12-21T12:09:00Z' },
+    { ...about, type: 'ok', time: 10 },
+  ]);
+  const lost = eventsIn({ ...WRITE, key: null, returnAt: null, process: null }, 4);
+  expect(lost).toMatchObject([{ process: 4 }, { process: 4, type: 'info', time: 0 }]);
+});
+
+test.each<[string, object, string]>([
+  ['a value, which may be the input or the output', { value: 7 }, 'input and output, got value'],
+  ['another outcome', { outcome: 'done' }, 'expected outcome to be "ok", "fail"'],
+])('an operation with %s is refused', (_, changes, problem) => {
+  expect(eventsIn({ ...WRITE, ...changes }, 0)).toContain(problem);
+});
+
+/** A request as etcd's tests record it. The next one begins 10 ns later. */
+const request = (place: number, Input: object, Output: object) => ({
+  ...{ ClientId: place, Input, Output, Call: 10 * place, Return: 10 * place + 5 },
+});
+const get = (place: number, Value: string | null, more: object = {}) => {
+  const KVs = Value === null ? [] : [{ Key: 'a', Value: { Value } }];
+  const Range = { Start: 'a', End: '', ...more };
+  return request(place, { Type: 'range', Range }, { Range: { KVs }, Error: '' });
+};
+const txn = (place: number, steps: readonly object[], Output: object = {}) => {
+  const Txn = { Conditions: null, OperationsOnSuccess: steps, OperationsOnFailure: null };
+  return request(place, { Type: 'txn', Txn }, Output);
+};
+const put = (Value: string, more: object = {}) => ({
+  ...{ Type: 'put-operation', Put: { Key: 'a', Value: { Value }, ...more } },
+});
+const REMOVE = { Type: 'delete-operation', Delete: { Key: 'a' } };
+const READ = { Type: 'range-operation', Range: { Start: 'a', End: '' } };
+const found = (Value: string) => ({ KVs: [{ Key: 'a', Value: { Value } }] });
+
+test.each<[string, readonly object[], 'valid' | 'violation']>([
+  ['reads what was written', [txn(0, [put('1')]), get(1, '1')], 'valid'],
+  ['misses what was written', [txn(0, [put('1')]), get(1, null)], 'violation'],
+  ['misses what was deleted', [txn(0, [put('1')]), txn(1, [REMOVE]), get(2, null)], 'valid'],
+  ['finds what was deleted', [txn(0, [put('1')]), txn(1, [REMOVE]), get(2, '1')], 'violation'],
+  [
+    'finds what was lost',
+    [txn(0, [put('1')], { Error: 'timeout' }), get(1, null), get(2, '1')],
+    'valid',
+  ],
+  [
+    'finds what was refused',
+    [txn(0, [put('1')], { ClientError: 'compacted' }), get(1, '1')],
+    'violation',
+  ],
+  ['misses a key with a lease', [txn(0, [put('1', { LeaseID: 3 })]), get(1, null)], 'valid'],
+  ['reads an old revision', [txn(0, [put('1')]), get(1, null, { Revision: 1 })], 'valid'],
+  [
+    'reads an old value in a transaction',
+    [
+      txn(0, [put('1')]),
+      txn(1, [put('2')]),
+      txn(2, [put('3'), READ], { Txn: { Results: [{}, found('1')] } }),
+    ],
+    'violation',
+  ],
+  [
+    'fails to compare, and reads the value instead',
+    [
+      txn(0, [put('1')]),
+      request(
+        1,
+        { Type: 'txn', Txn: { OperationsOnSuccess: [put('2')], OperationsOnFailure: [READ] } },
+        { Txn: { Failure: true, Results: [found('1')] } },
+      ),
+      get(2, '2'),
+    ],
+    'violation',
+  ],
+  ['reads a range of keys', [txn(0, [put('1')]), get(1, '2', { End: 'b' })], 'violation'],
+  ['compacts', [txn(0, [put('1')]), request(1, { Type: 'compact' }, {}), get(2, '1')], 'valid'],
+])("a client of etcd's tests that %s", (_, requests, verdict) => {
+  const reader = new JsonlReader('operations.json');
+  for (const [place, one] of requests.entries()) reader.addObject(one, place + 1);
+  reader.end();
+  expect(check(reader.events, 'cas-register').verdict).toBe(verdict);
+});
+
+test('a request of etcd with another type is refused by name', () => {
+  expect(eventsIn(request(0, { Type: 'watch' }, {}), 0)).toContain('a request of the type watch');
+});

@@ -1,0 +1,137 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { HistoryFileOptions } from '../../event-stream.ts';
+import { readHistoryFile } from '../../history-file.ts';
+
+let folder = '';
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'splitbrain-layouts-'));
+});
+afterAll(() => rm(folder, { recursive: true }));
+
+async function read(content: string, options: HistoryFileOptions = {}) {
+  const file = join(folder, 'history.json');
+  await writeFile(file, content);
+  return readHistoryFile(file, { independent: false, ...options });
+}
+
+async function problemOf(content: string, options?: HistoryFileOptions): Promise<string> {
+  return read(content, options).then(
+    () => 'no error',
+    (error: Error) => error.message.replace(`${folder}/`, ''),
+  );
+}
+
+const lines = (list: readonly unknown[]) => list.map((one) => JSON.stringify(one));
+const LAYOUTS: Readonly<Record<string, (events: readonly unknown[]) => string>> = {
+  'with blank lines': (events) => `\n${lines(events).join('\n\n  \r\n')}\n\n`,
+  'with Windows line endings': (events) => `${lines(events).join('\r\n')}\r\n`,
+  'several on a line': (events) => `${lines(events).join(' ')}\n`,
+  'as a sequence with record separators': (events) =>
+    events.map((one) => `\x1e${JSON.stringify(one)}\n`).join(''),
+  'as a pretty-printed sequence': (events) =>
+    events.map((one) => `\x1e${JSON.stringify(one, null, 2)}\n`).join(''),
+  'pretty-printed': (events) => events.map((one) => `${JSON.stringify(one, null, 2)}\n`).join(''),
+  'as a list on one line': (events) => JSON.stringify(events),
+  'as a list with one on each line': (events) => `[\n${lines(events).join(',\n')}\n]\n`,
+  'as a pretty-printed list': (events) => JSON.stringify(events, null, '\t'),
+  'in an object': (events) => JSON.stringify({ seed: [{ a: 1 }], events, end: { at: [{}] } }),
+  'in a pretty-printed object': (events) => JSON.stringify({ a: {}, history: events }, null, 1),
+};
+
+/** Any event that is read as it is. */
+const event = fc
+  .record({ value: fc.jsonValue({ maxDepth: 2 }), key: fc.string(), process: fc.nat(9) })
+  .filter((one) => !/\d{16}|\de\+?\d/.test(JSON.stringify(one)))
+  .map((one) => JSON.parse(JSON.stringify({ ...one, type: 'invoke', f: 'write' })));
+
+test.each(Object.entries(LAYOUTS))('events are read %s', async (_, layout) => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(event, { minLength: 1, maxLength: 5 }), async (events) => {
+      const { events: seen, format } = await read(layout(events));
+      expect(seen).toEqual(events.map((one, index) => ({ ...one, index })));
+      expect(format).toBe('jsonl');
+    }),
+    { seed: 20_261_224, numRuns: 20 },
+  );
+});
+
+const CALL = '{"process":0,"type":"invoke","f":"read"}';
+const RETURN = '{"process":0,"type":"ok","f":"read"}';
+
+test('an event of several lines has the line on which it begins', async () => {
+  const { lineOf } = await read(
+    `\n[${CALL},\n{\n"process":0,\n"type":"ok","f":"read"}, ${CALL}]\n`,
+  );
+  expect([0, 1, 2].map(lineOf)).toEqual([2, 3, 5]);
+  const plain = await read(`${CALL}\n${RETURN}\n\n${CALL}\n`);
+  expect([0, 1, 2].map(plain.lineOf)).toEqual([1, 2, 4]);
+});
+
+test.each<[string, string, string]>([
+  ['another closing bracket', `[${CALL}]]`, '1: expected an event as a JSON object, got ]'],
+  [
+    'text between two events',
+    `${CALL}\n"a" ${RETURN}\n`,
+    '2: expected an event as a JSON object, got "a"',
+  ],
+  ['a list in a list', `[[${CALL}]]`, '1: expected an event as a JSON object, got ['],
+  [
+    'a missing brace',
+    `${CALL}\n{"process":0,\n${CALL}\n`,
+    '2: expected an event as a JSON object, got',
+  ],
+  ['a list that ends as an object', `[${CALL}}\n`, '1: expected an event as a JSON object, got }'],
+  ['a wrong event in a list', `[\n${CALL},\n{"type":"ok"}]`, '3: expected process to be'],
+])('%s is an error with its line', async (_, content, problem) => {
+  expect(await problemOf(content)).toContain(`history.json:${problem}`);
+});
+
+test('for a number that JSON does not have, the message says what to write', async () => {
+  const message = await problemOf('{"process":0,"type":"ok","f":"read","value":NaN}\n');
+  expect(message).toMatch(/^history\.json:1: .*; JSON has no such numbers: write them as text$/);
+});
+
+test.each<[string, string, string]>([
+  [
+    'a list',
+    `[\n${CALL},\n${RETURN}`,
+    '1: expected the end of the object or list that begins here',
+  ],
+  ['an object of several lines', `${CALL}\n${RETURN}\n{\n  "process"`, '3: expected'],
+])('%s that is cut off is an error, unless it is allowed', async (_, content, problem) => {
+  const message = await problemOf(content);
+  expect(message).toContain(`history.json:${problem}`);
+  expect(message).toContain('--allow-truncated');
+  const { events, truncated } = await read(content, { allowTruncated: true });
+  expect([events.length, truncated]).toEqual([2, true]);
+});
+
+test('nonsense is refused as text, and never ends in another error', async () => {
+  const pieces = fc.constantFrom(
+    '{',
+    '}',
+    '[',
+    ']',
+    ',',
+    '"',
+    '\\',
+    ':',
+    '\n',
+    ' ',
+    '1',
+    CALL,
+    '"events":',
+  );
+  const text = fc.array(pieces, { maxLength: 12 }).map((all) => all.join(''));
+  await fc.assert(
+    fc.asyncProperty(text, fc.boolean(), async (content, allowTruncated) => {
+      const message = await problemOf(content, { format: 'jsonl', allowTruncated });
+      expect(message).toMatch(/^(?:no error|history\.json(?::\d+)?: (?:expected|holds no events))/);
+    }),
+    { seed: 20_261_224, numRuns: 300 },
+  );
+});

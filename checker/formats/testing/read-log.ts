@@ -1,0 +1,48 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { check } from '../../check.ts';
+import type { CheckVerdict } from '../../result.ts';
+import type { HistoryFileOptions } from '../event-stream.ts';
+import { type OperationsFile, readPart } from '../operations-file.ts';
+
+/** What a log says, and whether it is linearizable. */
+interface Read extends Pick<OperationsFile, 'format'> {
+  readonly verdict: CheckVerdict;
+  readonly skipped: number;
+  readonly missing: readonly string[];
+  readonly why: string | undefined;
+}
+
+/** Writes these lines to a file, reads it, and checks what it says. */
+export async function read(
+  lines: readonly string[],
+  options: HistoryFileOptions = {},
+  model = 'cas-register',
+): Promise<Read> {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-log-'));
+  const file = join(folder, 'a.log');
+  writeFileSync(file, lines.map((line) => `${line}\n`).join(''));
+  try {
+    const { history, format, skipped, missing } = await readPart(file, options);
+    const { verdict, counterexample } = check(history, model);
+    return { verdict, format, skipped, missing, why: counterexample?.explanation };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** 7 is written, then null is read: a violation, unless the times say that both overlap. */
+export const EVENTS: readonly Record<string, unknown>[] = [
+  { process: 0, type: 'invoke', f: 'write', key: "it's", value: 'a, b' },
+  { process: 0, type: 'ok', f: 'write', key: "it's", value: 'a, b' },
+  { process: 1, type: 'invoke', f: 'read', key: "it's", value: null },
+  { process: 1, type: 'ok', f: 'read', key: "it's", value: null },
+];
+export const JSONS: readonly string[] = EVENTS.map((event) => JSON.stringify(event));
+export const PYTHON: readonly string[] = [
+  `{'process': 0, 'type': 'invoke', 'f': 'write', 'key': "it's", 'value': 'a, b'}`,
+  `{'process': 0, 'type': 'ok', 'f': 'write', 'key': "it's", 'value': 'a, b'}`,
+  `{'process': 1, 'type': 'invoke', 'f': 'read', 'key': "it's", 'value': None}`,
+  `{'process': 1, 'type': 'ok', 'f': 'read', 'key': "it's", 'value': None}`,
+];
