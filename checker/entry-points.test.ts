@@ -8,6 +8,7 @@ import {
   type Model,
   ModelError,
   withInitialValue,
+  withInitialValues,
 } from './index.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { toBeLinearizable } from './vitest/to-be-linearizable.ts';
@@ -80,6 +81,8 @@ describe.each(ways)('%s', (_, way) => {
     const model = withInitialValue('cas-register', 42);
     expect(await way(history, model)).toMatchObject({ verdict: 'valid', model: 'cas-register' });
     expect(await way(history, 'cas-register')).toMatchObject({ verdict: 'violation' });
+    const byKey = withInitialValues('cas-register', { x: 42 });
+    expect(await way(history, byKey)).toMatchObject({ verdict: 'valid' });
   });
 
   test('is inconclusive if no operation was answered', async () => {

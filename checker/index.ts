@@ -17,7 +17,13 @@ export { type History, paired, toOperations } from './history/operations.ts';
 export type { Paired } from './history/pairing.ts';
 export type { TimedOperation } from './history/timed-operation.ts';
 export { defineModel, type ModelDefinition } from './models/define-model.ts';
-export { modelByName, models, namedModels, withInitialValue } from './models/index.ts';
+export {
+  modelByName,
+  models,
+  namedModels,
+  withInitialValue,
+  withInitialValues,
+} from './models/index.ts';
 export { type Model, REFUSED, type Violation } from './models/model.ts';
 export { ModelError } from './models/model-error.ts';
 export { Recorder } from './recorder/recorder.ts';

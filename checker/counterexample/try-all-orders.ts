@@ -1,5 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import { type Model, REFUSED } from '../models/model.ts';
+import { possibleStarts } from '../models/unknown-start.ts';
 
 /** More operations have too many orders. */
 export const MAX_FOR_ALL_ORDERS = 8;
@@ -9,7 +10,8 @@ export const MAX_FOR_ALL_ORDERS = 8;
  * crashed operation, and shares no code with the search and the engines.
  */
 export function hasNoOrder(operations: readonly Operation[], model: Model): boolean {
-  return !canOrder(model.init(), operations, model);
+  const starts = possibleStarts(model, operations, Number.POSITIVE_INFINITY) ?? [];
+  return !starts.some((state) => canOrder(state, operations, model));
 }
 
 function canOrder(

@@ -1,6 +1,7 @@
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
+import { possibleStarts } from '../models/unknown-start.ts';
 import { type ValuesUsed, valuesUsedFor } from './values-used.ts';
 
 /**
@@ -46,7 +47,8 @@ export function without(
   const changes = [...dropped].filter(isChange);
   if (valuesUsed !== null && changes.length > 0) {
     const since = Math.min(...changes.map(({ callAt }) => callAt));
-    dropMismatches(operations, since, jsonKey(model.init()), valuesUsed, dropped);
+    const initial = (possibleStarts(model, operations) ?? []).map(jsonKey);
+    dropMismatches(operations, since, initial, valuesUsed, dropped);
   }
   return operations.filter((operation) => !dropped.has(operation));
 }
@@ -81,11 +83,11 @@ function dropOnValues(
 function dropMismatches(
   operations: readonly Operation[],
   since: number,
-  initial: JsonKey,
+  initial: readonly JsonKey[],
   valuesUsed: ValuesUsed,
   dropped: Set<Operation>,
 ): void {
-  const held = new Set<JsonKey | undefined>([initial]);
+  const held = new Set<JsonKey | undefined>(initial);
   for (const operation of operations) {
     if (!dropped.has(operation)) held.add(valuesUsed(operation).writes);
   }

@@ -1,10 +1,11 @@
-import { isBuiltIn, models } from '../models/index.ts';
+import { isBuiltIn, models, namedModels } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { counterEngine } from './counter/counter.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 import { listAppendEngine } from './list-append/list-append.ts';
 import { lockEngine } from './lock/lock.ts';
 import { queueEngine } from './queue/queue.ts';
+import { decideFromAnyValue } from './register/any-value.ts';
 import { zones } from './register/zones.ts';
 import { setEngine } from './set/set.ts';
 import { witnessOf } from './witness.ts';
@@ -43,11 +44,14 @@ export function askEngines(
   model: Model,
   among: readonly Engine[],
 ): EngineDecision | null {
-  const isUsual = isBuiltIn(model) && model.initialValue === undefined;
+  const isUsual = namedModels.includes(model);
   const able = among.filter((engine) => engine === zones && isBuiltIn(model));
   for (const engine of isUsual || among.length === 0 ? among : [...able, witnessOf(model)]) {
     if (!engine.models.includes(model.name)) continue;
-    const decision = engine.decide(subject, model.init());
+    const decision =
+      engine === zones && model.isInitialUnknown === true
+        ? decideFromAnyValue(subject, model)
+        : engine.decide(subject, model.init());
     if (decision !== null) return { engine: engine.name, decision };
   }
   return null;

@@ -13,6 +13,7 @@ import { casRegister, register } from './register/registers.ts';
 import { revisionKv } from './revision-kv/revision-kv.ts';
 import { semaphore } from './semaphore/semaphore.ts';
 import { set } from './set/set.ts';
+import { startAnywhere } from './unknown-start.ts';
 import { versionedKv } from './versioned-kv/versioned-kv.ts';
 
 /** Every model that has a name. A new model is one folder here and one entry in this list. */
@@ -35,7 +36,7 @@ export const models: readonly Model[] = [
 /** The models and the presets: whatever `--model` takes. */
 export const namedModels: readonly Model[] = [...models, ...presets];
 
-/** Those that `withInitialValue` made. */
+/** Those that `withInitialValue` and `withInitialValues` made. */
 const startedElsewhere = new WeakSet<Model>();
 
 /** Whether the model is one of this package, not a user's own, which may have the same name. */
@@ -63,19 +64,16 @@ export function modelOf(model: string | Model): Model {
  * @throws RangeError if there is no such model, or it cannot start with this value
  */
 export function withInitialValue(model: string | Model, value: Json): Model {
-  const known = typeof model === 'string' ? modelByName(model) : model;
-  const { name, objectionToInitial, firstWrong, explain } = known;
-  if (!isBuiltIn(known) || objectionToInitial === undefined) {
-    const able = namedModels.filter((one) => one.objectionToInitial !== undefined);
-    const names = able.map((one) => one.name).join(', ');
-    throw new RangeError(
-      `model '${name}' has no initial value to choose. These have one: ${names}. For other models, begin the history with the operations that filled the object`,
-    );
-  }
-  const objection = objectionToInitial(value);
+  const known = modelToStart(
+    model,
+    'objectionToInitial',
+    'no initial value to choose. These have one',
+  );
+  const { name, firstWrong, explain } = known;
+  const objection = known.objectionToInitial?.(value) ?? null;
   if (objection !== null) throw new RangeError(`${objection} (model ${name})`);
   const { states: _, ...rest } = known;
-  const started: Model = {
+  return markStarted({
     ...rest,
     initialValue: value,
     init: () => known.init(value),
@@ -83,9 +81,61 @@ export function withInitialValue(model: string | Model, value: Json): Model {
     ...(explain === undefined
       ? {}
       : { explain: (violation) => explain({ ...violation, initialValue: value }) }),
-  };
-  startedElsewhere.add(started);
-  return started;
+  });
+}
+
+/**
+ * A model whose keys each start with a value of their own.
+ *
+ * @example
+ * check(events, withInitialValues('cas-register', { left: 1, right: 2 }));
+ * check(events, withInitialValues('cas-register', 'any'));
+ *
+ * @param values by key; other keys start as `model` says. With `'any'`, each key starts with one unknown value,
+ *   whatever `model` says
+ * @throws RangeError if there is no such model, or it cannot start with these values
+ */
+export function withInitialValues(
+  model: string | Model,
+  values: Readonly<Record<string, Json>> | 'any',
+): Model {
+  if (values === 'any') {
+    const lack = 'no initial value that can be left unknown. These have one';
+    return markStarted(startAnywhere(modelToStart(model, 'possibleInitialValues', lack)));
+  }
+  const known = modelToStart(
+    model,
+    'objectionToInitial',
+    'no initial value to choose. These have one',
+  );
+  for (const [key, value] of Object.entries(values)) {
+    const objection = known.objectionToInitial?.(value) ?? null;
+    if (objection !== null) throw new RangeError(`key ${key}: ${objection} (model ${known.name})`);
+  }
+  const others = typeof model === 'string' ? known : model;
+  return markStarted({ ...others, initialValues: { ...others.initialValues, ...values } });
+}
+
+/** The model of one object. */
+export function modelOfKey(model: Model, key: string | null): Model {
+  const { initialValues: values } = model;
+  if (values === undefined || key === null || !Object.hasOwn(values, key)) return model;
+  return withInitialValue(model, values[key] as Json);
+}
+
+/** The built-in model, without any initial value that was chosen for it before. */
+function modelToStart(model: string | Model, needed: keyof Model, lack: string): Model {
+  const known = typeof model === 'string' ? modelByName(model) : model;
+  if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);
+  const names = namedModels.filter((one) => one[needed] !== undefined).map((one) => one.name);
+  throw new RangeError(
+    `model '${known.name}' has ${lack}: ${names.join(', ')}. For other models, begin the history with the operations that filled the object`,
+  );
+}
+
+function markStarted(model: Model): Model {
+  startedElsewhere.add(model);
+  return model;
 }
 
 /**

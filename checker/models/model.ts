@@ -109,6 +109,20 @@ export interface Model<S = Json> {
   readonly initialValue?: Json;
 
   /**
+   * Optional, and only for built-in models: initial values that stand for all others. If the operations have an order
+   * from any value, they have one from one of these.
+   *
+   * @returns null if more than `max` would be needed
+   */
+  possibleInitialValues?(operations: readonly Operation[], max: number): readonly Json[] | null;
+
+  /** Set by `withInitialValues`: an order may begin with any value, and `init` is only one of them. */
+  readonly isInitialUnknown?: boolean;
+
+  /** The values that were given to `withInitialValues`, by key. */
+  readonly initialValues?: Readonly<Record<string, Json>>;
+
+  /**
    * The state after the operation, or REFUSED if the operation is impossible in this state with the
    * answer that it got. An `info` operation has no answer; refuse it only if it would have no
    * effect.

@@ -57,8 +57,6 @@ export class ObjectChecks {
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;
     const goOn = limitMinimizing(minimizingMs, startMs + timeLimitMs, nowMs);
     const limits = { timeLimitMs, memoryLimitBytes, isStopped: this.isStopped, goOn };
-    return this.#partitions.map(
-      (one) => elsewhere.get(one) ?? resultOfObject(one, this.model, limits),
-    );
+    return this.#partitions.map((one) => elsewhere.get(one) ?? resultOfObject(one, limits));
   }
 }

@@ -2,7 +2,6 @@ import { counterexampleOf } from '../counterexample/counterexample.ts';
 import type { Subject } from '../engines/engine.ts';
 import { recordedIds } from '../history/recorded.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
-import type { Model } from '../models/model.ts';
 import { replay } from '../replay.ts';
 import type { PartitionResult } from '../result.ts';
 import type { Partition } from './partition.ts';
@@ -41,12 +40,9 @@ export function limitMinimizing(
  * @throws Error if the decision is wrong: a linearization fails its replay, or the search finds an
  *   order for an engine's culprits. Both are bugs in this checker, and never become a verdict.
  */
-export function resultOfObject(
-  partition: Partition,
-  model: Model,
-  limits: Limits,
-): PartitionResult {
+export function resultOfObject(partition: Partition, limits: Limits): PartitionResult {
   const { subject, rows, decided, refuted, search } = partition;
+  const { model } = partition.context;
   const { ids, outcomes } = rows;
   let [answered, happened] = [0, 0];
   for (let position = 0; position < rows.length; position++) {

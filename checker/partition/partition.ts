@@ -5,6 +5,7 @@ import type { Paired } from '../history/pairing.ts';
 import { positionsById } from '../history/table/positions-by-id.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Memory } from '../memory.ts';
+import { modelOfKey } from '../models/index.ts';
 import type { Model, Simplified } from '../models/model.ts';
 import { decideByValue } from '../parts/one-value.ts';
 import { type Refuted, Windows } from '../parts/windows.ts';
@@ -60,7 +61,8 @@ export class Partition {
   constructor(subject: Subject, rows: Rows, context: CheckContext) {
     this.subject = subject;
     this.rows = rows;
-    this.context = context;
+    const model = modelOfKey(context.model, subject.key);
+    this.context = model === context.model ? context : { ...context, model };
   }
 
   /** `rows` as a list. */

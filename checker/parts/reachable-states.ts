@@ -2,6 +2,7 @@ import type { Json } from '../history/event.ts';
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Model, REFUSED } from '../models/model.ts';
+import { possibleStarts } from '../models/unknown-start.ts';
 import { Kinds } from '../search/operation-kinds.ts';
 
 /**
@@ -17,8 +18,10 @@ export function reachableStates(
   const kinds = new Kinds(model.onlyValuesCount !== true);
   for (const operation of operations) if (!model.isPure(operation)) kinds.of(operation);
   const { examples } = kinds;
-  const states: Json[] = [model.init()];
-  const known = new Set<JsonKey>([model.keyOf(model.init())]);
+  const starts = possibleStarts(model, operations);
+  if (starts === null) return null;
+  const states = [...starts];
+  const known = new Set<JsonKey>(starts.map((state) => model.keyOf(state)));
   let steps = 0;
   // The loop also visits the states that are added meanwhile.
   for (const state of states) {

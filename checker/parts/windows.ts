@@ -164,7 +164,7 @@ export class Windows {
   #modelFrom(state: Json): Model {
     // The second implementation begins with the first state.
     const { firstWrong: _, ...model } = this.#model;
-    return { ...model, init: () => state };
+    return { ...model, init: () => state, isInitialUnknown: false };
   }
 
   #startsFor(operations: readonly Operation[]): readonly Json[] {

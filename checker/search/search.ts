@@ -2,6 +2,7 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Memory } from '../memory.ts';
 import type { Model } from '../models/model.ts';
+import { possibleStarts } from '../models/unknown-start.ts';
 import { Configuration } from './configuration.ts';
 import { ConfigurationSet } from './configuration-set.ts';
 import { CrashedClasses } from './crashed-classes.ts';
@@ -23,7 +24,7 @@ export interface SearchOptions {
   readonly cache?: StepCache | undefined;
   /** After how many configurations the search counts as hard. */
   readonly hardAfter?: number;
-  /** The states from which an order may begin. Default: the model's first state. */
+  /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
   /** When the last answer was given that the operations' form depends on: see `Model.simplify`. */
   readonly knownAt?: number;
@@ -50,6 +51,9 @@ const STEPS_PER_INSERTION = 100;
 
 /** An estimate of what the search needs before its first step. */
 const BYTES_PER_OPERATION = 140;
+const BYTES_PER_START = 1_000;
+/** A `Set` holds only 2^24 values, and their number can double in one step. */
+const MAX_STARTS = 2 ** 22;
 
 /**
  * Searches a linearization of the operations on one object (Wing and Gong 1993, Lowe 2017).
@@ -119,9 +123,11 @@ export class Search {
     this.#keepsStates = cache !== undefined;
     this.#states = cache?.states ?? new States(model, kinds, memory);
     this.#steps = new Steps(model, this.#timeline, this.#states, this.#at);
-    this.#starts = starts.length === 0 ? [0] : starts.map((state) => this.#states.numberOf(state));
+    const maxStarts = Math.min(memory.limitBytes / BYTES_PER_START, MAX_STARTS);
+    const first = starts.length > 0 ? starts : possibleStarts(model, operations, maxStarts);
+    this.#starts = first?.map((state) => this.#states.numberOf(state)) ?? [0];
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
-    if (this.#states.isFull || !fits) this.#end('out-of-memory');
+    if (this.#states.isFull || !fits || first === null) this.#end('out-of-memory');
   }
 
   /** Continues for about this many steps, or until the status is no longer `running`. */

@@ -90,10 +90,15 @@ export class Checker {
 
   /**
    * @param model a model or its name
-   * @throws RangeError if there is no model of that name
+   * @throws RangeError if there is no model of that name, or its initial values are unknown
    */
   constructor(model: string | Model, options: CheckerOptions = {}) {
     this.#model = modelOf(model);
+    if (this.#model.isInitialUnknown === true) {
+      throw new RangeError(
+        "a Checker needs to know the initial values: state them, or use check for 'any'",
+      );
+    }
     this.#options = options;
     this.#memory = new Memory(options.memoryLimitBytes ?? DEFAULT_MEMORY_LIMIT_BYTES);
     this.#timeLimitMs = options.timeLimitMs ?? DEFAULT_TIME_LIMIT_MS;

@@ -1,3 +1,4 @@
+import { modelOfKey } from '../models/index.ts';
 import type { StreamContext } from './context.ts';
 import type { Invocation } from './invocations.ts';
 import { KeptOperations } from './kept-operations.ts';
@@ -89,7 +90,9 @@ export class Partitions {
     const name = this.#context.model.perKey ? key : null;
     const known = this.#byKey.get(name);
     if (known !== undefined) return known;
-    const added = new PartitionStream(name, this.#context);
+    const model = modelOfKey(this.#context.model, name);
+    const context = model === this.#context.model ? this.#context : { ...this.#context, model };
+    const added = new PartitionStream(name, context);
     this.#byKey.set(name, added);
     this.all.push(added);
     return added;

@@ -5,6 +5,7 @@ import { ListRows } from '../history/table/rows.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
 import { Memory } from '../memory.ts';
+import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { resultOfObject } from '../partition/object-result.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
@@ -40,7 +41,7 @@ export function confirmViolation(
 ): StreamViolation {
   const { key, past, engine } = stream;
   const violatingOperation = stream.violatingOperation as Operation;
-  const model = keepingAnswers(streamContext.model);
+  const model = keepingAnswers(modelOfKey(streamContext.model, key));
   const context = { ...streamContext, model };
   const untilViolation = (operations: readonly Operation[]) =>
     historyUntil(operations, violatingOperation.returnAt, model);
@@ -85,7 +86,7 @@ function findCounterexample(
   while (partition.advance(STEPS_PER_SLICE) && goOn(0.5));
   partition.abandon();
   const limits = { timeLimitMs, memoryLimitBytes, isStopped: false, goOn };
-  const { verdict, counterexample } = resultOfObject(partition, model, limits);
+  const { verdict, counterexample } = resultOfObject(partition, limits);
   if (verdict === 'valid') throw contradictionError(operations);
   return counterexample;
 }

@@ -25,9 +25,9 @@ export async function decideInThreads(
   const resultOf = new Map<Partition, PartitionResult>();
   if (objects.length === 0) return resultOf;
   const { memoryLimitBytes, minimizingMs, stopAtViolation } = limits;
-  const { name, initialValue } = model;
-  const started = initialValue === undefined ? {} : { initialValue };
-  const shared = { model: name, ...started, clock, minimizingMs, stopAtViolation };
+  const { name, initialValue, initialValues, isInitialUnknown } = model;
+  const initial = { initialValue, initialValues, isInitialUnknown };
+  const shared = { model: name, initial, clock, minimizingMs, stopAtViolation };
   const endMs = limits.startMs + limits.timeLimitMs;
   const groups = divide(objects, Math.min(count, objects.length));
   const share = Math.floor(memoryLimitBytes / groups.length);

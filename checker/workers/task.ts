@@ -1,13 +1,15 @@
-import type { Json } from '../history/event.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
+import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
 
 /** The objects that one thread decides. It is sent to the thread, so it holds no functions. */
 export interface Task {
   /** The model's name. */
   readonly model: string;
-  /** See `withInitialValue`. */
-  readonly initialValue?: Json;
+  /** What the model says about initial values. */
+  readonly initial: {
+    readonly [Name in 'initialValue' | 'initialValues' | 'isInitialUnknown']: Model[Name];
+  };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
   /** The time that is left. */

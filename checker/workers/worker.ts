@@ -1,7 +1,8 @@
 import { engines } from '../engines/index.ts';
 import { ListRows } from '../history/table/rows.ts';
 import { Memory } from '../memory.ts';
-import { modelByName, withInitialValue } from '../models/index.ts';
+import { modelByName, withInitialValue, withInitialValues } from '../models/index.ts';
+import type { Model } from '../models/model.ts';
 import { ObjectChecks } from '../partition/object-checks.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
 import type { Task, TaskResult } from './task.ts';
@@ -11,12 +12,8 @@ import type { Task, TaskResult } from './task.ts';
  * violation.
  */
 export default function decideObjects(task: Task): TaskResult {
-  const { initialValue, clock, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } =
-    task;
-  const model =
-    initialValue === undefined
-      ? modelByName(task.model)
-      : withInitialValue(task.model, initialValue);
+  const { clock, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
+  const model = modelOfTask(task);
   const context = { model, engines, memory: new Memory(memoryLimitBytes) };
   const partitions = task.objects.map(({ key, operations }) => {
     const subject = { key, operations: selectCandidates(operations, model), clock };
@@ -31,4 +28,13 @@ export default function decideObjects(task: Task): TaskResult {
   if (objects.isStopped) Atomics.store(stop, 0, 1);
   objects.stopIf(Atomics.load(stop, 0) !== 0);
   return objects.results();
+}
+
+function modelOfTask({ model: name, initial }: Task): Model {
+  let model = modelByName(name);
+  if (initial.initialValue !== undefined) model = withInitialValue(model, initial.initialValue);
+  if (initial.isInitialUnknown === true) model = withInitialValues(model, 'any');
+  return initial.initialValues === undefined
+    ? model
+    : withInitialValues(model, initial.initialValues);
 }

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { check } from '../check.ts';
 import type { HistoryEvent } from '../history/event.ts';
-import { modelByName, withInitialValue } from '../models/index.ts';
+import { modelByName, withInitialValue, withInitialValues } from '../models/index.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { syntheticHistory, withStaleRead } from '../testing/histories/synthetic.ts';
 import { checkWithWorkers } from './check-with-workers.ts';
@@ -78,6 +78,10 @@ test('several threads give the same result as one', async () => {
     [withStaleRead(small), 'cas-register'],
     [repeatValues(small, 7), 'cas-register'],
     [repeatValues(small, 7), started],
+    [
+      repeatValues(small, 7),
+      withInitialValues(withInitialValues(started, 'any'), { k0: 3, k1: 4 }),
+    ],
   ] as const) {
     const expected = check(history, model, { stopAtViolation: false });
     const result = await checkWithWorkers(history, model, {

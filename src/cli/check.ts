@@ -9,7 +9,7 @@ import { messageOf, UsageError } from '../base/errors.ts';
 import { checkFile, type FileResult, failureOf } from './check/check-file.ts';
 import { type CheckFilesOptions, checkFiles, filesOf } from './check/check-files.ts';
 import { jsonOf } from './check/json.ts';
-import { modelNames, parseInitialValue } from './check/model-for.ts';
+import { modelNames, parseInitialValues } from './check/model-for.ts';
 import { linesOf } from './check/show.ts';
 import { type Added, suggestFields, withSuggestion } from './check/suggest-fields.ts';
 import { tableOf } from './check/table.ts';
@@ -25,6 +25,7 @@ interface CheckArguments {
   readonly model?: string | undefined;
   readonly consistency?: string | undefined;
   readonly 'initial-value'?: string | undefined;
+  readonly 'initial-values'?: string | undefined;
   readonly format?: string | undefined;
   readonly fields?: string | undefined;
   readonly 'time-limit': string;
@@ -59,7 +60,14 @@ const OPTIONS = {
     type: 'string',
     requiresArg: true,
     defaultDescription: 'as the model says',
-    describe: 'What every register or key holds when the test begins: JSON, or text as it is',
+    describe:
+      'What every register or key holds when the test begins: JSON, or text as it is; any, if each holds an unknown value of its own',
+  },
+  'initial-values': {
+    type: 'string',
+    requiresArg: true,
+    defaultDescription: 'as --initial-value says',
+    describe: 'What single keys hold when the test begins, as JSON: {"x":1,"y":2}',
   },
   format: {
     type: 'string',
@@ -126,6 +134,7 @@ const SINGLE = [
   'model',
   'consistency',
   'initial-value',
+  'initial-values',
   'format',
   'fields',
   'independent',
@@ -255,13 +264,13 @@ function exitCodeOf(all: readonly FileResult[]): number {
 }
 
 function optionsOf(args: CheckArguments): CheckFilesOptions {
-  const { model, consistency, format, fields, independent, merge, 'initial-value': initial } = args;
+  const { model, consistency, format, fields, independent, merge } = args;
   return {
     ...(model === undefined ? {} : { model: oneOf('--model', model, modelNames()) }),
     ...(consistency === undefined
       ? {}
       : { consistency: oneOf('--consistency', consistency, LEVELS) }),
-    ...(initial === undefined ? {} : { initialValue: parseInitialValue(initial) }),
+    ...parseInitialValues(args['initial-value'], args['initial-values']),
     ...(format === undefined ? {} : { format: oneOf('--format', format, formatNames) }),
     ...(fields === undefined ? {} : { fields: checkedFields(fields, format) }),
     ...(independent === undefined ? {} : { independent }),

@@ -34,6 +34,7 @@ export const counter: Model<Json> = {
   init: (value = 0) => value,
   objectionToInitial: (value) =>
     Number.isSafeInteger(value) ? null : wrongType('the initial value', 'a whole number', value),
+  possibleInitialValues: possibleFirstSums,
   step: stepCounter,
   keyOf: Number,
   isPure: ({ f, input }) => f === 'read' || input === 0,
@@ -53,6 +54,23 @@ export const counter: Model<Json> = {
 function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof REFUSED {
   if (f === 'add') return Number(sum) + Number(input);
   return sum === output ? sum : REFUSED;
+}
+
+/** What the first answered read saw, less the adds before it and any of those that overlap it. */
+function possibleFirstSums(operations: readonly Operation[], max: number): number[] | null {
+  const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
+  if (reads.length === 0) return [0];
+  const first = reads.reduce((a, b) => (b.returnAt < a.returnAt ? b : a));
+  const sums = new Set([0]);
+  let left = Number(first.output);
+  for (const { f, input, callAt, returnAt } of operations) {
+    if (f !== 'add' || callAt > first.returnAt) continue;
+    if (returnAt < first.callAt) left -= Number(input);
+    // A single read can come before all adds that overlap it.
+    else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
+    if (sums.size > max) return null;
+  }
+  return Array.from(sums, (sum) => left - sum);
 }
 
 function objectionToCounter(operation: Operation): string | null {

@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { beginsWith, isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { listsBefore, textsBefore } from '../growing-states.ts';
+import { untilValueIsKnown, valuesBefore } from '../growing-states.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   differentAnswer,
@@ -42,6 +42,7 @@ export const kv: Model<Json> = {
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
+  possibleInitialValues: (operations) => valuesBefore(untilValueIsKnown(operations)),
   step: stepKv,
   keyOf: jsonKey,
   isPure: neverChangesRegister,
@@ -63,10 +64,10 @@ export const kv: Model<Json> = {
       const length = isList(state) ? state.length : 0;
       return f !== 'get' || (isList(output) && sameJson(output[length] ?? null, input));
     },
-    startsFor: startsForKv,
+    startsFor: valuesBefore,
   },
   // After an append the value depends on the one before, so the intervals alone explain little.
-  explain(violation) {
+  explain: (violation) => {
     const { operations, violatingOperation } = violation;
     if (!hasAppend(operations)) return explainRegister(violation);
     const { output = null } = violatingOperation;
@@ -77,7 +78,7 @@ export const kv: Model<Json> = {
       if (wasPut) return explainRegister({ ...violation, operations: others });
     }
     // The elements of a list that was there from the start were never appended.
-    return isList(this.initialValue) ? null : explainRepeated(violation);
+    return isList(violation.initialValue) ? null : explainRepeated(violation);
   },
 };
 
@@ -101,20 +102,6 @@ function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | t
       return matches ? (to ?? null) : REFUSED;
     }
   }
-}
-
-/** The values that answers show or a cas compares, lists that can grow into them, and others that cannot. */
-function startsForKv(operations: readonly Operation[]): readonly Json[] {
-  const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
-    if (f === 'get') return [output];
-    return f === 'cas' && isList(input) ? [input[0] ?? null] : [];
-  });
-  const appended = operations.filter(({ f }) => f === 'append').length;
-  const single = new Map(seen.filter((value) => !isList(value)).map((one) => [jsonKey(one), one]));
-  const texts = seen.filter((value) => typeof value === 'string');
-  const [other = ''] = textsBefore(texts, 0).slice(-1);
-  single.set(null, null).set(jsonKey(other), other);
-  return [...single.values(), ...listsBefore(seen.filter(isList), appended)];
 }
 
 function objectionToKv(operation: Operation): string | null {

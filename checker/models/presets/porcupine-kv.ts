@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { textsBefore } from '../growing-states.ts';
+import { textsBefore, untilValueIsKnown } from '../growing-states.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
 import { type Growth, type Model, REFUSED } from '../model.ts';
 import { differentAnswer, missingAnswer, unknownOperation, wrongType } from '../objections.ts';
@@ -37,6 +37,7 @@ export const porcupineKv: Model = {
   init: (value = '') => value,
   objectionToInitial: (value) =>
     typeof value === 'string' ? null : wrongType('the initial value', 'a text', value),
+  possibleInitialValues: (operations) => growth.startsFor(untilValueIsKnown(operations)),
   step: stepText,
   keyOf: keyOfText,
   isPure: ({ f }) => f === 'get',

@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { untilValueIsKnown, valuesBefore } from '../growing-states.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   isConfirmation,
@@ -23,6 +24,7 @@ const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
+  possibleInitialValues: (operations) => valuesBefore(untilValueIsKnown(operations)),
   step: stepRegister,
   keyOf: jsonKey,
   isPure: neverChangesRegister,

@@ -16,7 +16,7 @@ import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { checkHistory } from './check-history.ts';
 import { findHistory } from './files/find-history.ts';
 import { olderLogs } from './files/rotated.ts';
-import { type ModelOptions, modelFor } from './model-for.ts';
+import { hasModelOptions, type ModelOptions, modelFor } from './model-for.ts';
 import { streamFile } from './stream-file.ts';
 import { timeUnitOf } from './time-unit.ts';
 
@@ -86,9 +86,7 @@ export type FileResult = {
  * @throws UsageError if there is no such model, or no history in the folder
  */
 export async function checkFile(path: string, options: CheckFileOptions): Promise<FileResult> {
-  const isPlain =
-    (options.model ?? options.consistency) === undefined && options.initialValue === undefined;
-  if (isPlain && isRun(path) && !options.stream) {
+  if (!hasModelOptions(options) && isRun(path) && !options.stream) {
     // Loading this takes longer than checking a small history.
     const { checkRun } = await import('./check-run.ts');
     return checkRun(path);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check, type Model, withInitialValue } from '../../../checker/index.ts';
+import { check, type Model, paired, withInitialValue } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import type { FileResult } from './check-file.ts';
 import { linesOf } from './show.ts';
@@ -40,8 +40,10 @@ test('a table keeps the names of files in a narrow terminal', () => {
 
 test('a read of a value that was never written suggests that keys start with it', () => {
   const linesFor = (seen: string, model: string | Model) => {
-    const result = check(historyOf(`0 1 2 ${model === 'kv' ? 'get' : 'read'} ${seen}`), model);
-    return linesOf({ ...resultOf(1, 1), verdict: result.verdict, result } as FileResult).join('\n');
+    const history = paired(historyOf(`0 1 2 ${model === 'kv' ? 'get' : 'read'} ${seen}`));
+    const result = check(history, model);
+    const one = { ...resultOf(1, 1), verdict: result.verdict, result, history };
+    return linesOf(one as FileResult).join('\n');
   };
   const hint = 'if keys start with 42 in this test, pass --initial-value 42';
   expect(linesFor('42', 'cas-register')).toContain(hint);

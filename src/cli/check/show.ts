@@ -6,6 +6,7 @@ import { plural } from '../../base/plural.ts';
 import { consistencyFacts } from '../../explain/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { FileResult } from './check-file.ts';
+import { initialValueHint } from './initial-value-hint.ts';
 
 /** The output for a single file. */
 export function linesOf(one: FileResult): string[] {
@@ -71,7 +72,7 @@ export function detailsOf(one: FileResult): string[] {
       lines.push(`  this operation was called at ${event}, counted from 0`);
     }
     lines.push(...otherViolations(one.result), ...modelHint(one.result, violation.explanation));
-    lines.push(...initialValueHint(violation.explanation));
+    lines.push(...initialValueHint(one, violation));
     const culprits = 'minimal' in violation && !violation.minimal ? violation.culprits.length : 0;
     if (culprits > 1) {
       lines.push(`  these ${culprits} operations alone are not linearizable; fewer may be enough`);
@@ -116,17 +117,6 @@ function otherViolations({ results }: CheckResult | StreamResult): string[] {
   const few = keys.slice(0, MOST_KEYS).join(', ');
   const more = keys.length > MOST_KEYS ? ', …' : '';
   return keys.length < 2 ? [] : [`  ${keys.length} keys have a violation: ${few}${more}`];
-}
-
-/** The history does not show what the store held when the test began. */
-function initialValueHint(explanation: string): string[] {
-  // Many stores have an empty list where nothing was appended yet.
-  const isEmptyList = / (?:read|answered ok) \[\] (?:from|at) /.test(explanation);
-  const never = /, but (.{1,80}) was never written\.$/.exec(explanation)?.[1];
-  const value = isEmptyList ? '[]' : never;
-  if (value === undefined || /['…]/.test(value)) return [];
-  const word = /^[\w.-]+$/.test(value) ? value : `'${value}'`;
-  return [`  if keys start with ${value} in this test, pass --initial-value ${word}`];
 }
 
 /** With a model of lists, appends to strings look like violations. */

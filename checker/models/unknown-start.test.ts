@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import { check } from '../check.ts';
+import type { HistoryEvent, Json } from '../history/event.ts';
+import type { Operation } from '../history/operation.ts';
+import { toOperations } from '../history/operations.ts';
+import { Checker } from '../streaming/checker.ts';
+import { tryOrders } from '../testing/brute-force/try-orders.ts';
+import { Chance } from '../testing/histories/chance.ts';
+import { historyOf } from '../testing/histories/history-of.ts';
+import { testOf } from '../testing/histories/model-tests.ts';
+import { randomRun, smallPlan } from '../testing/histories/random-run.ts';
+import { modelByName, namedModels, withInitialValue, withInitialValues } from './index.ts';
+import { interpret } from './interpret.ts';
+import { operation } from './state-operations.ts';
+
+const SEED = 7_100_000;
+const RUNS = 150;
+
+/** Far more values than can matter: all that appear anywhere, their beginnings, and some others. */
+function valuesToTry(name: string, operations: readonly Operation[]): Json[] {
+  const seen = operations
+    .flatMap(({ input = null, output = null }) => [input, output])
+    .flatMap(partsOf);
+  if (name === 'counter') {
+    return seen.flatMap((sum) => Array.from({ length: 61 }, (_, step) => Number(sum) + step - 30));
+  }
+  const all = [...seen, 'other', ['other']];
+  return name === 'porcupine-kv' ? all.filter((value) => typeof value === 'string') : all;
+}
+
+function partsOf(value: Json): Json[] {
+  if (typeof value !== 'string' && !Array.isArray(value)) return [value];
+  const beginnings = Array.from({ length: value.length + 1 }, (_, end) => value.slice(0, end));
+  return typeof value === 'string' ? beginnings : [...beginnings, ...value.flatMap(partsOf)];
+}
+
+/** Brute force, with an operation before all others that sets each value in turn. */
+function hasOrderFromSomeValue(name: string, events: readonly HistoryEvent[]): boolean {
+  const operations = toOperations(events).operations.map((one) =>
+    interpret(modelByName(name), one),
+  );
+  const f = name === 'counter' ? 'add' : 'put';
+  const values = new Map(valuesToTry(name, operations).map((one) => [JSON.stringify(one), one]));
+  // That of Knossos takes null for 0.
+  const { spec } = testOf(name === 'knossos-cas-register' ? 'cas-register' : name);
+  return [...values.values()].some((value) =>
+    tryOrders([operation(f, value), ...operations], spec),
+  );
+}
+
+/** A history whose first operations were not recorded. */
+function withoutBeginning(events: readonly HistoryEvent[], count: number): HistoryEvent[] {
+  const begun = new Set<unknown>();
+  return events.slice(count).filter(({ type, process }) => {
+    if (type === 'invoke') begun.add(process);
+    return begun.has(process);
+  });
+}
+
+const names = namedModels.filter((one) => one.possibleInitialValues).map(({ name }) => name);
+
+test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`, (name) => {
+  const model = withInitialValues(name, 'any');
+  const counts = { valid: 0, violation: 0, inconclusive: 0, onlyWithAny: 0 };
+  for (let seed = SEED; seed < SEED + RUNS; seed++) {
+    const chance = new Chance(seed);
+    const plan = { ...smallPlan(name, chance, 12), wrongAnswers: 25 };
+    const events = withoutBeginning(randomRun(plan, chance), chance.int(6));
+    const { verdict } = check(events, model);
+    counts[verdict] += 1;
+    if (verdict === 'inconclusive') continue;
+    expect(verdict === 'valid', `seed ${seed}`).toBe(hasOrderFromSomeValue(name, events));
+    expect(check(events, model, { engines: [] }).verdict, `seed ${seed}`).toBe(verdict);
+    if (check(events, name).verdict !== verdict) counts.onlyWithAny += 1;
+  }
+  expect(Math.min(counts.valid, counts.violation, counts.onlyWithAny)).toBeGreaterThan(5);
+});
+
+test('an unknown value is one value: two different reads are explained', () => {
+  const history = historyOf('0 1 2 read "a" \n 1 3 4 read "b"');
+  const { counterexample } = check(history, withInitialValues('register', 'any'));
+  expect(counterexample?.culprits).toEqual([0, 2]);
+  expect(counterexample?.explanation).toContain('process 0 had already read "a"');
+});
+
+test('each key starts with its own value, and the others as the model says', () => {
+  const readsOf = (values: Record<string, Json>) =>
+    Object.entries(values).flatMap(([key, value]) => [
+      { process: 0, type: 'invoke' as const, f: 'read', key },
+      { process: 0, type: 'ok' as const, f: 'read', key, value },
+    ]);
+  const model = withInitialValues(withInitialValue('register', 0), { a: 1, b: 2 });
+  for (const [verdict, values] of [
+    ['valid', { a: 1, b: 2, constructor: 0 }],
+    ['violation', { a: 1, b: 1 }],
+    ['violation', { a: 1, c: 1 }],
+  ] as const) {
+    expect(check(readsOf(values), model).verdict).toBe(verdict);
+    const checker = new Checker(model, { cutEvery: 1 });
+    for (const event of readsOf(values)) checker.push(event);
+    expect(checker.verdict().verdict).toBe(verdict);
+  }
+  const mixed = withInitialValues(withInitialValues('register', 'any'), { a: 1 });
+  expect(check(readsOf({ a: 1, b: 7 }), mixed).verdict).toBe('valid');
+  expect(check(readsOf({ a: 2, b: 7 }), mixed).verdict).toBe('violation');
+  expect(() => new Checker(mixed)).toThrow('needs to know the initial values');
+});
+
+test('a violation on a list that was not empty is explained', () => {
+  const history = historyOf('0 1 2 append 2 \n 1 3 4 get [1]');
+  expect(check(history, withInitialValue('kv', [1])).counterexample?.explanation).toContain(
+    'append(2)',
+  );
+});

@@ -1,0 +1,45 @@
+import { historyUntil } from '../counterexample/history-until.ts';
+import { runSearch } from '../counterexample/refute.ts';
+import { askEngines, engines } from '../engines/index.ts';
+import type { Json } from '../history/event.ts';
+import type { Paired } from '../history/pairing.ts';
+import { namedModels, withInitialValues } from '../models/index.ts';
+import { findInitialValue } from '../models/unknown-start.ts';
+import type { Counterexample } from '../result.ts';
+import { objectsOf } from './objects.ts';
+
+/** These take far less than a second. */
+const MAX_STEPS = 200_000;
+const MEMORY_BYTES = 64 * 1024 ** 2;
+
+/**
+ * An initial value with which the object of a violation has an order up to the violating answer.
+ *
+ * @param name of the model with which the violation was found
+ * @returns undefined if there is none, or none was found in few steps
+ */
+export function findExplainingValue(
+  history: Paired,
+  name: string,
+  { key, violatingOperation }: Pick<Counterexample, 'key' | 'violatingOperation'>,
+): Json | undefined {
+  const known = namedModels.find((one) => one.name === name);
+  if (known?.possibleInitialValues === undefined) return undefined;
+  const model = withInitialValues(known, 'any');
+  const all = objectsOf(history, model).find((one) => one.key === key)?.candidates.list ?? [];
+  const wrong = all.find(({ id }) => id === violatingOperation);
+  if (wrong === undefined) return undefined;
+  const operations = historyUntil(all, wrong.returnAt, model);
+  const subject = { key, operations, clock: history.clock };
+  const decision = askEngines(subject, model, engines)?.decision;
+  if (decision?.verdict === 'violation') return undefined;
+  const context = { model, engines, subject, memoryLimitBytes: MEMORY_BYTES, goOn: () => true };
+  const search = decision === undefined ? runSearch(operations, context, MAX_STEPS) : null;
+  const order = decision?.order ?? (search?.status === 'found' ? search.order : null);
+  if (order === null) return undefined;
+  const byId = new Map(operations.map((one) => [one.id, one]));
+  return findInitialValue(
+    known,
+    order.flatMap((id) => byId.get(id) ?? []),
+  );
+}
