@@ -28,7 +28,7 @@ export interface CheckOptions {
   readonly stopAtViolation?: boolean;
   /**
    * The time for minimizing counterexamples, within the time limit. Default: 2 seconds. With 0 they are not
-   * minimized and mostly have far more operations than necessary.
+   * minimized and mostly have far more operations than necessary. It has no influence on the violating operation.
    */
   readonly minimizingMs?: number;
   /** The clock for the time limit. Default: `performance.now`. */

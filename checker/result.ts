@@ -5,8 +5,7 @@ export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
  * Why an object has no linearization. Ids are indices of `invoke` events.
  *
  * If an engine found the violation, `linearizedPrefix` and `violatingOperation` are about the operations that
- * it refuted, not about the whole history. If the time for minimizing ran out, `violatingOperation` may be
- * too early.
+ * it refuted, not about the whole history.
  */
 export interface Counterexample {
   /** The object; null if the events have no keys. */
@@ -24,6 +23,11 @@ export interface Counterexample {
    * The first operation, by time of return, until whose return there is no linearization.
    */
   readonly violatingOperation: number;
+  /**
+   * False if the search for that operation stopped early, at its budget of steps or at the time limit. Then the object's
+   * first wrong answer may be another one, and the explanation says so.
+   */
+  readonly earliest?: boolean;
   /**
    * Ids of a few operations, in the order of their calls, that are a violation by themselves: no order
    * explains their answers, whichever of the other operations took effect.

@@ -9,6 +9,7 @@ import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
 import { confirm } from './confirm.ts';
 import { explainCulprits } from './explain-culprits.ts';
+import { STOPPED_EARLY } from './explain-search.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
 import { historyUntil, keepingAnswers } from './history-until.ts';
 import { LazyCounterexample } from './lazy-counterexample.ts';
@@ -16,11 +17,10 @@ import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
 import { refutationOf } from './refutation.ts';
 import type { RefuteContext } from './refute.ts';
+import { StepBudget } from './step-budget.ts';
 
 /** Operations that need more memory to refute make a poor counterexample. */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/** The share of the time for finding the first violation. */
-const FIRST_VIOLATION_SHARE = 0.3;
 /** The share of the time after which minimizing ends. The rest is for refuting the culprits again. */
 const MINIMIZING_SHARE = 0.7;
 
@@ -49,31 +49,45 @@ export function counterexampleOf(
   };
   // Asked at the start, so that it does not depend on how long minimizing takes.
   const hasTime = limits.goOn(1);
-  const found = refutationOf(partition, refuting, contextFor(FIRST_VIOLATION_SHARE));
+  const budget = new StepBudget(partition.rows.length, limits.hasTime);
+  const found = refutationOf(partition, refuting, contextFor(1), budget);
   const { decided, operations: among, search } = found;
   const cache = new StepCache(model, among, memoryLimitBytes);
-  const forFirst = contextFor(FIRST_VIOLATION_SHARE, cache);
+  const context = contextFor(1, cache);
   // What was simplified says less about the first violation than what was recorded.
   const recorded =
     refuted?.isSimplified === true ? recordedUntil(partition, refuted.culprits) : null;
   const own = recorded === null ? model : keepingAnswers(partition.context.model);
   const first =
     recorded === null
-      ? firstViolationOf(search, among, forFirst)
-      : findFirstViolation(recorded, null, { ...forFirst, model: own });
+      ? firstViolationOf(search, among, context, budget)
+      : findFirstViolation(recorded, null, { ...context, model: own }, budget);
   const isWhole = decided === null && refuted === null;
   expectOrder(first, isWhole ? partition.rows : (recorded ?? among), own);
   const early = contextFor(MINIMIZING_SHARE, cache);
-  const context = contextFor(1, cache);
   const fewest =
     refuted === null
       ? minimize(reduceToWindow(among, first.violatingOperation, early), early)
       : { operations: among, minimal: refuted.minimal };
   const confirmed = confirm(among, fewest, decided?.engine ?? 'search', context);
   const culprits = refuted === null ? confirmed : { ...confirmed, operations: refuted.culprits };
-  const explain = () =>
-    explainCulprits(partition, decided, culprits, first, { ...context, model: own, hasTime });
-  return new LazyCounterexample(subject.key, first, culprits, explain);
+  // A window may lie behind answers that the search had not reached.
+  const isBehind =
+    refuted !== null &&
+    recorded === null &&
+    first.violatingOperation.returnAt > partition.orderedUntil;
+  const earliest = first.latestAt === undefined && found.mayBeLate !== true && !isBehind;
+  const explain = () => {
+    const reason = explainCulprits(partition, decided, culprits, first, {
+      ...context,
+      model: own,
+      hasTime,
+    });
+    return earliest || reason.includes(STOPPED_EARLY)
+      ? reason
+      : `${reason} ${STOPPED_EARLY}, so it may be another one.`;
+  };
+  return new LazyCounterexample(subject.key, { ...first, earliest }, culprits, explain);
 }
 
 /** Everything until the last answer that the culprits need. */
@@ -109,10 +123,11 @@ function firstViolationOf(
   search: Search,
   among: readonly Operation[],
   context: RefuteContext,
+  budget: StepBudget,
 ): FirstViolation {
   const violatingOperation = among.find(({ id }) => id === search.violatingOperation);
   if (violatingOperation === undefined)
     throw new Error('internal error: a violation without a violating operation');
   const found = { violatingOperation, prefix: search.longestOrder };
-  return search.mayStopEarly ? findFirstViolation(among, found, context) : found;
+  return search.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
 }

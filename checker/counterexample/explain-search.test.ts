@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check } from '../check.ts';
+import { beginCheck, check, resultOf } from '../check.ts';
 import { toOperations } from '../history/operations.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { explainSearch } from './explain-search.ts';
@@ -20,12 +20,17 @@ test('without time to find the first wrong answer, none is blamed', () => {
   const adds = Array.from({ length: 14 }, (_, i) => `${i} ${i + 1} ${100 + i} add ${2 ** i}`);
   const reads = ['20 50 51 read 5461', '20 202 203 read 16383', '1 300 301 read 5'];
   const history = historyOf([...adds, ...reads].join('\n'));
-  const explain = (minimizingMs: number) =>
-    check(history, 'counter', { engines: [], minimizingMs }).counterexample?.explanation;
-  expect(explain(0)).toBe(
-    'no order explains all answers on x until 0.301 s. The first that none explains is one of the 17 answers since 0.051 s, beginning with that to event 14; it was not found in time.',
+  // The time is over as soon as the history is refuted.
+  let nowMs = 0;
+  const objects = beginCheck(history, 'counter', { engines: [], nowMs: () => nowMs });
+  for (const _ of objects.steps());
+  nowMs = 1e9;
+  const late = resultOf(objects);
+  expect(late.counterexample?.explanation).toBe(
+    'no order explains all answers on x until 0.301 s. The first that none explains is one of the 17 answers since 0.051 s, beginning with that to event 14. The search for the first wrong answer stopped early.',
   );
-  expect(explain(10_000)).toContain('process 1 read 5 from x');
+  const unminimized = check(history, 'counter', { engines: [], minimizingMs: 0 });
+  expect(unminimized.counterexample?.explanation).toContain('process 1 read 5 from x');
 });
 
 test('kv: an append that is missing in a list is named', () => {

@@ -3,6 +3,8 @@ import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import type { Violation } from '../models/model.ts';
 import { hasAnswer } from '../replay.ts';
 
+export const STOPPED_EARLY = 'The search for the first wrong answer stopped early';
+
 /**
  * Explains a violation for which there is no proof: says how far the search came.
  *
@@ -33,7 +35,7 @@ export function explainSearch(
   return `no order explains ${what} (${when}): every order of the operations that had returned before it fails there; ${end}.`;
 }
 
-/** Explains a violation whose first wrong answer was not found in time. It is not after `latestAt`. */
+/** Explains a violation whose first wrong answer was not found within the budget. It is not after `latestAt`. */
 export function explainUnknown(
   { operations, clock }: Pick<Violation, 'operations' | 'clock'>,
   { key, id, returnAt }: Operation,
@@ -44,5 +46,5 @@ export function explainUnknown(
     return hasAnswer(one) && one.returnAt >= returnAt && one.returnAt <= latestAt;
   });
   const which = `one of the ${possible.length} answers since ${at(returnAt)}, beginning with that to event ${Math.floor(id)}`;
-  return `no order explains all answers on ${keyText(key, 'the object')} until ${at(latestAt)}. The first that none explains is ${which}; it was not found in time.`;
+  return `no order explains all answers on ${keyText(key, 'the object')} until ${at(latestAt)}. The first that none explains is ${which}. ${STOPPED_EARLY}.`;
 }

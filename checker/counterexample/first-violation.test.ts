@@ -11,6 +11,7 @@ import { Chance } from '../testing/histories/chance.ts';
 import { testOf } from '../testing/histories/model-tests.ts';
 import { randomRun, smallPlan } from '../testing/histories/random-run.ts';
 import { findFirstViolation } from './first-violation.ts';
+import { StepBudget } from './step-budget.ts';
 
 const SEED = 6_000_000;
 const RUNS = 400;
@@ -46,6 +47,7 @@ test(`finds the first return until which there is no order (${RUNS} histories fr
       counting,
       { violatingOperation, prefix: search.longestOrder },
       context,
+      new StepBudget(counting.length, () => true),
     );
     const expected = counting
       .filter(({ returnAt }) => Number.isFinite(returnAt))
@@ -71,4 +73,38 @@ test('names the wrong read in a long history, however little time is left to loo
     expect(counterexample?.violatingOperation).toBe(502);
     expect(counterexample?.explanation).toMatch(/^process 2 read 4 .* overwritten/);
   }
+});
+
+/** One client writes on and on. From some write on, another client is stuck at the value before it. */
+function stuckReader(writes: number, stuckAt: number): RecordedEvent[] {
+  return Array.from({ length: writes }, (_, value): RecordedEvent[] => [
+    { type: 'invoke', process: 'writer', f: 'write', value },
+    { type: 'ok', process: 'writer', f: 'write', value },
+    { type: 'invoke', process: 'reader', f: 'read' },
+    { type: 'ok', process: 'reader', f: 'read', value: Math.min(value, stuckAt - 1) },
+  ]).flat();
+}
+
+test.each([1, 700, 1499])(
+  'a slow machine names the first of many stale reads, after write %d',
+  (stuckAt) => {
+    const history = stuckReader(1500, stuckAt);
+    for (const msPerLook of [0, 100]) {
+      let nowMs = 0;
+      const { counterexample } = check(history, 'register', { nowMs: () => (nowMs += msPerLook) });
+      expect(counterexample).toMatchObject({ violatingOperation: 4 * stuckAt + 2, earliest: true });
+      expect(counterexample?.explanation).not.toContain('stopped early');
+    }
+  },
+);
+
+test('says so if the time limit ends the search for the first wrong answer', () => {
+  const times = [0, 0];
+  const { counterexample } = check(stuckReader(50, 1), 'register', {
+    nowMs: () => times.pop() ?? 1e9,
+  });
+  expect(counterexample?.earliest).toBe(false);
+  expect(counterexample?.explanation).toMatch(
+    /\. The search for the first wrong answer stopped early, so it may be another one\.$/,
+  );
 });

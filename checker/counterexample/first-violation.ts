@@ -3,15 +3,7 @@ import { Memory } from '../memory.ts';
 import { beginSearch } from '../search/begin-search.ts';
 import { historyUntil } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
-
-/** The budget for one search. */
-const MAX_STEPS = 1_000_000;
-const STEPS_PER_SLICE = 5_000;
-/**
- * Steps that a search may take after the time has run out. Most orders need no more, and that is about as much work as
- * to prepare the search. So what is found rarely depends on how busy the machine is.
- */
-const FREE_STEPS = { each: 1000, perOperation: 4 };
+import type { StepBudget } from './step-budget.ts';
 
 /** Where a history stops being linearizable. */
 export interface FirstViolation {
@@ -20,7 +12,7 @@ export interface FirstViolation {
   /** Ids of the operations in a linearization of what had returned before. */
   readonly prefix: readonly number[];
   /**
-   * Set if the time ran out. Then `violatingOperation` may be too early: the first violation is between its return
+   * Set if the budget ran out. Then `violatingOperation` may be too early: the first violation is between its return
    * and this moment.
    */
   readonly latestAt?: number;
@@ -32,12 +24,13 @@ export interface FirstViolation {
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search stopped; null if only the end is known, and the violation is probably near it
- * @returns as much as is known when the time runs out
+ * @returns as much as is known when the budget runs out
  */
 export function findFirstViolation(
   operations: readonly Operation[],
   found: FirstViolation | null,
   context: RefuteContext,
+  budget: StepBudget,
 ): FirstViolation {
   const returned = operations
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
@@ -50,7 +43,7 @@ export function findFirstViolation(
   while (invalid - valid > 1) {
     const middle = Math.max((valid + invalid) >>> 1, invalid - stride);
     stride *= 2;
-    const order = orderUntil(operations, returned.slice(0, middle), context);
+    const order = orderUntil(operations, returned.slice(0, middle), context, budget);
     if (order === null) break;
     if (order === 'none') invalid = middle;
     else [valid, prefix] = [middle, order];
@@ -60,23 +53,18 @@ export function findFirstViolation(
   return { violatingOperation, prefix, latestAt: (returned[invalid - 1] as Operation).returnAt };
 }
 
-/** An order of the history until the last of these returns. @returns null if the time runs out */
+/** An order of the history until the last of these returns. @returns null if the budget runs out */
 function orderUntil(
   operations: readonly Operation[],
   returned: readonly Operation[],
-  { model, memoryLimitBytes, goOn }: RefuteContext,
+  { model, memoryLimitBytes }: RefuteContext,
+  budget: StepBudget,
 ): readonly number[] | 'none' | null {
+  if (!budget.take(returned.length)) return null;
   const hasReturned = new Set(returned);
   const until = returned.at(-1)?.returnAt ?? 0;
   const history = historyUntil(operations, until, model, (one) => hasReturned.has(one));
   const search = beginSearch(history, model, new Memory(memoryLimitBytes), { hardAfter: 1 });
-  const free = FREE_STEPS.each + FREE_STEPS.perOperation * history.length;
-  const slice = Math.min(STEPS_PER_SLICE, free);
-  for (let steps = 0; steps < MAX_STEPS && (steps < free || goOn()); steps += slice) {
-    const status = search.run(slice);
-    if (status === 'found') return search.order;
-    if (status === 'refuted') return 'none';
-  }
-  search.abandon();
-  return null;
+  const { status } = budget.run(search);
+  return status === 'found' ? search.order : status === 'refuted' ? 'none' : null;
 }

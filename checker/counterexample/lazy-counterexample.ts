@@ -24,6 +24,7 @@ export class LazyCounterexample implements Counterexample {
   declare readonly linearizedPrefix: readonly number[];
   declare readonly violatingOperation: number;
   declare readonly culprits: readonly number[];
+  declare readonly earliest: boolean;
   declare readonly minimal: boolean;
   declare readonly refutedBy: string;
   #explain: (() => string) | null;
@@ -31,7 +32,7 @@ export class LazyCounterexample implements Counterexample {
 
   constructor(
     key: string | null,
-    { violatingOperation, prefix }: FirstViolation,
+    { violatingOperation, prefix, earliest }: FirstViolation & { readonly earliest: boolean },
     { operations, minimal, refutedBy }: Confirmed,
     explain: () => string,
   ) {
@@ -40,6 +41,7 @@ export class LazyCounterexample implements Counterexample {
     Object.defineProperty(this, 'explanation', LazyCounterexample.#EXPLANATION);
     this.linearizedPrefix = recordedIds(prefix);
     this.violatingOperation = Math.floor(violatingOperation.id);
+    this.earliest = earliest;
     this.culprits = recordedIds(operations.map(({ id }) => id));
     this.minimal = minimal;
     this.refutedBy = refutedBy;

@@ -30,11 +30,16 @@ test("an engine's order counts only if it replays", () => {
 });
 
 test("an engine's violation counts only if the search refutes its culprits", () => {
-  const { verdict, counterexample } = check(STALE, 'register', { engines: [violation(0, 2)] });
+  // The checker also asks about beginnings of the history, which lack the culprits.
+  const ofWhole: Engine = {
+    ...engine(null),
+    decide: (subject) => (subject.operations.length < 2 ? null : violation(0, 2).decide(subject)),
+  };
+  const { verdict, counterexample } = check(STALE, 'register', { engines: [ofWhole] });
   expect(verdict).toBe('violation');
   expect(counterexample).toEqual({
     ...{ key: 'x', explanation: 'it is so', culprits: [0, 2], minimal: true },
-    ...{ linearizedPrefix: [0], violatingOperation: 2, refutedBy: 'brute force' },
+    ...{ linearizedPrefix: [0], violatingOperation: 2, earliest: true, refutedBy: 'brute force' },
   });
   expect(() => check(STALE, 'register', { engines: [violation(4, 6)] })).toThrow(
     'internal error: engine test refuted operations on key "x" that have the order 4, 6',

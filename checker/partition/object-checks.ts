@@ -56,7 +56,8 @@ export class ObjectChecks {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;
     const goOn = limitMinimizing(minimizingMs, startMs + timeLimitMs, nowMs);
-    const limits = { timeLimitMs, memoryLimitBytes, isStopped: this.isStopped, goOn };
+    const hasTime = () => nowMs() < startMs + timeLimitMs;
+    const limits = { timeLimitMs, memoryLimitBytes, isStopped: this.isStopped, hasTime, goOn };
     return this.#partitions.map((one) => elsewhere.get(one) ?? resultOfObject(one, limits));
   }
 }

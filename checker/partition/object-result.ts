@@ -12,6 +12,8 @@ export interface Limits {
   readonly memoryLimitBytes: number;
   /** Whether the check stopped early because an object has a violation. */
   readonly isStopped: boolean;
+  /** Whether the time limit has not been reached. */
+  readonly hasTime: () => boolean;
   /**
    * Whether less than this share (0 to 1) of the time for minimizing counterexamples has passed.
    */

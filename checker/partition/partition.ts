@@ -54,6 +54,8 @@ export class Partition {
   search: Search | null = null;
   /** A part of the object that has no order by itself; null if none was found. */
   refuted: Refuted | null = null;
+  /** With `refuted`: the search had found an order for everything that returned before this moment. */
+  orderedUntil: number = Number.NEGATIVE_INFINITY;
   readonly context: CheckContext;
   #windows: Windows | null = null;
   #lookAfter = LOOK_AFTER;
@@ -80,7 +82,11 @@ export class Partition {
     this.search ??= this.#begin();
     const least = this.decided === null ? 0 : CULPRITS_WORK;
     if (this.search === null) return false;
-    const status = this.search.run(Math.max(work, least));
+    // Parts are looked at after a fixed amount of work, however it was sliced. So every machine finds the same part.
+    const status = this.search.run(
+      Math.max(work, least),
+      this.decided === null ? this.#lookAfter : undefined,
+    );
     if (this.decided !== null) return status === 'running';
     if (status === 'running') {
       if (this.search.entered >= this.#lookAfter) this.#tryParts(this.search);
@@ -150,6 +156,7 @@ export class Partition {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
     }
     if (refuted === null) return false;
+    this.orderedUntil = stuckAt;
     this.refuted = simpler === null ? refuted : this.#withSources(refuted, simpler);
     search.abandon();
     this.search = new Search(this.refuted.model, this.refuted.operations, memory);

@@ -130,9 +130,14 @@ export class Search {
     if (this.#states.isFull || !fits || first === null) this.#end('out-of-memory');
   }
 
-  /** Continues for about this many steps, or until the status is no longer `running`. */
-  run(maxSteps: number): SearchStatus {
+  /**
+   * Continues for about this many steps, or until the status is no longer `running`.
+   *
+   * @param maxEntered it also pauses when it has entered exactly so many configurations
+   */
+  run(maxSteps: number, maxEntered: number = Number.POSITIVE_INFINITY): SearchStatus {
     for (this.#spent = 0; this.#spent < maxSteps && this.status === 'running'; ) {
+      if (this.entered >= maxEntered) break;
       const frame = this.#stack[this.#stack.length - 1];
       if (this.#entry !== null) this.#enter(this.#entry);
       else if (frame !== undefined) this.#advance(frame);

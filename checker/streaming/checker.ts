@@ -204,6 +204,7 @@ export class Checker {
       clock: this.#invocations.clock,
       memoryLimitBytes: this.#memory.limitBytes,
       timeLimitMs: this.#timeLimitMs,
+      hasTime: () => this.#hasTime(),
       goOn: (share) => this.#nowMs() < startMs + share * budgetMs,
     });
     this.#partitions.clear();

@@ -25,6 +25,8 @@ export interface ViolationContext {
   readonly clock: ClockKind;
   readonly memoryLimitBytes: number;
   readonly timeLimitMs: number;
+  /** Whether that limit has not been reached. */
+  readonly hasTime: () => boolean;
   /** Whether less than this share (0 to 1) of the time for it has passed. */
   readonly goOn: (share: number) => boolean;
 }
@@ -85,7 +87,13 @@ function findCounterexample(
   const partition = new Partition(subject, new ListRows(operations), { model, engines, memory });
   while (partition.advance(STEPS_PER_SLICE) && goOn(0.5));
   partition.abandon();
-  const limits = { timeLimitMs, memoryLimitBytes, isStopped: false, goOn };
+  const limits = {
+    timeLimitMs,
+    memoryLimitBytes,
+    isStopped: false,
+    hasTime: context.hasTime,
+    goOn,
+  };
   const { verdict, counterexample } = resultOfObject(partition, limits);
   if (verdict === 'valid') throw contradictionError(operations);
   return counterexample;
