@@ -11,3 +11,9 @@ services:
     image: quay.io/coreos/etcd:${SPLITBRAIN_SET_VERSION:-v3.6.16}
     command: [etcdctl, check, perf, --load=m, '--endpoints=etcd1:2379,etcd2:2379,etcd3:2379']
     restart: always
+
+# `extends` does not bring them along.
+volumes:
+  data1:
+  data2:
+  data3:

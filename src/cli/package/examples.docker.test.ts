@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
 import { skipsDocker } from '../../containers/docker/testing/engine.ts';
+import { loadSystem } from '../../systems/load-system.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { installPacked } from '../testing/package/install.ts';
 
@@ -31,6 +33,14 @@ describe.skipIf(isSkipped)('the examples', () => {
   beforeAll(async () => {
     await installPacked(folder);
   });
+
+  it.each(['etcd/under-load', 'postgres/under-load'])(
+    '%s has a compose file that works',
+    async (example) => {
+      const system = await loadSystem(join(packageFolder(), 'examples', example));
+      await expect(system.checkFiles?.(system.chooseSettings({}))).resolves.toBeUndefined();
+    },
+  );
 
   it('etcd is valid', async () => {
     const { exitCode, sentence, effects } = await run('etcd');
