@@ -46,8 +46,8 @@ test('what is written again after a failed sync is safe after the next one', () 
   expect(textOf(file)).toBe('\0\0CD\0\0');
 });
 
-test('of lines that were not synced, only the last ones get lost, and one may be torn', () => {
-  const lines = Array.from({ length: 10 }, (_, n) => `line ${n}\n`);
+test('of lines that were not synced, only the last ones get lost, and one may be torn between sectors', () => {
+  const lines = Array.from({ length: 10 }, (_, n) => `line ${n}\n`.padStart(300));
   const all = lines.join('');
   const lengths = new Set<number>();
   for (let seed = 0; seed < 200; seed++) {
@@ -60,8 +60,10 @@ test('of lines that were not synced, only the last ones get lost, and one may be
     expect(all.startsWith(textOf(file))).toBe(true);
     lengths.add(file.size);
   }
-  const synced = 5 * 'line 0\n'.length;
+  const synced = 5 * 300;
   expect(Math.min(...lengths)).toBe(synced);
   expect(Math.max(...lengths)).toBe(all.length);
-  expect([...lengths].some((length) => length % 7 !== 0)).toBe(true);
+  expect(new Set([...lengths].filter((length) => length % 300 !== 0))).toEqual(
+    new Set([1536, 2048, 2560]),
+  );
 });

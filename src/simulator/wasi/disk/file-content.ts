@@ -1,4 +1,5 @@
 import type { Random } from '../../../base/random.ts';
+import { drawTornLength, SECTOR_BYTES } from './tear.ts';
 import { type Change, Unsynced } from './unsynced.ts';
 
 interface Write extends Change {
@@ -67,7 +68,9 @@ export class FileContent {
     const torn = writes[kept];
     for (const write of writes.slice(kept + 1).reverse()) this.#undo(write);
     for (const { from, length } of writes.slice(0, kept)) this.#reachDisk(from, length);
-    if (torn !== undefined) this.#tear(torn, random?.between(0, torn.length) ?? 0);
+    if (torn !== undefined) {
+      this.#tear(torn, random ? drawTornLength(torn.from, torn.length, SECTOR_BYTES, random) : 0);
+    }
     for (const { from, durable } of this.#lost.reverse()) {
       this.#buffer.set(durable.subarray(0, Math.max(0, this.#size - from)), from);
     }

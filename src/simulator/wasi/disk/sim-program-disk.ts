@@ -7,6 +7,7 @@ import type { Timeline } from '../../timeline.ts';
 import { ERRNO } from '../errno.ts';
 import { answerCall, failure } from './answer.ts';
 import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, END } from './disk-call.ts';
+import { drawTornLength, PAGE_BYTES } from './tear.ts';
 import { Volume } from './volume.ts';
 
 /** Calls that need no disk, because the system remembers what they ask for. */
@@ -70,13 +71,18 @@ export class SimProgramDisk {
     if (!isStalled) this.#begin(this.#pending, inNs + latencyMs * 1e6);
   }
 
-  /** The program died. A write in progress is done partly, or not at all. */
+  /** The program died. A write in progress is done up to the end of a page, whole, or not at all. */
   kill(): void {
     const call = this.#pending?.call;
     this.#pending?.timer?.cancel();
     this.#pending = null;
     if (call !== undefined && isWrite(call) && !this.#problem.isFull) {
-      const written = this.#random.between(0, call.bytes.length);
+      const written = drawTornLength(
+        this.#startOf(call),
+        call.bytes.length,
+        PAGE_BYTES,
+        this.#random,
+      );
       this.#answer({ ...call, operation: 'write', bytes: call.bytes.subarray(0, written) });
     }
     this.#volume.closeAll();
@@ -124,11 +130,17 @@ export class SimProgramDisk {
   /** The first write may use the last space, and be done partly. */
   #writeToFullDisk(call: DiskCall): DiskAnswer {
     this.#affectedCalls += 1;
-    const mostBytes = this.#isFilled ? 0 : Math.max(0, call.bytes.length - 1);
-    const roomBytes = this.#random.between(0, mostBytes);
+    const { length } = call.bytes;
+    const roomBytes = this.#isFilled
+      ? 0
+      : drawTornLength(this.#startOf(call), length, PAGE_BYTES, this.#random);
     this.#isFilled = true;
-    if (roomBytes === 0) return failure(ERRNO.nospc);
+    if (roomBytes === 0 || roomBytes === length) return failure(ERRNO.nospc);
     return this.#answer({ ...call, bytes: call.bytes.subarray(0, roomBytes) });
+  }
+
+  #startOf(call: DiskCall): number {
+    return call.position === END ? this.#stat(call).size : call.position;
   }
 
   #stat({ node }: DiskCall): DiskAnswer {
