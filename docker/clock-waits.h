@@ -4,6 +4,7 @@
  */
 #include <limits.h>
 #include <linux/futex.h>
+#include <mqueue.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -11,6 +12,7 @@
 #include <sys/epoll.h>
 #include <sys/select.h>
 #include <sys/timerfd.h>
+#include <threads.h>
 
 /* Times before are of a monotonic clock, which starts at 0 with the machine. Times after mean "never". */
 #define FIRST_WALL_SECOND 1000000000LL
@@ -85,7 +87,7 @@ static struct timespec true_deadline(clockid_t clock, struct timespec deadline) 
 
 /* For functions that do not say to which clock a deadline belongs. */
 static clockid_t clock_of(const struct timespec *deadline) {
-  return deadline->tv_sec > FIRST_WALL_SECOND ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  return deadline && deadline->tv_sec > FIRST_WALL_SECOND ? CLOCK_REALTIME : CLOCK_MONOTONIC;
 }
 
 /* Events. */
@@ -167,59 +169,48 @@ unsigned int sleep(unsigned int seconds) {
   return nanosleep(&time, &time) == 0 ? 0 : time.tv_sec;
 }
 
-/* Threads. */
-
-#define WITH_DEADLINE(name, type)                                            \
-  int name(type *object, const struct timespec *deadline) {                  \
-    struct timespec real = true_deadline(clock_of(deadline), *deadline);     \
-    return NEXT(name)(object, &real);                                        \
-  }
-
-WITH_DEADLINE(sem_timedwait, sem_t)
-WITH_DEADLINE(pthread_mutex_timedlock, pthread_mutex_t)
-WITH_DEADLINE(pthread_rwlock_timedrdlock, pthread_rwlock_t)
-WITH_DEADLINE(pthread_rwlock_timedwrlock, pthread_rwlock_t)
-
-#define WITH_CLOCK(name, type)                                               \
-  int name(type *object, clockid_t clock, const struct timespec *deadline) { \
-    struct timespec real = true_deadline(clock, *deadline);                  \
-    return NEXT(name)(object, clock, &real);                                 \
-  }
-
-WITH_CLOCK(sem_clockwait, sem_t)
-WITH_CLOCK(pthread_mutex_clocklock, pthread_mutex_t)
-WITH_CLOCK(pthread_rwlock_clockrdlock, pthread_rwlock_t)
-WITH_CLOCK(pthread_rwlock_clockwrlock, pthread_rwlock_t)
-
-int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
-                           const struct timespec *restrict deadline) {
-  struct timespec real = true_deadline(clock_of(deadline), *deadline);
-  return NEXT(pthread_cond_timedwait)(condition, mutex, &real);
+int thrd_sleep(const struct timespec *length, struct timespec *left) {
+  int result = clock_nanosleep(CLOCK_REALTIME, 0, length, left);
+  return result == 0 ? 0 : result == EINTR ? -1 : -2;
 }
 
-int pthread_cond_clockwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex, clockid_t clock,
-                           const struct timespec *restrict deadline) {
-  struct timespec real = true_deadline(clock, *deadline);
-  return NEXT(pthread_cond_clockwait)(condition, mutex, clock, &real);
+/* Threads and queues. The C library calls its own functions directly, so each public one needs to be here. */
+
+/* A null pointer means to wait without a limit. */
+static const struct timespec *true_limit(clockid_t clock, const struct timespec *deadline, struct timespec *result) {
+  if (!deadline) return 0;
+  *result = true_deadline(clock, *deadline);
+  return result;
 }
 
-/* Programs in Rust and C++ wait for other threads through this function. */
-long syscall(long number, ...) {
-  long arguments[6];
-  va_list list;
-  va_start(list, number);
-  for (int i = 0; i < 6; i++) arguments[i] = va_arg(list, long);
-  va_end(list);
-  struct timespec real, *timeout = (struct timespec *)arguments[3];
-  if (number == SYS_futex && timeout) {
-    long operation = arguments[1] & FUTEX_CMD_MASK;
-    clockid_t clock = arguments[1] & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-    if (operation == FUTEX_WAIT) real = with(true_length, *timeout);
-    if (operation == FUTEX_WAIT_BITSET) real = true_deadline(clock, *timeout);
-    if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) arguments[3] = (long)&real;
+#define LIST(...) __VA_ARGS__
+/* A function whose last parameter is a deadline on the clock `on`. */
+#define UNTIL(type, name, on, parameters, arguments)                    \
+  type name(LIST parameters, const struct timespec *deadline) {         \
+    struct timespec real;                                               \
+    return NEXT(name)(LIST arguments, true_limit(on, deadline, &real)); \
   }
-  return NEXT(syscall)(number, arguments[0], arguments[1], arguments[2], arguments[3], arguments[4], arguments[5]);
-}
+
+UNTIL(int, sem_timedwait, CLOCK_REALTIME, (sem_t *semaphore), (semaphore))
+UNTIL(int, sem_clockwait, clock, (sem_t *semaphore, clockid_t clock), (semaphore, clock))
+UNTIL(int, pthread_mutex_timedlock, CLOCK_REALTIME, (pthread_mutex_t *mutex), (mutex))
+UNTIL(int, pthread_mutex_clocklock, clock, (pthread_mutex_t *mutex, clockid_t clock), (mutex, clock))
+UNTIL(int, pthread_rwlock_timedrdlock, CLOCK_REALTIME, (pthread_rwlock_t *lock), (lock))
+UNTIL(int, pthread_rwlock_clockrdlock, clock, (pthread_rwlock_t *lock, clockid_t clock), (lock, clock))
+UNTIL(int, pthread_rwlock_timedwrlock, CLOCK_REALTIME, (pthread_rwlock_t *lock), (lock))
+UNTIL(int, pthread_rwlock_clockwrlock, clock, (pthread_rwlock_t *lock, clockid_t clock), (lock, clock))
+UNTIL(int, pthread_cond_timedwait, clock_of(deadline), (pthread_cond_t *condition, pthread_mutex_t *mutex),
+      (condition, mutex))
+UNTIL(int, pthread_cond_clockwait, clock, (pthread_cond_t *condition, pthread_mutex_t *mutex, clockid_t clock),
+      (condition, mutex, clock))
+UNTIL(int, pthread_timedjoin_np, CLOCK_REALTIME, (pthread_t thread, void **result), (thread, result))
+UNTIL(int, pthread_clockjoin_np, clock, (pthread_t thread, void **result, clockid_t clock), (thread, result, clock))
+UNTIL(int, cnd_timedwait, CLOCK_REALTIME, (cnd_t *condition, mtx_t *mutex), (condition, mutex))
+UNTIL(int, mtx_timedlock, CLOCK_REALTIME, (mtx_t *mutex), (mutex))
+UNTIL(int, mq_timedsend, CLOCK_REALTIME, (mqd_t queue, const char *text, size_t size, unsigned priority),
+      (queue, text, size, priority))
+UNTIL(ssize_t, mq_timedreceive, CLOCK_REALTIME, (mqd_t queue, char *text, size_t size, unsigned *priority),
+      (queue, text, size, priority))
 
 /* Timers. */
 
@@ -271,4 +262,65 @@ int getitimer(__itimer_which_t which, struct itimerval *value) {
   int result = NEXT(getitimer)(which, value);
   if (result == 0 && which == ITIMER_REAL) *value = with_both(shown_length, *value);
   return result;
+}
+
+/* System calls by number. */
+
+#ifndef FUTEX_LOCK_PI2
+#define FUTEX_LOCK_PI2 13
+#endif
+
+/* The fourth argument of a futex call. For other operations than these, it is no time. */
+static const struct timespec *true_futex_limit(long operation, const struct timespec *limit, struct timespec *result) {
+  clockid_t clock = operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  switch (operation & FUTEX_CMD_MASK) {
+    case FUTEX_WAIT: return true_timeout(limit, result);
+    case FUTEX_LOCK_PI: return true_limit(CLOCK_REALTIME, limit, result);
+    case FUTEX_LOCK_PI2:
+    case FUTEX_WAIT_BITSET:
+    case FUTEX_WAIT_REQUEUE_PI: return true_limit(clock, limit, result);
+    default: return limit;
+  }
+}
+
+/*
+ * Programs in Rust and C++ wait for other threads through this function. Others ask it for the time, and give that as
+ * a deadline to the C library, or the other way round. So both ways must show and expect the same clocks.
+ */
+long syscall(long number, ...) {
+  long a[6];
+  va_list list;
+  va_start(list, number);
+  for (int i = 0; i < 6; i++) a[i] = va_arg(list, long);
+  va_end(list);
+  struct timespec real;
+  switch (number) {
+    case SYS_clock_gettime:
+      if (a[1]) return clock_gettime(a[0], (void *)a[1]);
+      break;
+    case SYS_gettimeofday: return gettimeofday((void *)a[0], (void *)a[1]);
+#ifdef SYS_time
+    case SYS_time: return time((void *)a[0]);
+#endif
+    case SYS_nanosleep:
+      if (a[0]) return nanosleep((void *)a[0], (void *)a[1]);
+      break;
+    case SYS_clock_nanosleep: {
+      if (!a[2]) break;
+      int error = clock_nanosleep(a[0], a[1], (void *)a[2], (void *)a[3]);
+      if (error) errno = error;
+      return error ? -1 : 0;
+    }
+    case SYS_timerfd_settime:
+      if (a[2]) return timerfd_settime(a[0], a[1], (void *)a[2], (void *)a[3]);
+      break;
+    case SYS_timerfd_gettime: return timerfd_gettime(a[0], (void *)a[1]);
+    case SYS_mq_timedsend:
+    case SYS_mq_timedreceive: a[4] = (long)true_limit(CLOCK_REALTIME, (void *)a[4], &real); break;
+    case SYS_futex: a[3] = (long)true_futex_limit(a[1], (void *)a[3], &real); break;
+#ifdef SYS_futex_waitv
+    case SYS_futex_waitv: a[3] = (long)true_limit(a[4], (void *)a[3], &real); break;
+#endif
+  }
+  return NEXT(syscall)(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 }

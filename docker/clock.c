@@ -6,13 +6,20 @@
  * Allocators ask for the time before the process is ready for much else, so the answer comes straight from the
  * kernel. The same file works with every version of glibc and with musl.
  */
+#ifdef __aarch64__
+/* Otherwise atomic operations call helpers in libgcc, which this library is not linked with. */
+#pragma GCC target("no-outline-atomics")
+#endif
 #define _GNU_SOURCE
 #undef _FORTIFY_SOURCE
 #include <fcntl.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
+/* glibc says that the first argument of this function is never null, but Linux allows it. */
+#define gettimeofday declared_gettimeofday
 #include <sys/time.h>
+#undef gettimeofday
 #include <time.h>
 #include <unistd.h>
 #include "clock-next.h"
@@ -125,7 +132,7 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
 int gettimeofday(struct timeval *restrict time, void *restrict zone) {
   struct timespec now;
   clock_gettime(CLOCK_REALTIME, &now);
-  *time = (struct timeval){now.tv_sec, now.tv_nsec / 1000};
+  if (time) *time = (struct timeval){now.tv_sec, now.tv_nsec / 1000};
   if (zone) *(struct timezone *)zone = (struct timezone){0, 0};
   return 0;
 }

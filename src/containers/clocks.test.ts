@@ -17,6 +17,8 @@ async function canRun(compiler: string): Promise<boolean> {
 const hasCompiler = await canRun('gcc');
 /** In the Debian package musl-tools. */
 const hasMusl = await canRun('musl-gcc');
+/** In the Debian package gcc-aarch64-linux-gnu. */
+const hasArm = await canRun('aarch64-linux-gnu-gcc');
 
 /** Both programs wait for a second in several ways, and print how many ms passed on each of their clocks. */
 const NODE = `
@@ -69,7 +71,7 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     writeFileSync(clockFile, Buffer.alloc(4096));
     const source = join(packageFolder(), 'docker/clock.c');
     const flags = ['-O2', '-shared', '-fPIC', '-nostdlib', `-DCLOCK_FILE="${clockFile}"`];
-    await execa('gcc', [...flags, '-o', library, source]);
+    await execa('gcc', [...flags, '-Wl,-Bsymbolic', '-o', library, source]);
   });
 
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -97,10 +99,22 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     await run(await compile('wait', ['-rdynamic', '-ldl']));
   });
 
+  test.skipIf(!hasArm)('on arm64, it needs nothing but the C library', async () => {
+    const source = join(packageFolder(), 'docker/clock.c');
+    const flags = ['-O2', '-shared', '-fPIC', '-nostdlib', '-Wl,--no-undefined'];
+    await execa('aarch64-linux-gnu-gcc', [...flags, '-o', join(folder, 'arm.so'), source, '-lc']);
+  });
+
+  test('a program with its own clock_gettime gets the offset too', async () => {
+    await setClocks({ offsetMs: 86_400_000 });
+    const seconds = Number(await run(await compile('own-clock', ['-rdynamic'])));
+    expect(Math.round((seconds - Date.now() / 1000) / 3600)).toBe(24);
+  });
+
   /** Runs `waits.c`, and checks how long each of its waits of 200 ms took. */
   async function checkWaits(program: string, fromMs: number, toMs: number): Promise<void> {
     const lines = (await run(program)).split('\n');
-    expect(lines).toHaveLength(19);
+    expect(lines).toHaveLength(26);
     for (const line of lines) {
       const [trueMs = 0, ...shownMs] = line.split(' ').slice(1).map(Number);
       expect(trueMs, line).toBeGreaterThan(fromMs - 1);
@@ -110,12 +124,12 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
   }
 
   test.each([
-    { rate: 4, fromMs: 50, toMs: 190 },
-    { rate: 0.8, fromMs: 250, toMs: 1000 },
+    { rate: 4, offsetMs: 3000, fromMs: 50, toMs: 190 },
+    { rate: 0.8, offsetMs: -3000, fromMs: 250, toMs: 1000 },
   ])(
-    'at $rate times the speed, whatever a program waits for follows its clocks',
-    async ({ rate, fromMs, toMs }) => {
-      await setClocks({ rate });
+    'at $rate times the speed and $offsetMs ms off, whatever a program waits for follows its clocks',
+    async ({ rate, offsetMs, fromMs, toMs }) => {
+      await setClocks({ rate, offsetMs });
       await checkWaits(await compile('waits'), fromMs, toMs);
     },
   );
@@ -165,7 +179,7 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
       const trueMs = Number(process.hrtime.bigint()) / 1e6;
       return { wallOffsetMs: wallMs - Date.now(), monotonicOffsetMs: monotonicMs - trueMs };
     };
-    await setClocks({ rate: 100 });
+    await setClocks({ rate: 100, offsetMs: 0 });
     await sleep(200);
     await setClocks({ rate: 1 });
     const gained = await read();

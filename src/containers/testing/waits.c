@@ -15,6 +15,7 @@
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
+#include <threads.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -24,13 +25,29 @@
 #define FUTEX_WAIT_BITSET_PRIVATE 137
 static const struct timespec length = {0, 200 * MS};
 
-static struct timespec after(clockid_t clock) {
-  struct timespec time;
-  clock_gettime(clock, &time);
+static struct timespec later(struct timespec time) {
   time.tv_nsec += length.tv_nsec;
   time.tv_sec += time.tv_nsec / (1000 * MS);
   time.tv_nsec %= 1000 * MS;
   return time;
+}
+
+static struct timespec after(clockid_t clock) {
+  struct timespec time;
+  clock_gettime(clock, &time);
+  return later(time);
+}
+
+/* Two other ways to ask for the wall clock. */
+static struct timespec after_system_call(long number) {
+  struct timespec time;
+  struct timeval rough;
+  if (number == SYS_clock_gettime) {
+    syscall(number, CLOCK_REALTIME, &time);
+    return later(time);
+  }
+  syscall(number, &rough, 0);
+  return later((struct timespec){rough.tv_sec, rough.tv_usec * 1000});
 }
 
 static double ms(struct timespec time) { return time.tv_sec * 1e3 + time.tv_nsec / 1e6; }
@@ -41,10 +58,10 @@ static double shown(clockid_t clock) {
   return ms(now);
 }
 
-/* clock.so leaves this way of asking alone. */
+/* clock.so leaves this clock alone. */
 static double true_ms(void) {
   struct timespec now;
-  syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &now);
+  clock_gettime(CLOCK_TAI, &now);
   return ms(now);
 }
 
@@ -58,6 +75,21 @@ static void use_condition(clockid_t clock) {
   pthread_mutex_lock(&mutex);
   struct timespec deadline = after(clock);
   while (pthread_cond_timedwait(&condition, &mutex, &deadline) != ETIMEDOUT) {}
+}
+
+static void *idle(void *unused) {
+  for (;;) pause();
+}
+
+static void use_c11(int is_condition) {
+  mtx_t mutex;
+  cnd_t condition;
+  mtx_init(&mutex, mtx_timed);
+  cnd_init(&condition);
+  mtx_lock(&mutex);
+  struct timespec deadline = after(CLOCK_REALTIME);
+  if (!is_condition) mtx_timedlock(&mutex, &deadline);
+  else while (cnd_timedwait(&condition, &mutex, &deadline) != thrd_timedout) {}
 }
 
 static void use_timer_file(int flags, struct timespec first) {
@@ -112,6 +144,10 @@ int main(void) {
   sigaddset(&alarms, SIGALRM);
   sigprocmask(SIG_BLOCK, &alarms, 0);
   signal(SIGALRM, ignore);
+  pthread_t thread;
+  pthread_create(&thread, 0, idle, 0);
+  struct timezone zone;
+  if (syscall(SYS_gettimeofday, 0, &zone) != 0) printf("gettimeofday: needs a time\n");
   TRY("epoll_wait", epoll_wait(epoll, &event, 1, 200));
   TRY("epoll_pwait", epoll_pwait(epoll, &event, 1, 200, 0));
   TRY("poll", poll(0, 0, 200));
@@ -133,5 +169,13 @@ int main(void) {
   TRY("timerfd-until", use_timer_file(TFD_TIMER_ABSTIME, after(CLOCK_MONOTONIC)));
   TRY("setitimer", use_interval());
   TRY("timer", use_timer());
+  TRY("cnd_timedwait", use_c11(1));
+  TRY("mtx_timedlock", use_c11(0));
+  TRY("thrd_sleep", thrd_sleep(&length, 0));
+  TRY("join", (deadline = after(CLOCK_REALTIME), pthread_timedjoin_np(thread, 0, &deadline)));
+  TRY("SYS_clock_gettime", (deadline = after_system_call(SYS_clock_gettime), sem_timedwait(&semaphore, &deadline)));
+  TRY("SYS_gettimeofday", (deadline = after_system_call(SYS_gettimeofday), sem_timedwait(&semaphore, &deadline)));
+  TRY("SYS_clock_nanosleep", (deadline = after(CLOCK_REALTIME),
+                              syscall(SYS_clock_nanosleep, CLOCK_REALTIME, TIMER_ABSTIME, &deadline, 0)));
   return 0;
 }
