@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
@@ -110,14 +109,12 @@ test('shrink repeats runs with processes, and says how often the simplest one fa
   expect((await running.ended).exitCode).toBe(1);
   const search = start(['shrink', '--results', results]);
   // The first attempt fails again. Ctrl-C ends the search during the second one.
-  const attempts = new Set<string>();
-  await eventually('a second run has begun', () => {
-    const folders = readdirSync(tmpdir()).filter((name) => name.startsWith('splitbrain-shrink-'));
-    for (const folder of folders) attempts.add(folder);
-    return attempts.size > 1;
-  });
+  await eventually('a second run has begun', () => search.stderr().includes('  run 2 '));
   search.kill('SIGINT');
   const { stdout, stderr } = await search.ended;
   expect(stdout, stderr).toMatch(/it fails without any fault, in 1 of 1 repetitions/);
+  expect(stderr).toMatch(/^Starting the command that the run names: node .*small-node.mjs stale/);
+  expect(stderr).toMatch(/run 1 +no faults, 10 s.*\n +failed in the same way/);
+  expect(stderr).not.toContain('  run 3 ');
   expect(nodesLeft('shrunk-run')).toEqual([]);
 });

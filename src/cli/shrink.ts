@@ -8,6 +8,7 @@ import type { RunFile } from '../run/records/results.ts';
 import { findRun } from './report.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
+import { tellLine } from './terminal/print.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
 interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set'> {
@@ -22,7 +23,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     introduce(yargs, {
       usage: 'shrink [run] [options]',
       about:
-        'Repeat a failed run with fewer faults, clients and operations, as long as it still fails in the same way, and write a report of the simplest one. This is also done after each run that fails in the simulator. With processes and containers, it takes up to half an hour.',
+        'Repeat a failed run with fewer faults, clients and operations, as long as it still fails in the same way, and write a report of the simplest one. This is also done after each run that fails in the simulator. With processes and containers, it takes up to 20 minutes. Unless you pass --node or --system, it starts the program or the store that the run names.',
       example: ['shrink', '5'],
     })
       .positional('run', {
@@ -47,6 +48,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const run = readRunFile(folder);
     const { config } = run;
     const own = args.node === undefined && args.system === undefined ? targetOf(run) : args;
+    if (own !== args) announce(own);
     const chosen = { ...own, workload: config.workload, nodes: undefined };
     const isProgram = own.node !== undefined;
     const { system } = await chooseTarget(
@@ -58,6 +60,13 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() });
   },
 };
+
+/** A results folder may come from somebody else, so the user sees what it names before that starts. */
+function announce({ node, system }: TargetArguments): void {
+  if (node !== undefined) tellLine(`Starting the command that the run names: ${node}`);
+  if (system !== undefined)
+    tellLine(`Starting the store that the run names, with the code in: ${system}`);
+}
 
 /** The store of a run, as options of a command. */
 function targetOf({ target, config }: RunFile): TargetArguments {

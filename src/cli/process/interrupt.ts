@@ -26,6 +26,19 @@ export function stopOnSignal(cluster: Cluster): void {
 /** `timeout` and npm send the same signal twice. A person takes longer to press Ctrl-C again. */
 const SAME_SIGNAL_MS = 100;
 
+/** What the user is told after the first and the second signal. */
+interface StopTexts {
+  readonly first: string;
+  readonly second: string;
+}
+
+function runTexts(): StopTexts {
+  return {
+    first: 'Stopping: healing the faults and checking what was recorded.',
+    second: `Stopping without a verdict. To get it later, run: ${forReader.command('report')}`,
+  };
+}
+
 /**
  * Ends a run early. After the first SIGINT or SIGTERM, a closed terminal (SIGHUP), or the end of
  * the npm process that started the run, faults are healed and what was recorded is checked. After a
@@ -34,13 +47,15 @@ const SAME_SIGNAL_MS = 100;
 export class Interrupt {
   readonly stop: Stop = new Stop();
   readonly #onFirst: () => void;
+  readonly #texts: StopTexts;
   readonly #npm = watchNpm(() => this.#stopEarly());
   #cluster: Cluster | null = null;
   #firstMs = 0;
   #isSecond = false;
 
   /** @param onFirst called before the first message is printed, to clear the progress bar */
-  constructor(onFirst: () => void) {
+  constructor(onFirst: () => void, texts: StopTexts = runTexts()) {
+    this.#texts = texts;
     this.#onFirst = onFirst;
     process.on('SIGINT', this.#onSignal);
     process.on('SIGTERM', this.#onSignal);
@@ -76,16 +91,13 @@ export class Interrupt {
     this.stop.set();
     this.#firstMs = performance.now();
     this.#onFirst();
-    tell(
-      'Stopping: healing the faults and checking what was recorded. Press Ctrl-C again to stop at once.',
-    );
+    tell(`${this.#texts.first} Press Ctrl-C again to stop at once.`);
   }
 
   #stopAtOnce(): void {
     if (this.#isSecond) return;
     this.#isSecond = true;
-    const report = forReader.command('report');
-    tell(`Stopping without a verdict. To get it later, run: ${report}`);
+    tell(this.#texts.second);
     const removed = this.#cluster?.stop() ?? Promise.resolve();
     removed.catch(() => undefined).finally(() => process.exit(EXIT_CODES.error));
   }

@@ -1,13 +1,18 @@
 import { forReader } from '../../base/command-line.ts';
 import { plural } from '../../base/plural.ts';
+import { faultActions } from '../../nemesis/scenario/scenario.ts';
+import type { StopSignal } from '../../nemesis/wait.ts';
 import { writeReport } from '../../report/write.ts';
+import type { PlannedRun } from '../../run/plan/plan.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import type { RunWatcher } from '../../run/shrink/repeat.ts';
 import {
   type ShrinkRunRequest,
   type ShrunkOutcome,
   shrinkRun,
 } from '../../run/shrink/shrink-run.ts';
-import type { Cluster } from '../../systems/system.ts';
-import { setLastAction } from '../process/last-resort.ts';
+import { EXIT_CODES } from '../process/exit-codes.ts';
+import { Interrupt } from '../process/interrupt.ts';
 import { print, printLine, tell } from '../terminal/print.ts';
 
 /** CPU time. Half of all failures need less than a sixth of it. */
@@ -16,36 +21,21 @@ const LIMIT_S = 60;
 /** With processes and containers, most of the time is spent waiting. */
 const REAL_LIMIT_MIN = 20;
 
-/** Ends after a time on the processor, or of waiting, or when somebody presses Ctrl-C. */
-class Limit {
-  readonly #start = process.cpuUsage();
-  readonly #startMs = performance.now();
-  readonly #isExact: boolean;
-  #isInterrupted = false;
+const STOP_TEXTS = {
+  first: 'Stopping. The simplest run so far counts.',
+  second: 'Stopping without a result.',
+};
 
-  constructor(isExact: boolean) {
-    this.#isExact = isExact;
-    process.on('SIGINT', this.#interrupt);
-    process.on('SIGTERM', this.#interrupt);
-  }
-
-  get stopped(): boolean {
-    if (!this.#isExact) {
-      const minutes = (performance.now() - this.#startMs) / 60_000;
-      return this.#isInterrupted || minutes > REAL_LIMIT_MIN;
-    }
-    const { user, system } = process.cpuUsage(this.#start);
-    return this.#isInterrupted || (user + system) / 1e6 > LIMIT_S;
-  }
-
-  end(): void {
-    process.off('SIGINT', this.#interrupt);
-    process.off('SIGTERM', this.#interrupt);
-  }
-
-  #interrupt = (): void => {
-    if (!this.#isInterrupted) tell('Stopping. The simplest run so far counts.');
-    this.#isInterrupted = true;
+/** Ends after a time on the processor, or of waiting. */
+function timeLimit(isExact: boolean): StopSignal {
+  const start = process.cpuUsage();
+  const startMs = performance.now();
+  return {
+    get stopped() {
+      if (!isExact) return (performance.now() - startMs) / 60_000 > REAL_LIMIT_MIN;
+      const { user, system } = process.cpuUsage(start);
+      return (user + system) / 1e6 > LIMIT_S;
+    },
   };
 }
 
@@ -64,14 +54,22 @@ export async function shrinkFailure(
   tell(
     `Looking for the simplest run that fails like this, for at most ${most}. Ctrl-C ends the search.`,
   );
-  const limit = new Limit(isExact);
-  // If this process fails, no container may stay behind.
-  const onCluster = (cluster: Cluster) => setLastAction(() => cluster.stop());
-  const outcome = await shrinkRun({ ...request, stop: limit, onCluster }).finally(() =>
-    limit.end(),
-  );
+  const limit = timeLimit(isExact);
+  const interrupt = new Interrupt(() => {}, STOP_TEXTS);
+  const stop = {
+    get stopped() {
+      return interrupt.stop.stopped || limit.stopped;
+    },
+  };
+  const watcher: RunWatcher = {
+    onCluster: (cluster) => interrupt.watch(cluster),
+    onRun: (number, next) => tell(`  ${`run ${number}`.padEnd(12)}${planText(next)} ...`),
+    onResult: (isSame, verdict) => tell(`              ${resultText(isSame, verdict)}`),
+  };
+  const outcome = await shrinkRun({ ...request, stop, watcher }).finally(() => interrupt.release());
   if (outcome === null) {
-    const why = limit.stopped ? ' in time' : ': the failure does not repeat';
+    if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
+    const why = stop.stopped ? ' in time' : ': the failure does not repeat';
     print(`  simplest    none found${why}`);
     return null;
   }
@@ -80,6 +78,21 @@ export async function shrinkFailure(
   // It links to the other one now.
   await writeReport(folder);
   return outcome;
+}
+
+/** Such as `2 faults, 30 s, 6 clients, 2 keys`. */
+function planText({ scenario, config }: PlannedRun): string {
+  const count = faultActions(scenario).length;
+  const repeats = scenario.everyMs === undefined ? '' : ' in each round';
+  const faults = count === 0 ? 'no faults' : `${plural(count, 'fault')}${repeats}`;
+  const load = [plural(config.concurrency, 'client'), plural(config.keys, 'key')];
+  return [faults, `${config.durationMs / 1000} s`, ...load].join(', ');
+}
+
+function resultText(isSame: boolean, { verdict, reasons: [reason] }: VerdictFile): string {
+  if (isSame) return 'failed in the same way';
+  if (verdict === 'violation') return `failed in another way: ${reason}`;
+  return verdict === 'valid' || reason === undefined ? verdict : `${verdict}: ${reason}`;
 }
 
 /** Such as `1 fault is enough: crashed n2`. */

@@ -25,6 +25,8 @@ export interface Ended {
 /** A running command. */
 export interface Started {
   kill(signal: 'SIGINT' | 'SIGTERM' | 'SIGKILL'): void;
+  /** What it has printed there so far. */
+  stderr(): string;
   readonly ended: Promise<Ended>;
 }
 
@@ -35,11 +37,15 @@ export function start(args: readonly string[]): Started {
     reject: false,
     forceKillAfterDelay: false,
   });
+  let stderrSoFar = '';
+  child.stderr.on('data', (chunk) => {
+    stderrSoFar += chunk;
+  });
   const ended = (async () => {
     const { exitCode, stdout, stderr } = await child;
     return { exitCode, stdout, stderr };
   })();
-  return { kill: (signal) => void child.kill(signal), ended };
+  return { kill: (signal) => void child.kill(signal), stderr: () => stderrSoFar, ended };
 }
 
 export function command(...args: readonly string[]): Promise<Ended> {

@@ -1,21 +1,22 @@
-import { rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { renameSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { fileOf } from '../../nemesis/scenario/file-schema.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
-import { makeFolders, RUN_FILES, writeJson } from '../records/folder.ts';
+import { RUN_FILES, writeJson } from '../records/folder.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
-import { failsLike } from '../verdict/evidence.ts';
-import { repeaterFor } from './repeat.ts';
-import { type Failure, shrink } from './shrink.ts';
+import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
+import { type Failure, type Simplest, shrink } from './shrink.ts';
 
 /** Beside the records of a run that failed: the simplest run that fails in the same way. */
 const FOLDER = 'shrunk';
+/** Replaces `FOLDER` when a search has a result. */
+const WORK_FOLDER = 'shrinking';
 const FILE = 'shrunk.json';
-/** So often a run is repeated that may end differently each time. */
+/** How often to repeat a nondeterministic run. */
 const REPETITIONS = 10;
 
 /** `shrunk/shrunk.json` */
@@ -43,8 +44,12 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
   readonly target: readonly string[];
   readonly stop: StopSignal;
   readonly onProgress?: (best: Failure) => void;
-  /** See `RunRequest`. */
-  readonly onCluster?: RunRequest['onCluster'];
+  readonly watcher?: RunWatcher;
+}
+
+/** The result of a search, with the records of a run. */
+interface Found extends Simplest, Pick<ShrunkFile, 'repeated'> {
+  readonly outcome: RunOutcome;
 }
 
 /**
@@ -53,64 +58,60 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
  * @returns null if nothing simpler was found in time
  */
 export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcome | null> {
-  const { folder, plan, target, startedAt, onCluster } = request;
-  const repeater = repeaterFor(plan, { startedAt, onCluster });
-  const best = await shrink({ ...request, repeater });
-  if (best === null) return null;
-  const { scenario, isMinimal } = best;
-  const results = join(folder, FOLDER);
-  rmSync(results, { recursive: true, force: true });
-  makeFolders(results);
-  const file = join(results, RUN_FILES.scenario);
-  writeJson(file, fileOf(scenario));
-  const again: RunRequest = {
-    ...planRun({ seed: scenario.run.seed, system: plan.system, scenario }),
-    results,
-    command: forFile.command(
-      'run',
-      ...target,
-      '--scenario',
-      forFile.path(file),
-      '--results',
-      forFile.path(results),
-    ),
-    target,
-    startedAt,
-    stop: { stopped: false },
-    onProgress: () => {},
-    ...(onCluster && { onCluster }),
-  };
-  const { outcome, ...repeated } = repeater.isExact
-    ? { outcome: await executeRun(again) }
-    : await repeatForReal(again, request);
-  if (outcome === null) return null;
-  const shrunk: ShrunkFile = {
-    run: relative(folder, outcome.folder),
-    faults: {
-      before: faultActions(plan.scenario).length,
-      left: faultActions(scenario).length,
-    },
-    isMinimal,
-    ...('runs' in repeated && { repeated }),
-  };
-  writeJson(join(results, FILE), shrunk);
-  return { ...outcome, shrunk };
+  const { folder, plan, target, startedAt } = request;
+  const [results, work] = [join(folder, FOLDER), join(folder, WORK_FOLDER)];
+  const paths = [
+    '--scenario',
+    forFile.path(join(results, RUN_FILES.scenario)),
+    '--results',
+    forFile.path(results),
+  ];
+  const command = forFile.command('run', ...target, ...paths);
+  const shared = { results: work, command, target, startedAt, onProgress: () => {} };
+  const search = plan.system.makeClusterInMemory === undefined ? searchForReal : searchExactly;
+  rmSync(work, { recursive: true, force: true });
+  try {
+    const found = await search(request, shared);
+    if (found === null) return null;
+    const { scenario, isMinimal, outcome, repeated } = found;
+    const shrunk: ShrunkFile = {
+      run: join(FOLDER, basename(outcome.folder)),
+      faults: { before: faultActions(plan.scenario).length, left: faultActions(scenario).length },
+      isMinimal,
+      ...(repeated && { repeated }),
+    };
+    writeJson(join(work, RUN_FILES.scenario), fileOf(scenario));
+    writeJson(join(work, FILE), shrunk);
+    rmSync(results, { recursive: true, force: true });
+    renameSync(work, results);
+    return { ...outcome, folder: join(folder, shrunk.run), shrunk };
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
 }
 
-/** Does a run several times, and keeps the records of the first one that fails. */
-async function repeatForReal(
-  again: RunRequest,
-  { verdict, stop }: ShrinkRunRequest,
-): Promise<{ outcome: RunOutcome | null; failed: number; runs: number }> {
-  let outcome: RunOutcome | null = null;
-  let [failed, runs] = [0, 0];
-  while (runs < REPETITIONS && !(stop.stopped && failed > 0)) {
-    const next = await executeRun(again);
-    const isSame = failsLike(next.verdict, verdict);
-    runs += 1;
-    if (isSame) failed += 1;
-    if (isSame && outcome === null) outcome = next;
-    else rmSync(next.folder, { recursive: true, force: true });
-  }
-  return { outcome, failed, runs };
+/** Searches in memory, and repeats the simplest run with records. */
+async function searchExactly(
+  request: ShrinkRunRequest,
+  shared: SharedRequest,
+): Promise<Found | null> {
+  const best = await shrink({ ...request, repeater: exactRepeater });
+  if (best === null) return null;
+  const { scenario } = best;
+  const plan = planRun({ seed: scenario.run.seed, system: request.plan.system, scenario });
+  return { ...best, outcome: await executeRun({ ...plan, ...shared, stop: { stopped: false } }) };
+}
+
+/** Also counts how often the simplest run fails. After a stop, no other run starts. */
+async function searchForReal(
+  request: ShrinkRunRequest,
+  shared: SharedRequest,
+): Promise<Found | null> {
+  const { verdict, watcher, stop } = request;
+  const repeater = new RealRepeater(verdict, shared, watcher);
+  const best = await shrink({ ...request, repeater });
+  const tally = repeater.lastFailed;
+  if (best === null || !tally?.outcome) return null;
+  while (tally.runs < REPETITIONS && !stop.stopped) await repeater.run(tally.plan, stop);
+  return { ...best, outcome: tally.outcome, repeated: { failed: tally.failed, runs: tally.runs } };
 }

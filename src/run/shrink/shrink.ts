@@ -52,7 +52,10 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { plan, stop, repeater, onProgress = () => {} } = request;
   const { system } = plan;
   const attempts = new Attempts(system, request);
-  let best = await attempts.fail(wholeScenario(plan), 1);
+  const whole = wholeScenario(plan);
+  // Many failures need no fault. Where each run takes its real time, finding that out first saves most of the search.
+  let best = repeater.isExact ? null : await attempts.fail({ ...whole, steps: [] }, 1);
+  best ??= await attempts.fail(whole, 1);
   if (best === null) return null;
   const reductions = [shorter, fewerSteps, earlier, lessLoad, plainer(system.plainSettings ?? {})];
   for (const seeds of repeater.isExact ? [1, 1 + OTHER_SEEDS] : [1]) {
