@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { requireProcessGroups } from '../../base/process-groups.ts';
 import { ProcessGuard } from '../../processes/process-guard.ts';
 import { ProcessMachine } from '../../processes/process-machine.ts';
 import { RealTime } from '../../processes/real-time.ts';
@@ -24,11 +25,17 @@ export type MakePlace = (options: PlaceOptions) => Place;
 /**
  * Prepares a program for many clusters.
  *
- * @throws UsageError if it is no program for WebAssembly, although its name says so
+ * @throws UsageError if it is no program for WebAssembly, although its name says so, or if this system cannot stop it
  */
 export async function preparePlace(definition: ProgramDefinition): Promise<MakePlace> {
   const { command, folder } = definition;
-  if (!isWebAssembly(command)) return (options) => processes(definition, options);
+  if (!isWebAssembly(command)) {
+    requireProcessGroups(
+      `the node '${command}'`,
+      'compile the node to WebAssembly and name its .wasm file',
+    );
+    return (options) => processes(definition, options);
+  }
   const [file = '', ...args] = wordsOf(command);
   const program = await readProgram(resolve(folder, file));
   return ({ environment: env, seed }) => {

@@ -1,0 +1,15 @@
+import { UsageError } from './errors.ts';
+
+/**
+ * Programs of users are stopped through their process group, which also ends their children.
+ *
+ * @param what needs this, as the subject of a sentence
+ * @param alternative what works everywhere, as an order
+ * @throws UsageError on Windows, which has none
+ */
+export function requireProcessGroups(what: string, alternative: string): void {
+  if (process.platform !== 'win32') return;
+  throw new UsageError(
+    `${what} cannot run on Windows, where splitbrain cannot stop processes. Run splitbrain in WSL, or ${alternative}.`,
+  );
+}
