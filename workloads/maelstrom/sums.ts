@@ -76,7 +76,8 @@ function wrongSums(operations: readonly Ended[]): readonly WrongAnswer[] {
   const found = new Map<string, WrongAnswer>();
   for (const { f, type, isFinal, by, output, call } of operations) {
     if (f !== 'read' || type !== 'ok' || !isFinal || found.has(by)) continue;
-    if (isPossible(Number(output) - acknowledged)) continue;
+    // A sum that is too long for a number is recorded as a string, and cannot be right.
+    if (typeof output === 'number' && isPossible(output - acknowledged)) continue;
     found.set(by, {
       kind: 'wrong sum',
       explanation: `at the end, ${by} returned ${output}, but all acknowledged additions have the sum ${acknowledged}${doubt}`,

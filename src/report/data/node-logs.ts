@@ -84,10 +84,10 @@ export async function readMessages(folder: string, atNs: number): Promise<readon
     const sentNs = Number(/^{"time":(\d+(?:\.\d+)?)/.exec(line)?.[1] ?? 0) - startNs;
     if (sentNs > atNs + MESSAGES_AFTER_NS) break;
     if (sentNs < atNs - MESSAGES_BEFORE_NS) continue;
-    const { from, to, body } = JSON.parse(line) as Omit<MessageLine, 'atNs' | 'text'> & {
-      readonly body: unknown;
-    };
-    near.push({ atNs: sentNs, from, to, text: JSON.stringify(body).slice(0, LENGTH_MAX) });
+    const { from, to } = JSON.parse(line) as Pick<MessageLine, 'from' | 'to'>;
+    // The body comes last. Parsing it would round its long numbers.
+    const body = line.slice(line.indexOf('"body":') + '"body":'.length, line.lastIndexOf('}'));
+    near.push({ atNs: sentNs, from, to, text: body.slice(0, LENGTH_MAX) });
     if (near.length > MESSAGES_MAX) near.shift();
   }
   return near;

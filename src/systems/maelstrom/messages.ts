@@ -14,6 +14,8 @@ export interface Message {
   readonly src?: Json;
   readonly dest: string;
   readonly body: Body;
+  /** The body as it was printed. `body` has lost digits of long numbers, so only this is passed on. */
+  readonly text: string;
 }
 
 /** An error as a reply. */

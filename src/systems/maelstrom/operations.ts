@@ -4,16 +4,25 @@ import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import { type Completion, type Invocation, NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
+import { parseWithDigits } from './long-numbers.ts';
 import { type Body, ERROR_CODES, type ErrorBody, isDefinite, isError } from './messages.ts';
 import { gridOf } from './topology.ts';
 
 /** The field of a reply that has the result. */
 interface Result {
   readonly field: string;
-  readonly isValid: (value: Json | undefined) => boolean;
   readonly example: Json;
-  /** What the history gets instead; undefined if the result does not fit the request. */
-  readonly convert?: (asked: Json, answer: Json | undefined) => Json | undefined;
+  /** What the history gets; undefined if the result does not fit the request. */
+  readonly read: (values: Values) => Json | undefined;
+}
+
+interface Values {
+  /** The value of the operation. */
+  readonly asked: Json;
+  /** The value of the field; undefined if it is missing. */
+  readonly given: Json | undefined;
+  /** The same, with strings in place of the numbers that `given` has rounded. */
+  readonly exact: Json | undefined;
 }
 
 /** The messages of one operation. Their types are its name, and its name with `_ok`. */
@@ -26,19 +35,27 @@ interface Exchange {
 
 type Exchanges = Readonly<Record<string, Exchange>>;
 
-const listIn = (field: string): Result => ({ field, isValid: isList, example: [1, 2] });
-const integerIn = (field: string): Result => ({ field, isValid: Number.isInteger, example: 3 });
-const anythingIn = (field: string): Result => ({
+const listIn = (field: string): Result => ({
   field,
-  isValid: (value) => value !== undefined,
-  example: 'x',
+  example: [1, 2],
+  read: ({ exact }) => {
+    // Go writes an empty list as null.
+    if (exact === null) return [];
+    return isList(exact) ? exact : undefined;
+  },
 });
+const integerIn = (field: string): Result => ({
+  field,
+  example: 3,
+  read: ({ given, exact }) => (Number.isInteger(given) ? exact : undefined),
+});
+const anythingIn = (field: string): Result => ({ field, example: 'x', read: ({ exact }) => exact });
 
 const LIN_KV: Exchanges = {
   read: {
     fields: ({ key }) => ({ key: keyOf(key) }),
     // Some nodes leave out the value of a key that has none.
-    result: { field: 'value', isValid: () => true, example: 3 },
+    result: { field: 'value', example: 3, read: ({ exact }) => exact ?? null },
   },
   write: { fields: ({ key, value }) => ({ key: keyOf(key), value }) },
   cas: {
@@ -60,12 +77,12 @@ const TRANSACTIONS: Exchanges = {
       txn: (value as readonly Step[]).map(([f, key, element]) => [f, keyOf(String(key)), element]),
     }),
     result: {
-      ...listIn('txn'),
+      field: 'txn',
       example: [
         ['append', 1, 3],
         ['r', 2, [1, 2]],
       ],
-      convert: (asked, answer) => answeredSteps(asked, answer, keyOf),
+      read: ({ asked, given }) => answeredSteps(asked, given, keyOf),
     },
   },
 };
@@ -111,6 +128,7 @@ export function requestOf(workload: string, operation: Invocation): Body {
  * How an operation ended, according to the reply. The caller adds the node's number, which some workloads need.
  *
  * @param node the name of the node that replied, for errors
+ * @param text the reply as the node printed it, with all digits of its numbers
  * @throws UsageError if the protocol does not allow this reply
  */
 export function completionOf(
@@ -118,14 +136,16 @@ export function completionOf(
   operation: Invocation,
   reply: Body,
   node: string,
+  text: string = JSON.stringify(reply),
 ): Completion {
   if (isError(reply)) return completionOfError(workload, operation, reply);
   const { f, value } = operation;
   const { result } = exchangeOf(workload, operation);
-  const given = result === undefined ? value : reply[result.field];
-  const answer = result?.convert === undefined ? given : result.convert(value, given);
-  if (reply.type === `${f}_ok` && result?.isValid(answer) !== false) {
-    return { type: 'ok', value: answer ?? null };
+  if (reply.type === `${f}_ok`) {
+    if (result === undefined) return { type: 'ok', value };
+    const exact = (parseWithDigits(text) as Body)[result.field];
+    const answer = result.read({ given: reply[result.field], exact, asked: value });
+    if (answer !== undefined) return { type: 'ok', value: answer };
   }
   const expected = {
     type: `${f}_ok`,

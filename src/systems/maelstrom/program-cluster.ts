@@ -104,10 +104,11 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       random,
       nodes: new Map([...this.#programs.values()].map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#onMistake(id, problem),
-      onSent: ({ from, to, body }) => {
+      onSent: ({ from, to, body, text }) => {
         this.#ambush.noticed(from.id, rareMessages.rarityOf(body.type));
-        const message = { time: place.timeMs() * 1e6, from: from.name, to: to.name, body };
-        this.#messages?.write(`${JSON.stringify(message)}\n`);
+        this.#messages?.write(
+          `{"time":${place.timeMs() * 1e6},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
+        );
       },
     });
     this.#observer = new ProgramObserver(this.#programs, this.#router.counts, config.tellsLeader);

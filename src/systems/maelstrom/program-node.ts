@@ -115,7 +115,7 @@ export class ProgramNode {
       };
       const timer = clock.after(timeoutMs * 1e6, () => end(null));
       this.#waiting.set(id, end);
-      this.deliver(CONTROL, { ...body, msg_id: id });
+      this.deliver(CONTROL, JSON.stringify({ ...body, msg_id: id }));
     });
   }
 
@@ -124,9 +124,13 @@ export class ProgramNode {
     this.#waiting.get(reply.in_reply_to ?? 0)?.(reply);
   }
 
-  /** Gives the program a message. */
-  deliver(src: string, body: Body): void {
-    this.machine.write(JSON.stringify({ src, dest: this.name, body }));
+  /**
+   * Gives the program a message.
+   *
+   * @param body as JSON
+   */
+  deliver(src: string, body: string): void {
+    this.machine.write(`{"src":"${src}","dest":"${this.name}","body":${body}}`);
   }
 
   async kill(): Promise<void> {

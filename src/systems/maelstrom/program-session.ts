@@ -6,7 +6,8 @@ import { completionOf, requestOf, withoutReply } from './operations.ts';
 
 /** How a request ended: with a reply, or with the reason why there is none. */
 export type Answer =
-  | { readonly reply: Body }
+  /** `text` is the reply as the node printed it. */
+  | { readonly reply: Body; readonly text: string }
   /** `isSent` is false if the request certainly never reached the node. */
   | { readonly error: string; readonly isSent: boolean };
 
@@ -51,7 +52,7 @@ export class ProgramSession implements Session {
             'the key does not exist. Choose the workload register.',
         );
       }
-      return completionOf(workload, operation, answer.reply, nodeName(node, names));
+      return completionOf(workload, operation, answer.reply, nodeName(node, names), answer.text);
     }
     const { error, isSent } = answer;
     return isSent

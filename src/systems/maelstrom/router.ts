@@ -4,6 +4,7 @@ import type { ClientHost, NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { SimNetwork } from '../../simulator/network.ts';
 import { OpenRequests } from '../../simulator/open-requests.ts';
+import { parseMarked, stringifyMarked } from './long-numbers.ts';
 import { MessageCounts } from './message-counts.ts';
 import type { Body, Message } from './messages.ts';
 import type { ProgramNode } from './program-node.ts';
@@ -11,10 +12,9 @@ import type { Answer } from './program-session.ts';
 import { isService, Services } from './services/services.ts';
 
 /** A message between two nodes. */
-export interface SentMessage {
+export interface SentMessage extends Pick<Message, 'body' | 'text'> {
   readonly from: ProgramNode;
   readonly to: ProgramNode;
-  readonly body: Body;
 }
 
 export interface RouterOptions {
@@ -39,7 +39,7 @@ export class Router {
   readonly #open = new OpenRequests();
   readonly #services: Services;
   /** What clients do with replies, by their names. */
-  readonly #clients = new Map<string, (reply: Body, from: NodeId) => void>();
+  readonly #clients = new Map<string, (reply: Message, from: NodeId) => void>();
   #hasServed = false;
   #lastClient = 0;
   #lastRequest = 0;
@@ -62,26 +62,27 @@ export class Router {
   }
 
   /** Sends a message of a node. */
-  send(from: ProgramNode, { src, dest, body }: Message): void {
+  send(from: ProgramNode, message: Message): void {
+    const { src, dest, body, text } = message;
     const { clock, nodes, onSent } = this.#options;
     const client = this.#clients.get(dest);
     const node = nodes.get(dest);
     if (client !== undefined) {
-      client(body, from.id);
+      client(message, from.id);
     } else if (node !== undefined) {
       const carries = body.in_reply_to === undefined ? 'requests' : 'replies';
       const connection = String(body.connection ?? '');
-      onSent({ from, to: node, body });
+      onSent({ from, to: node, body, text });
       this.counts.offered(from.id, node.id, carries);
       this.network.sendInOrder(from.id, node.id, carries, connection, () => {
         this.counts.received(from.id, node.id, carries);
-        node.deliver(this.#isKnown(src) ? src : from.name, body);
+        node.deliver(this.#isKnown(src) ? src : from.name, text);
       });
     } else if (isService(dest)) {
       this.#hasServed = true;
       clock.after(CONNECTION_NS, () => {
-        const reply = this.#services.reply(dest, from.name, body);
-        clock.after(CONNECTION_NS, () => from.deliver(dest, reply));
+        const reply = this.#services.reply(dest, from.name, parseMarked(text) as Body);
+        clock.after(CONNECTION_NS, () => from.deliver(dest, stringifyMarked(reply)));
       });
     } else if (!isClient(dest)) {
       const known = [...nodes.keys()].sort().join(', ');
@@ -116,15 +117,15 @@ export class Router {
         clock.after(CONNECTION_NS, () => end({ error: 'connection lost', isSent: true }));
       };
       this.#open.add(node.id, onBroken);
-      this.#clients.set(client, (reply, from) => {
+      this.#clients.set(client, ({ body: reply, text }, from) => {
         this.network.send(from, host, 'replies', () => {
-          if (reply.in_reply_to === id) end({ reply });
+          if (reply.in_reply_to === id) end({ reply, text });
         });
       });
       this.counts.offered(host, node.id, 'requests');
       this.network.send(host, node.id, 'requests', () => {
         this.counts.received(host, node.id, 'requests');
-        node.deliver(client, { ...body, msg_id: id });
+        node.deliver(client, JSON.stringify({ ...body, msg_id: id }));
       });
     });
   }

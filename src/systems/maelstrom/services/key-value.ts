@@ -1,5 +1,6 @@
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
+import { stringifyMarked } from '../long-numbers.ts';
 import { type Body, ERROR_CODES } from '../messages.ts';
 import { unknownType } from './service.ts';
 
@@ -38,6 +39,6 @@ export function handleRequest(body: Body, current: Json | undefined): Effect {
 }
 
 function mismatch(current: Json, from: Json): Body {
-  const text = `current value ${JSON.stringify(current)} is not ${JSON.stringify(from)}`;
+  const text = `current value ${stringifyMarked(current)} is not ${stringifyMarked(from)}`;
   return { type: 'error', code: ERROR_CODES.preconditionFailed, text };
 }
