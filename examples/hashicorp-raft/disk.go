@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"io"
 	"os"
+	"path/filepath"
 	"sync"
 
 	"github.com/hashicorp/raft"
@@ -49,13 +50,42 @@ func openDisk(path string) (*disk, error) {
 		var c change
 		if err == io.EOF || json.Unmarshal(line, &c) != nil {
 			// The rest is a write that was interrupted. Nobody has been told that it was done.
-			return d, nil
+			return d, d.rewrite(path)
 		}
 		if err := d.apply(c); err != nil {
 			return nil, err
 		}
 		d.size += int64(len(line))
 	}
+}
+
+// rewrite replaces the file by a synced copy of its whole lines. They may be only in the page cache: the earlier process was
+// killed before its sync, or the sync failed. Linux never retries a failed write, not even at the next sync.
+func (d *disk) rewrite(path string) error {
+	if d.size == 0 {
+		return nil
+	}
+	old := d.file
+	defer old.Close()
+	var err error
+	if d.file, err = os.Create(path + ".new"); err != nil {
+		return err
+	}
+	if _, err := io.Copy(d.file, io.NewSectionReader(old, 0, d.size)); err != nil {
+		return err
+	}
+	if err := d.file.Sync(); err != nil {
+		return err
+	}
+	if err := os.Rename(path+".new", path); err != nil {
+		return err
+	}
+	folder, err := os.Open(filepath.Dir(path))
+	if err != nil {
+		return err
+	}
+	defer folder.Close()
+	return folder.Sync() // without this, a power cut can undo the renaming
 }
 
 func (d *disk) StoreLog(l *raft.Log) error    { return d.StoreLogs([]*raft.Log{l}) }

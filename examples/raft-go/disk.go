@@ -1,12 +1,10 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
-	"io"
 	"log"
 	"os"
 	"path/filepath"
@@ -64,26 +62,26 @@ func (d *disk) sync() {
 
 // openDisk reads the file of an earlier process, or creates it.
 func openDisk(path string) *disk {
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND|os.O_SYNC, 0o644)
-	if err != nil {
+	content, err := os.ReadFile(path)
+	if err != nil && !os.IsNotExist(err) {
 		log.Fatal(err)
 	}
-	d := &disk{file: file, log: make([]entry, 1)}
-	size := int64(0)
-	for lines := bufio.NewReader(file); ; {
-		line, err := lines.ReadBytes('\n')
-		if err != nil && err != io.EOF {
-			log.Fatal(err)
-		}
+	d := &disk{log: make([]entry, 1)}
+	for line := range bytes.Lines(content) {
 		r, isWhole := parse(line)
 		if !isWhole {
-			break
+			break // the rest is a write that was interrupted, and nobody has got an answer that depends on it
 		}
 		d.apply(r)
-		size += int64(len(line))
+		d.unsaved = append(d.unsaved, line...)
 	}
-	// The rest is a write that was interrupted. Nobody has got an answer that depends on it.
-	if err := file.Truncate(size); err != nil {
+	// What we have read may be only in the page cache: the earlier process was killed before its sync, or the sync failed. Linux
+	// never retries a failed write, not even at the next sync. So we write all records to a new file, which replaces the old one.
+	if d.file, err = os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC|os.O_SYNC, 0o644); err != nil {
+		log.Fatal(err)
+	}
+	d.sync()
+	if err := os.Rename(path+".new", path); err != nil {
 		log.Fatal(err)
 	}
 	syncFolder(filepath.Dir(path))
@@ -97,7 +95,7 @@ func parse(line []byte) (r record, isWhole bool) {
 	return r, isWhole
 }
 
-// syncFolder makes sure that a new file still has its name after a power cut.
+// syncFolder makes sure that a file still has its new name after a power cut.
 func syncFolder(path string) {
 	folder, err := os.Open(path)
 	if err == nil {

@@ -26,6 +26,10 @@ func OpenPersister(path string) *Persister {
 		err = gob.NewDecoder(file).Decode(&p.saved)
 		file.Close()
 	}
+	if err == nil {
+		// The earlier process may have stopped before its renaming was on the disk. Raft will rely on what we have read.
+		err = p.write()
+	}
 	if err != nil {
 		log.Fatal(path, ": ", err)
 	}
