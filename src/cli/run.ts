@@ -88,7 +88,7 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
       await shrinkOnce(args, done);
       hasShrunk = true;
     }
-    if (result.outcome.verdict.ending.how === 'interrupted' && !args['stop-on-violation']) break;
+    if (done.isInterrupted) break;
   }
   if (!args.json) print(args.scenario === undefined ? totalsOf(results) : summaryOf(results));
   const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
@@ -99,14 +99,16 @@ interface Done {
   readonly planned: PlannedRun;
   readonly outcome: RunOutcome;
   readonly report: string;
+  /** Whether the user stopped it. */
+  readonly isInterrupted: boolean;
 }
 
 /** Whether a run failed, unexpectedly, where it can be repeated exactly. */
-function canShrink({ shrink, quiet, json }: RunArguments, { planned, outcome }: Done): boolean {
+function canShrink({ shrink, quiet, json }: RunArguments, done: Done): boolean {
+  const { planned, outcome, isInterrupted } = done;
   const { run, verdict } = outcome;
   const isFailure = verdict.verdict === 'violation' && expectedIn(run, verdict) === undefined;
-  const isComplete = verdict.ending.how === 'complete' || planned.config.stopOnViolation === true;
-  const isWanted = shrink && !quiet && !json && isComplete;
+  const isWanted = shrink && !quiet && !json && !isInterrupted && verdict.ending.how !== 'failed';
   return isWanted && isFailure && planned.system.makeClusterInMemory !== undefined;
 }
 
@@ -150,7 +152,7 @@ async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Pro
   const outcome = await running.finally(() => view.end());
   const report = await writeReport(outcome.folder);
   interrupt.release();
-  return { planned, outcome, report };
+  return { planned, outcome, report, isInterrupted: interrupt.stop.stopped };
 }
 
 function violationText(foundNs: number): string {

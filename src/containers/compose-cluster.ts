@@ -22,8 +22,8 @@ import { controlProxyName, proxyName } from './docker/layout.ts';
 import { cleanRun } from './docker/leftovers/clean.ts';
 import { ToxiproxyWatch } from './docker/toxiproxy/toxiproxy-watch.ts';
 import { planCluster } from './layout.ts';
-import { exitError } from './processes/exit-error.ts';
 import { type Exit, NodeProcesses } from './processes/node-processes.ts';
+import { Restarts } from './processes/restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {
   addressOf,
@@ -31,10 +31,6 @@ import {
   type RunningCluster,
   startCluster,
 } from './start-cluster.ts';
-
-/** How long to wait for the first answer of a restarted node. */
-const RESTART_TIMEOUT_MS = 10_000;
-const POLL_MS = 50;
 
 /**
  * The services of any compose project, started again in a separate project, with Toxiproxy between the nodes. Call
@@ -58,6 +54,7 @@ export class ComposeCluster implements Cluster {
   #starting: Promise<RunningCluster> | null = null;
   #stopping: Promise<void> | null = null;
   #running: RunningCluster | null = null;
+  #restarts: Restarts | null = null;
   #hasContainers = false;
 
   /** @param config next to its `nodesFolder`, the file `docker/compose.json` is created */
@@ -90,12 +87,17 @@ export class ComposeCluster implements Cluster {
   }
 
   async start(): Promise<void> {
+    let createdNs = this.clock.nowNs();
     this.#starting = startCluster(this.#parts, {
       signal: this.#abort.signal,
       onCreating: () => {
         this.#hasContainers = true;
       },
-      onOpened: (close) => this.#closers.push(close),
+      onOpened: (close) => {
+        // Images are ready by now.
+        createdNs = this.clock.nowNs();
+        this.#closers.push(close);
+      },
       onDelay: this.#onDelay,
       onFailure: (error) => {
         if (this.#running === null) this.#abort.abort(error);
@@ -105,6 +107,7 @@ export class ComposeCluster implements Cluster {
     const running = await this.#starting;
     this.#abort.signal.throwIfAborted();
     this.#running = running;
+    this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / 1e6);
     this.#toxiproxyWatch.start();
   }
 
@@ -136,14 +139,8 @@ export class ComposeCluster implements Cluster {
   }
 
   async restart(node: NodeId): Promise<void> {
-    const { observer, portWatch } = this.#requireRunning();
-    await this.#inTurn(node, () => this.#parts.processes.start(node));
-    const deadlineMs = performance.now() + RESTART_TIMEOUT_MS;
-    do {
-      await portWatch.update(node);
-      if ((await observer.ask(node)).isAnswering) return;
-      await this.clock.sleep(POLL_MS);
-    } while (performance.now() < deadlineMs && this.#parts.processes.state(node) !== 'down');
+    this.#requireRunning();
+    await this.#restarts?.restart(node, false);
   }
 
   async pause(node: NodeId): Promise<void> {
@@ -215,11 +212,15 @@ export class ComposeCluster implements Cluster {
     await Promise.all(inState('paused').map((node) => this.resume(node)));
     await Promise.all([
       links.healAll(),
-      ...inState('down').map((node) => this.restart(node)),
       ...(clocks === null
         ? []
         : this.nodes.map((node) => clocks.skew(node, { offsetMs: 0, rate: 1 }))),
     ]);
+    await Promise.all(inState('down').map((node) => this.#restarts?.restart(node, true)));
+  }
+
+  async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
+    await this.#restarts?.waitForAll(stop);
   }
 
   async order(node: NodeId, order: Order): Promise<OrderReply | null> {
@@ -242,7 +243,28 @@ export class ComposeCluster implements Cluster {
   }
 
   async observe(hasTraffic = false, hasState = false): Promise<readonly Observation[]> {
-    return await this.#requireRunning().observer.observe(hasTraffic, hasState);
+    const seen = await this.#requireRunning().observer.observe(hasTraffic, hasState);
+    for (const { node, status } of seen) if (status !== null) this.#restarts?.noteServing(node);
+    return seen;
+  }
+
+  #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {
+    const { layout, processes, containers } = this.#parts;
+    const { restarting, portWatch, observer, links } = running;
+    return new Restarts({
+      ...{ clock: this.clock, services: layout.services, restarting, firstStartMs },
+      processes: {
+        start: (node) => this.#inTurn(node, () => processes.start(node)),
+        state: (node) => processes.state(node),
+      },
+      ask: async (node) => {
+        await portWatch.update(node);
+        return await observer.ask(node);
+      },
+      hasLinkFaults: () => links.hasFaults,
+      describeLog: (node) => containers.describeLog(node),
+      fail: (error) => this.#fail(error),
+    });
   }
 
   /** Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is being shut down. */
@@ -270,10 +292,8 @@ export class ComposeCluster implements Cluster {
   /** Reports a node that exited unexpectedly. During the start, `start` does this. */
   async #onExit(exit: Exit): Promise<void> {
     if (this.#running === null || this.#stopping !== null) return;
-    const { containers, layout } = this.#parts;
-    if (layout.trace?.exitCodes.includes(exit.exitCode)) return;
-    const log = await containers.describeLog(exit.node);
-    this.#fail(exitError(exit, layout.services.get(exit.node) ?? '', log));
+    if (this.#parts.layout.trace?.exitCodes.includes(exit.exitCode)) return;
+    await this.#restarts?.onExit(exit);
   }
 
   /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy */

@@ -43,6 +43,8 @@ export interface StartHooks {
 export interface RunningCluster extends Network {
   readonly observer: Observer;
   readonly portWatch: PortWatch;
+  /** Services that have a restart policy. */
+  readonly restarting: ReadonlySet<string>;
   /** Null if no clock will be skewed. */
   readonly clocks: Clocks | null;
   /** Null if the power will not be cut. */
@@ -93,7 +95,7 @@ export async function startCluster(
   // Entrypoints rarely sync the files that they create. On a real machine, these have long reached the disk.
   await disks?.sync();
   portWatch.onStarted();
-  return { ...network, observer, portWatch, clocks, disks };
+  return { ...network, observer, portWatch, restarting, clocks, disks };
 }
 
 /** The address of a node on a route from this machine. */

@@ -1,5 +1,6 @@
 import { workloadByName } from '../../workloads/index.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
+import { RestartError } from '../base/failed-restart.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
@@ -70,7 +71,9 @@ export async function recordRun(
     stages = new Stages(config, scenario, cluster, recorder, startNs, onProgress);
     await stages.run(stop);
   } catch (error) {
-    failure = messageOf(error);
+    if (error instanceof RestartError) {
+      recorder.observe({ type: 'failed restart', node: error.node, message: error.message });
+    } else failure = messageOf(error);
     if (stages === null && error instanceof UsageError) refusal = error;
   }
   const atNs = nowNs();

@@ -160,6 +160,7 @@ export class Stages {
   }
 
   async #restore(stop: StopSignal): Promise<void> {
+    if (this.#cluster.waitForRestarts !== undefined) await this.#cluster.waitForRestarts(stop);
     if (!kindsOf(this.#scenario).includes('membership')) return;
     await restoreMembers(this.#cluster, RESTORE_MS, stop);
   }

@@ -265,7 +265,8 @@ export interface Cluster {
   readonly nodes: readonly NodeId[];
   /**
    * Resolves with the error if the cluster itself breaks, or if a node exits although nobody stopped it and
-   * its traces will not explain it. The message then has the node's last log lines.
+   * its traces will not explain it. The message then has the node's last log lines. It is a `RestartError` if the
+   * node did not start again after a fault.
    */
   readonly failure: Promise<Error>;
   /** Resolves when every node answers. */
@@ -276,7 +277,7 @@ export interface Cluster {
   session(i: number, options: SessionOptions): Session;
   /** Kills the process. What it wrote stays, synced or not. */
   crash(node: NodeId): Promise<void>;
-  /** Starts a node that is down. If it refuses to start, it stays down. */
+  /** Starts a node that is down. If another fault keeps it from starting, it stays down until `heal`. */
   restart(node: NodeId): Promise<void>;
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;
@@ -303,6 +304,8 @@ export interface Cluster {
   endAmbush?(): Promise<readonly NodeId[]>;
   /** Undoes every block, slow, hold, disturbance, pause, skew and disk problem, and restarts every node that is down. */
   heal(): Promise<void>;
+  /** After `heal`, waits for nodes that take long to start. One that never does resolves `failure`. */
+  waitForRestarts?(stop: { readonly stopped: boolean }): Promise<void>;
   skew(node: NodeId, skew: Skew): Promise<void>;
   /** Gives an operator's order on a path that no fault touches. Null if the node did not answer. */
   order(node: NodeId, order: Order): Promise<OrderReply | null>;

@@ -67,6 +67,8 @@ export interface TraceFinding {
   readonly message: string;
   /** The events that contradict each other. `time` is in nanoseconds, on the clock of the traces. */
   readonly events: readonly { readonly time: number; readonly node: NodeId }[];
+  /** Whether a node found this when it read its disk, and refused to start. */
+  readonly isAtStart?: boolean;
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
 }

@@ -33,6 +33,10 @@ export class Links {
     this.#options = options;
   }
 
+  get hasFaults(): boolean {
+    return this.#inForce.size > 0;
+  }
+
   /** Opens routes for which the nodes already have rules. */
   open(routes: readonly Route[]): Promise<void> {
     return this.#inTurn(() => this.#open(routes));

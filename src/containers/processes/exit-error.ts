@@ -3,6 +3,11 @@ import type { Exit } from './node-processes.ts';
 
 const SIGKILL_EXIT_CODE = 137;
 
+/** Whether the kernel or somebody else killed the node, which says nothing about the store. */
+export function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {
+  return isOutOfMemory || exitCode === SIGKILL_EXIT_CODE;
+}
+
 /**
  * The error for a node that exited although nobody stopped it.
  *

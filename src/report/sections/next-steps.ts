@@ -1,3 +1,4 @@
+import { FAILED_RESTART, findRecoveryProblem } from '../../base/recovery-problem.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { bugReport } from '../bug-report.ts';
 import type { Violation } from '../data/violation.ts';
@@ -16,7 +17,9 @@ export function nextSteps(
   simplest: SimplestRun | null,
 ): Html {
   const advice = adviceFor(verdict, violation);
-  const doctor = verdict.verdict === 'violation' ? doctorCommand(run) : null;
+  const problem = findRecoveryProblem(verdict.reasons[0]);
+  const doctor =
+    verdict.verdict === 'violation' && problem !== FAILED_RESTART ? doctorCommand(run) : null;
   return h('div', { class: 'next-steps' }, [
     verdict.verdict !== 'valid' && h('h2', null, 'What to do next'),
     properTest(run, verdict),
@@ -36,6 +39,12 @@ function adviceFor(verdict: VerdictFile, violation: Violation | null): Html | nu
     case 'valid':
       return null;
     case 'violation':
+      if (
+        findRecoveryProblem(verdict.reasons[0]) === FAILED_RESTART &&
+        verdict.invariants === null
+      ) {
+        return 'Read the whole log of the node. It is in the folder nodes, next to this page.';
+      }
       return traceAdvice(verdict, violation);
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';

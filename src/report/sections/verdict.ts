@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { FAILED_RESTART, findRecoveryProblem, OUTAGE } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
@@ -6,7 +7,7 @@ import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
-import { isInHeadline, pageHeadline } from './headline.ts';
+import { isInHeadline, logExcerpt, pageHeadline } from './headline.ts';
 import { countFindings } from './invariants.ts';
 import { nextSteps } from './next-steps.ts';
 import { facts } from './parts.ts';
@@ -24,8 +25,18 @@ const MARKS: Readonly<Record<Verdict, string>> = {
 /** Reasons that clients saw, although every value may be right. */
 const ANSWERS = /^(?:outdated state|answers out of order|wrong answer): /;
 
+const RECOVERY_MEANINGS = {
+  [FAILED_RESTART]: 'A node could not start again after a fault.',
+  [OUTAGE]: 'The store did not serve clients, although no fault was in force.',
+};
+
 /** Explains the verdict to someone who sees a report for the first time. */
 function meaningOf({ verdict, check, reasons }: VerdictFile): string {
+  const problem = findRecoveryProblem(reasons[0]);
+  if (problem !== null) {
+    const answers = check?.verdict === 'valid' ? ' No client got a wrong answer in this run.' : '';
+    return RECOVERY_MEANINGS[problem] + answers;
+  }
   switch (verdict) {
     case 'valid':
       if (check?.consistency !== undefined) return 'The store kept its promise about transactions.';
@@ -165,6 +176,7 @@ export function verdictSection(
   return h('header', { class: `verdict ${verdict.verdict}` }, [
     h('p', { class: 'kicker' }, [badge(verdict.verdict), h('span', null, meaningOf(verdict))]),
     h('h1', null, pageHeadline(verdict)),
+    logExcerpt(verdict),
     anomalyFigure(
       verdict.check?.counterexamples[0]?.anomaly,
       (violation?.related ?? []).map(({ operation }) => operation),

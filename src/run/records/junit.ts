@@ -1,3 +1,4 @@
+import { findRecoveryProblem } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import { type JunitCase, junitXml } from './junit-xml.ts';
 import type { VerdictFile } from './results.ts';
@@ -21,7 +22,9 @@ function verdictCase({
   wallDurationMs,
 }: VerdictFile): JunitCase {
   const seconds = (wallDurationMs ?? 0) / 1000;
-  const one = { className: 'splitbrain', name: check?.guarantee ?? promiseOf(check), seconds };
+  const promise = check?.guarantee ?? promiseOf(check);
+  const name = findRecoveryProblem(reasons[0]) === null ? promise : 'recovers from faults';
+  const one = { className: 'splitbrain', name, seconds };
   if (verdict === 'valid') return one;
   const problem = { message: sentence, details: reasons.join('\n') };
   return {

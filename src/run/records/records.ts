@@ -32,6 +32,8 @@ export type RunObservation =
   | { readonly type: 'fault'; readonly fault: FaultRecord }
   /** A round of the scenario is over. */
   | ({ readonly type: 'round' } & RoundRecord)
+  /** A node did not start again after a fault, which ends the run. The message has the last lines of its log. */
+  | { readonly type: 'failed restart'; readonly node: number; readonly message: string }
   /** The final reads are over. */
   | { readonly type: 'final reads'; readonly unreadKeys: number }
   | ({ readonly type: 'convergence' } & Convergence)

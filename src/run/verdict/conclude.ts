@@ -77,8 +77,10 @@ export function conclude(records: RunRecords): VerdictFile {
           unreadKeys,
           convergence: config.system.evidence.includes('state') ? convergence : null,
           roles,
+          electionTimeoutMs: config.electionTimeoutMs,
         }).map((problem) => withNodeNames(problem, config.system.nodeNames))
       : endlessOutage({ history, phases }, config.electionTimeoutMs),
+    failedRestarts: ofType(observations, 'failed restart'),
     evidence: config.system.evidence,
     check,
     stream: end?.stream ?? null,

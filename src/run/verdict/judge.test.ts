@@ -49,6 +49,7 @@ function facts(changes: Partial<RunFacts> = {}): RunFacts {
     convergence: { reached: true, diverged: false, detail: 'all agree' },
     wrongAnswers: [],
     serviceProblems: [],
+    failedRestarts: [],
     failure: null,
     ending: { how: 'complete', atNs: 61e9, ofNs: 60e9 },
     phases: [phase('warm-up'), phase('faults'), phase('healed'), phase('final', 10, 0)],
@@ -145,6 +146,18 @@ describe('the verdict of a run', () => {
     );
     expect(wrong.sentence).toBe('violation: wrong answer: stale');
     expect(wrong.reasons[1]).toBe('no service: no leader');
+  });
+
+  it('lists a node that refused to start as a failed restart, after all that is worse', () => {
+    const finding = { message: 'node 1: bad', events: [], atNs: null };
+    const refusal = { ...finding, invariant: 'corrupted log', isAtStart: true };
+    const findings = [refusal, { ...finding, invariant: 'log matching' }];
+    const invariants = { events: 100, unread: [], diskFailures: [], starts: {}, findings };
+    expect(judge(facts({ invariants, serviceProblems: ['no leader'] })).reasons).toEqual([
+      "broken invariant 'log matching': node 1: bad",
+      'failed restart: corrupted log: node 1: bad',
+      'no service: no leader',
+    ]);
   });
 
   it('does not blame the store for an outage if the run ended early or a disk failed', () => {

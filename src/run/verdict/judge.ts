@@ -1,4 +1,5 @@
 import { plural } from '../../base/plural.ts';
+import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
 import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
@@ -33,6 +34,8 @@ export interface RunFacts {
   readonly wrongAnswers: readonly string[];
   /** How the store failed to serve after the faults, in a sentence each. */
   readonly serviceProblems: readonly string[];
+  /** Nodes that did not start again after a fault. A message ends with the last lines of the node's log. */
+  readonly failedRestarts: readonly { readonly node: number; readonly message: string }[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
   readonly ending: Ending;
@@ -77,27 +80,37 @@ export function judge(facts: RunFacts): Judgement {
 
 /**
  * Violations that clients saw come first, because they need no knowledge of the store's internals.
- * Both these and broken invariants are listed earliest first.
+ * Both these and broken invariants are listed earliest first. Failed restarts and outages come last, so the first reason
+ * tells whether there is anything worse.
  */
 function violationsOf(facts: RunFacts): string[] {
   const { check, invariants, convergence, wrongAnswers } = facts;
   const found = (check?.counterexamples ?? []).map(
     ({ kind = 'not linearizable', explanation }) => `${kind}: ${explanation}`,
   );
-  for (const { invariant, message, atNs } of invariants?.findings ?? []) {
+  const failedRestarts = describeFailedRestarts(facts);
+  for (const { invariant, message, atNs, isAtStart } of invariants?.findings ?? []) {
     const when = atNs === null ? '' : ` (${(atNs / 1e9).toFixed(3)} s into the run)`;
-    found.push(`${findingName(invariant)}: ${message}${when}`);
+    (isAtStart ? failedRestarts : found).push(`${findingName(invariant)}: ${message}${when}`);
   }
   if (convergence?.diverged) found.push(convergence.detail);
   found.push(...wrongAnswers);
+  found.push(...failedRestarts.map((problem) => `${FAILED_RESTART}: ${problem}`));
   return [...found, ...outagesOf(facts)];
+}
+
+function describeFailedRestarts({ failedRestarts, faults }: RunFacts): string[] {
+  return failedRestarts.map(({ node, message }) => {
+    const last = faults.findLast((fault) => takesDown(fault) && fault.nodes.includes(node));
+    return last === undefined ? message : `after the '${last.kind}' fault ${last.id}, ${message}`;
+  });
 }
 
 /** A store must serve again after all faults have healed, unless the harness or a node's disk failed. */
 function outagesOf(facts: RunFacts): readonly string[] {
   const { serviceProblems, ending } = facts;
   if (ending.how !== 'complete' || brokenDisksIn(facts).length > 0) return [];
-  return serviceProblems.map((problem) => `no service: ${problem}`);
+  return serviceProblems.map((problem) => `${OUTAGE}: ${problem}`);
 }
 
 /** Nodes that stopped because of their disks, although no fault affected these. */

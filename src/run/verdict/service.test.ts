@@ -27,6 +27,7 @@ function problems(changes: Partial<ServiceRecords>): readonly string[] {
     unreadKeys: 0,
     convergence: { reached: true, diverged: false, detail: '' },
     roles: [{ node: 1, isUp: true, role: 'candidate', term: 7 }],
+    electionTimeoutMs: 200,
     ...changes,
   });
 }
@@ -63,6 +64,10 @@ describe('a store after the last fault', () => {
       'no write succeeded for 10 s after the last fault had healed; at the end, n1 was candidate in term 7',
     ]);
     expect(problems({ unreadKeys: 2 })[0]).toMatch(/^2 keys could not be read for 40 s after/);
+  });
+
+  it('gets more time if its elections are slow', () => {
+    expect(problems({ history: writes('not_leader'), electionTimeoutMs: 5000 })).toEqual([]);
   });
 
   it('serves if a few writes fail, and then clients only read', () => {

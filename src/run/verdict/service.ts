@@ -4,8 +4,9 @@ import type { Observation } from '../../systems/system.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 
-/** A store that works has a leader long before this. */
+/** A store that works has a leader long before this time, or so many election timeouts if that is longer. */
 const SERVES_WITHIN_MS = 5000;
+const SERVES_WITHIN_ELECTIONS = 5;
 /** With fewer failed writes, it could be a coincidence. */
 const FAILED_WRITES_MIN = 5;
 /** Clients sometimes only read. If the store answers that, so long a time without writes is not part of an outage. */
@@ -44,6 +45,7 @@ export interface ServiceRecords {
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
   readonly roles: NodeRoles;
+  readonly electionTimeoutMs: number;
 }
 
 /**
@@ -100,7 +102,8 @@ export function endlessOutage(
 }
 
 /** Finds the longest time in a phase in which clients tried to write, but no write was answered. */
-function outagesIn({ history, reads }: ServiceRecords, { startNs, endNs }: PhaseRecord): string[] {
+function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): string[] {
+  const { history, reads, electionTimeoutMs } = records;
   let sinceNs = startNs;
   let unanswered = 0;
   let longestNs = 0;
@@ -122,7 +125,8 @@ function outagesIn({ history, reads }: ServiceRecords, { startNs, endNs }: Phase
   }
   end(endNs);
   const longestS = Math.round(longestNs / 1e9);
-  return longestNs < SERVES_WITHIN_MS * 1e6 ? [] : [`no write succeeded for ${longestS} s`];
+  const limitMs = Math.max(SERVES_WITHIN_MS, SERVES_WITHIN_ELECTIONS * electionTimeoutMs);
+  return longestNs < limitMs * 1e6 ? [] : [`no write succeeded for ${longestS} s`];
 }
 
 function roleText({ node, isUp, role = 'up', term }: NodeRoles[number]): string {

@@ -19,6 +19,12 @@ test.each([
   expect(log.describe().split('\n').length).toBeLessThanOrEqual(6);
 });
 
+test('the end of a log has its last lines, and an error before them', () => {
+  const log = new NodeLog(null, () => 0);
+  log.write(Buffer.from(['Error: no epoch', ...frames('  at '), 'giving up'].join('\n')));
+  expect(log.describeEnd()).toMatch(/with:\nError: no epoch\n…\n {2}at frame 21\n.*\ngiving up$/s);
+});
+
 test('an exception is found when the program has gone on', () => {
   const log = new NodeLog(null, () => 0);
   const write = (line: string) => log.write(Buffer.from(`${line}\n`));

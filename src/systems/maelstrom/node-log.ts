@@ -5,6 +5,7 @@ const FILE_BYTES = 1024 * 1024;
 /** A stack trace fits into it. */
 const KEPT_LINES = 100;
 const SHOWN_LINES = 5;
+const LAST_LINES = 10;
 const SHOWN_LENGTH = 500;
 /** Where most languages say what went wrong. Their stack traces follow. */
 const REASON = /panic|fatal|exception|error/i;
@@ -36,15 +37,31 @@ export class NodeLog {
     this.#splitter.push(bytes);
   }
 
+  /** The program starts again, so what it wrote until now explains no later end. */
+  forget(): void {
+    this.#splitter.end();
+    this.#lines = [];
+  }
+
   /** The lines that most likely say why the node ended, in sentences. */
   describe(): string {
     this.#splitter.end();
     const lines = this.#lines;
     if (lines.length === 0) return 'It wrote nothing to its log.';
-    const reason = lines.findLastIndex((line) => REASON.test(line) && !/^\s/.test(line));
+    const reason = lines.findLastIndex(isReason);
     const from = reason < 0 ? Math.max(0, lines.length - SHOWN_LINES) : reason;
     const shown = lines.slice(from, from + SHOWN_LINES);
     return `Its log ends with:\n${quote(shown)}`;
+  }
+
+  /** Like `describe`, but always with the very last lines. */
+  describeEnd(): string {
+    this.#splitter.end();
+    const lines = this.#lines;
+    if (lines.length === 0) return this.describe();
+    const last = lines.slice(-LAST_LINES);
+    const reason = last.some(isReason) ? undefined : lines.findLast(isReason);
+    return `Its log ends with:\n${quote(reason === undefined ? last : [reason, '…', ...last])}`;
   }
 
   /** The lines of the last exception, however long ago it was; empty if there was none. */
@@ -65,6 +82,10 @@ export class NodeLog {
     if (this.#lines.length > 2 * KEPT_LINES) this.#lines = this.#lines.slice(-KEPT_LINES);
     this.#file?.write(`${new Date(this.#timeMs()).toISOString()} ${line}\n`);
   }
+}
+
+function isReason(line: string): boolean {
+  return REASON.test(line) && !/^\s/.test(line);
 }
 
 function quote(lines: readonly string[]): string {

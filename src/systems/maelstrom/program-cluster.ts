@@ -3,6 +3,7 @@ import { hasTransactions } from '../../../workloads/transactions/transactions.ts
 import type { Scheduler, Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError, ProgramError } from '../../base/errors.ts';
+import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
 import { clientHostOf, type NodeId, nodeName } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { Ambush } from '../../simulator/ambush.ts';
@@ -50,6 +51,8 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
+/** How a process ends if this machine runs out of memory or processes. A shell reports SIGKILL as 137. */
+const BY_MACHINE = /SIGKILL|code 137$|^did not start/;
 const MESSAGES_FILE = 'messages.jsonl';
 const MESSAGES_BYTES = 32 * 1024 * 1024;
 
@@ -68,6 +71,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly #ambush: Ambush;
   /** Nodes whose disk has failed since they started. They may stop because of it. */
   readonly #disksFailed = new Set<NodeId>();
+  /** Nodes whose disk is full or about to fail just now. */
+  readonly #disksFailing = new Set<NodeId>();
+  /** The latest restart of each node. */
+  readonly #restarts = new Map<NodeId, Promise<void>>();
   #lastQuestion = 0;
   #firstFailure: Error | null = null;
   #fail: (error: Error) => void = () => {};
@@ -177,12 +184,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   }
 
   async restart(id: NodeId): Promise<void> {
-    const program = this.#program(id);
-    if (program.machine.isUp) return;
-    this.#disksFailed.delete(id);
-    const problem = await program.start();
-    if (problem === null || this.#disksFailed.has(id)) return;
-    this.#fail(new HarnessError(program.describe(`${problem} after a restart`)));
+    if (this.#program(id).machine.isUp) return;
+    const restart = this.#restart(id, false);
+    this.#restarts.set(id, restart);
+    await restart;
   }
 
   async pause(id: NodeId): Promise<void> {
@@ -194,7 +199,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   }
 
   async setDiskProblem(id: NodeId, problem: DiskProblem): Promise<void> {
-    if (problem.isFull === true || problem.failsNextSync === true) this.#disksFailed.add(id);
+    if (problem.isFull === true || problem.failsNextSync === true) {
+      this.#disksFailing.add(id);
+      this.#disksFailed.add(id);
+    } else this.#disksFailing.delete(id);
     this.#program(id).machine.setDiskProblem?.(problem);
   }
 
@@ -212,12 +220,18 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   async heal(): Promise<void> {
     this.network.heal();
+    this.#disksFailing.clear();
     for (const program of this.#programs.values()) {
       program.machine.setDiskProblem?.({});
       program.machine.skew?.({ offsetMs: 0, rate: 1 });
       program.resume();
     }
-    await Promise.all(this.nodes.map((id) => this.restart(id)));
+    const restart = async (id: NodeId) => {
+      // A start that began during the faults may still fail because of them.
+      if (!this.#program(id).isServing) await this.#restarts.get(id);
+      await this.#restart(id, true);
+    };
+    await Promise.all(this.nodes.map(restart));
   }
 
   /** Asks the node that shall lead, because the programs need not know more than who leads. */
@@ -293,11 +307,31 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       },
       nextQuestion: () => ++this.#lastQuestion,
       onMistake: (problem) => this.#onMistake(id, problem),
-      onEnded: (how) => {
-        this.#router.breakConnections(id);
-        if (!this.#disksFailed.has(id)) this.#onMistake(id, how);
-      },
+      onEnded: (how, servedMs) => this.#onEnded(id, how, servedMs),
     });
+  }
+
+  /** @param isHealed whether all faults are over. Until then, a stalled disk or a partition may keep a node from answering */
+  async #restart(id: NodeId, isHealed: boolean): Promise<void> {
+    const program = this.#program(id);
+    if (program.machine.isUp) return;
+    if (!this.#disksFailing.has(id)) this.#disksFailed.delete(id);
+    const problem = await program.start();
+    // If it is down, a fault has stopped it, or its end was reported.
+    if (problem === null || !program.machine.isUp) return;
+    if (isHealed) this.#fail(program.makeRestartError(`${problem} when it was started again`));
+    else await this.crash(id);
+  }
+
+  #onEnded(id: NodeId, how: string, servedMs: number | null): void {
+    const program = this.#program(id);
+    this.#router.breakConnections(id);
+    if (this.#disksFailed.has(id)) return;
+    const isReal = program.machine.setDiskProblem === undefined;
+    const isMachine = BY_MACHINE.test(how) || (isReal && mentionsFullDisk(program.describeLog()));
+    const when = program.starts === 1 || isMachine ? null : describeStartMoment(servedMs);
+    if (when === null) this.#onMistake(id, how);
+    else this.#fail(program.makeRestartError(how.replace(/(?=: |$)/, ` ${when}`)));
   }
 
   #onMistake(id: NodeId, problem: string): void {

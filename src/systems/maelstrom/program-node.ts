@@ -1,4 +1,5 @@
 import type { Scheduler } from '../../base/clock.ts';
+import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import type { Body, Message } from './messages.ts';
@@ -7,6 +8,8 @@ import { parseMessages } from './parse-messages.ts';
 
 /** As long as in Maelstrom, because some languages start slowly. */
 const START_TIMEOUT_MS = 10_000;
+/** A later start may take so many times as long as the first one, if that is longer. */
+const RESTART_FACTOR = 5;
 const SETUP_TIMEOUT_MS = 1000;
 /** The client that starts the nodes, and asks them who leads. No fault touches its messages. */
 const CONTROL = 'c0';
@@ -28,8 +31,12 @@ export interface ProgramNodeOptions {
   readonly nextQuestion: () => number;
   /** Called if the program prints what is no message. */
   readonly onMistake: (problem: string) => void;
-  /** Called if the program ends although nobody stopped it. */
-  readonly onEnded: (how: string) => void;
+  /**
+   * Called if the program ends although nobody stopped it.
+   *
+   * @param servedMs how long ago it confirmed its start; null if it has not
+   */
+  readonly onEnded: (how: string, servedMs: number | null) => void;
   makeMachine(events: MachineEvents): Machine;
 }
 
@@ -43,7 +50,9 @@ export class ProgramNode {
   /** The difference between the machine's wall clock and the cluster's clock, before anybody skewed it. */
   readonly #epochMs: number;
   #starts = 0;
-  #isServing = false;
+  #startTimeoutMs = START_TIMEOUT_MS;
+  /** When the program confirmed that it started; null if it is down or still starting. */
+  #servingNs: number | null = null;
   #isPaused = false;
 
   constructor(options: ProgramNodeOptions) {
@@ -73,7 +82,7 @@ export class ProgramNode {
 
   /** Whether the program has confirmed that it started. */
   get isServing(): boolean {
-    return this.#isServing;
+    return this.#servingNs !== null;
   }
 
   get isPaused(): boolean {
@@ -82,24 +91,28 @@ export class ProgramNode {
 
   /** @returns why it did not start, as the end of a sentence; null if it did */
   async start(): Promise<string | null> {
-    const { names, setup } = this.#options;
+    const { names, setup, clock, log } = this.#options;
     this.#starts += 1;
     const start = this.#starts;
+    const startNs = clock.nowNs();
+    log.forget();
     this.machine.start();
     const init = { type: 'init', node_id: this.name, node_ids: names };
-    const reply = await this.ask(init, START_TIMEOUT_MS);
+    const reply = await this.ask(init, this.#startTimeoutMs);
     if (reply?.type === 'init_ok') {
       for (const request of setup) await this.ask(request, SETUP_TIMEOUT_MS);
     }
     // Another fault may have stopped it meanwhile, and somebody else started it again.
     if (start !== this.#starts) return null;
+    if (!this.machine.isUp) return 'ended before it answered init';
     if (reply?.type === 'init_ok') {
-      this.#isServing = true;
+      this.#servingNs = clock.nowNs();
+      const slowMs = (RESTART_FACTOR * (this.#servingNs - startNs)) / 1e6;
+      if (start === 1) this.#startTimeoutMs = Math.max(START_TIMEOUT_MS, Math.ceil(slowMs));
       return null;
     }
-    if (!this.machine.isUp) return 'ended before it answered init';
     return reply === null
-      ? `did not answer init within ${START_TIMEOUT_MS / 1000} s`
+      ? `did not answer init within ${Math.round(this.#startTimeoutMs / 1000)} s`
       : `answered init with ${JSON.stringify(reply)}, not with {"type":"init_ok"}`;
   }
 
@@ -165,6 +178,11 @@ export class ProgramNode {
     return `${this.name} ${problem}. ${this.describeLog()}`;
   }
 
+  /** @param problem as for `describe` */
+  makeRestartError(problem: string): RestartError {
+    return new RestartError(this.id, `${this.name} ${problem}. ${this.#options.log.describeEnd()}`);
+  }
+
   describeLog(): string {
     return this.#options.log.describe();
   }
@@ -176,7 +194,7 @@ export class ProgramNode {
   }
 
   #reset(): void {
-    this.#isServing = false;
+    this.#servingNs = null;
     this.#isPaused = false;
     for (const end of [...this.#waiting.values()]) end(null);
   }
@@ -197,7 +215,9 @@ export class ProgramNode {
   }
 
   #onEnded(how: string): void {
+    const nowNs = this.#options.clock.nowNs();
+    const servedMs = this.#servingNs === null ? null : (nowNs - this.#servingNs) / 1e6;
     this.#reset();
-    this.#options.onEnded(how);
+    this.#options.onEnded(how, servedMs);
   }
 }

@@ -330,6 +330,12 @@ describe("Raft's invariants over traces", () => {
     expect(findings).toMatchObject([{ invariant, message }]);
   });
 
+  it('tell whether a node refused to start, or stopped later', () => {
+    const line = { ev: 'corrupted', message: 'a gap' } as const;
+    expect(check([[1, { ...line, incarnation: 0 }]]).findings[0]?.isAtStart).toBe(true);
+    expect(check([[1, line]]).findings[0]?.isAtStart).toBeUndefined();
+  });
+
   it('are listed earliest first, across nodes', () => {
     const late: Trace = [...Array(5).fill([1, durable(0)]), [1, { ev: 'fatal', message: 'late' }]];
     expect(broken(late, [[1, { ev: 'corrupted', message: 'early' }]])).toEqual([

@@ -43,7 +43,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   }
   // Only complete traces of all nodes can show that a disk did not have an entry.
   facts.finish({ ...context, isComplete: context.isComplete && unread.length === 0 });
-  const found = findings.inOrder();
+  const found = findings.inOrder().map(markRefusal);
   const [first] = found;
   const { story, advice } = tellFirst(traces, first, context);
   const wrong = first && wrongAmong(first.events);
@@ -53,6 +53,12 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
     ...(story && { story }),
     ...(advice && { advice: { ...advice, ...(contrast && { contrast }) } }),
   };
+}
+
+/** A server that never started has no incarnation. */
+function markRefusal(finding: Finding): Finding {
+  const isAtStart = finding.events.every(({ incarnation }) => incarnation === 0);
+  return isAtStart && finding.events.length > 0 ? { ...finding, isAtStart } : finding;
 }
 
 /** The story of the first violation, whether the traces show it or clients saw it, and the rule that it breaks. */

@@ -60,6 +60,7 @@ export interface Finding {
   /** What happened, in a sentence. */
   readonly message: string;
   readonly events: readonly TraceLine[];
+  readonly isAtStart?: boolean;
   readonly more?: number;
 }
 

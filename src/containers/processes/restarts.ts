@@ -1,0 +1,148 @@
+import type { Clock } from '../../base/clock.ts';
+import { describeStartMoment, mentionsFullDisk, RestartError } from '../../base/failed-restart.ts';
+import type { NodeId } from '../../systems/system.ts';
+import { exitError, isKilledByMachine } from './exit-error.ts';
+import type { Exit, NodeProcesses } from './node-processes.ts';
+
+/** How long a fault waits for the first answer of a restarted node. */
+const RESTART_TIMEOUT_MS = 10_000;
+/** How long a node may need to open its port after all faults have healed: this, or a multiple of the cluster's first start. */
+const RECOVERY_MIN_MS = 60_000;
+const RECOVERY_STARTS = 3;
+const POLL_MS = 50;
+/** The pause before a service with a restart policy is started again. */
+const RETRY_MS = 500;
+
+export interface RestartsOptions {
+  readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
+  /** Service names by node. */
+  readonly services: ReadonlyMap<NodeId, string>;
+  /** Services that Docker would restart when they exit. Some exit until their peers are reachable. */
+  readonly restarting: ReadonlySet<string>;
+  /** How long the whole cluster needed to start. */
+  readonly firstStartMs: number;
+  readonly processes: Pick<NodeProcesses, 'start' | 'state'>;
+  ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
+  hasLinkFaults(): boolean;
+  describeLog(node: NodeId): Promise<string>;
+  fail(error: Error): void;
+}
+
+/** The latest restart of a node. */
+interface Restart {
+  /** Whether all faults had healed, so that the node has no excuse. */
+  readonly isHealed: boolean;
+  readonly startNs: number;
+  /** When it first accepted connections; null if it has not yet. */
+  servingNs: number | null;
+  exitCode: number | null;
+}
+
+/**
+ * Starts nodes again after faults, and decides who is to blame when one exits. A node may refuse to start while it cannot
+ * reach its peers. It then stays down, and gets another try when all faults have healed.
+ */
+export class Restarts {
+  readonly #options: RestartsOptions;
+  readonly #restarts = new Map<NodeId, Restart>();
+
+  constructor(options: RestartsOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the node answers, has exited, or is slow. */
+  async restart(node: NodeId, isHealed: boolean): Promise<void> {
+    await this.#start(node, isHealed);
+    await this.#follow(node, 'isAnswering', RESTART_TIMEOUT_MS, { stopped: false });
+  }
+
+  /** After all faults have healed: waits for the nodes that are still starting, and reports those that never serve. */
+  async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
+    const { firstStartMs, services, describeLog, fail } = this.#options;
+    const limitMs = Math.max(RECOVERY_MIN_MS, RECOVERY_STARTS * firstStartMs);
+    const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
+      if (!isHealed) await this.#start(node, true);
+      if ((await this.#follow(node, 'isServing', limitMs, stop)) !== 'late') return;
+      const exitCode = this.#restarts.get(node)?.exitCode ?? null;
+      const what =
+        exitCode === null ? 'did not open its port' : `kept exiting with code ${exitCode}`;
+      const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
+      fail(
+        new RestartError(node, `${services.get(node)} ${what} ${when}. ${await describeLog(node)}`),
+      );
+    };
+    await Promise.all([...this.#restarts].filter(([node]) => this.#isStarting(node)).map(wait));
+  }
+
+  /** Must be called whenever a node is seen to accept connections. */
+  noteServing(node: NodeId): void {
+    const restart = this.#restarts.get(node);
+    const nowNs = this.#options.clock.nowNs();
+    // Until then, `restart` asks the node itself, and others may know only the ports of its earlier process.
+    if (restart === undefined || nowNs - restart.startNs < RESTART_TIMEOUT_MS * 1e6) return;
+    restart.servingNs ??= nowNs;
+  }
+
+  /** Must be called for each node that exits although nobody stopped it. */
+  async onExit(exit: Exit): Promise<void> {
+    const { node, exitCode } = exit;
+    const { clock, services, describeLog, fail } = this.#options;
+    const restart = this.#restarts.get(node);
+    const servingNs = restart?.servingNs ?? null;
+    const when =
+      restart === undefined || isKilledByMachine(exit)
+        ? null
+        : describeStartMoment(servingNs === null ? null : (clock.nowNs() - servingNs) / 1e6);
+    if (restart !== undefined && when !== null) {
+      restart.exitCode = exitCode;
+      if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
+    }
+    const [name, log] = [services.get(node) ?? '', await describeLog(node)];
+    if (when === null || mentionsFullDisk(log)) fail(exitError(exit, name, log));
+    else fail(new RestartError(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
+  }
+
+  async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {
+    const { processes, clock } = this.#options;
+    if (processes.state(node) !== 'down') return;
+    this.#restarts.set(node, { isHealed, startNs: clock.nowNs(), servingNs: null, exitCode });
+    await processes.start(node);
+  }
+
+  async #follow(
+    node: NodeId,
+    need: 'isServing' | 'isAnswering',
+    limitMs: number,
+    stop: { readonly stopped: boolean },
+  ): Promise<'over' | 'late'> {
+    const { clock, processes, ask } = this.#options;
+    const endNs = clock.nowNs() + limitMs * 1e6;
+    while (clock.nowNs() < endNs) {
+      const answer = await ask(node);
+      const restart = this.#restarts.get(node);
+      if (restart === undefined) return 'over';
+      if (answer.isServing) restart.servingNs ??= clock.nowNs();
+      if (answer[need] || stop.stopped) return 'over';
+      const isDown = processes.state(node) === 'down';
+      if (isDown && !this.#isRetried(node)) return 'over';
+      await clock.sleep(isDown ? RETRY_MS : POLL_MS);
+      if (isDown) await this.#start(node, restart.isHealed, restart.exitCode);
+    }
+    return 'late';
+  }
+
+  #isStarting(node: NodeId): boolean {
+    return this.#restarts.get(node)?.servingNs === null;
+  }
+
+  #isRetried(node: NodeId): boolean {
+    const { restarting, services } = this.#options;
+    return this.#isStarting(node) && restarting.has(services.get(node) ?? '');
+  }
+
+  #canReachPeers(node: NodeId): boolean {
+    const { services, processes, hasLinkFaults } = this.#options;
+    const isUp = (peer: NodeId) => processes.state(peer) === 'running' && !this.#isStarting(peer);
+    return !hasLinkFaults() && [...services.keys()].every((peer) => peer === node || isUp(peer));
+  }
+}

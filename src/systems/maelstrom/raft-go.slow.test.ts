@@ -1,0 +1,34 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, expect, test } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import { simulate } from '../../run/simulate/simulate.ts';
+import { skipsGo, temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { loadProgram } from './index.ts';
+
+const { folder, remove } = temporaryFolder();
+afterAll(remove);
+
+const SCENARIO = `
+name: bad-disk
+steps:
+  - { at: 200ms, disk-error: n0, for: 300ms }
+  - { at: 2500ms, power-cut: n0, for: 100ms }
+`;
+
+test.skipIf(skipsGo('examples/raft-go'))(
+  'examples/raft-go survives a failed sync before a power cut',
+  async () => {
+    const [program, scenario] = [join(folder, 'raft.wasm'), join(folder, 'bad-disk.yaml')];
+    const cwd = join(packageFolder(), 'examples', 'raft-go');
+    const env = { GOOS: 'wasip1', GOARCH: 'wasm' };
+    await execa('go', ['build', '-buildvcs=false', '-o', program, '.'], { cwd, env });
+    writeFileSync(scenario, SCENARIO);
+    const system = await loadProgram(program, 1);
+    const load = { durationMs: 10_000, rate: 30, keys: 3 };
+    const { sentence } = await simulate(planRun({ seed: 1, system, scenario, ...load }));
+    expect(sentence).toMatch(/^valid: .* while 2 faults hit the cluster$/);
+  },
+);

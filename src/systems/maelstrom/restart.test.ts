@@ -1,0 +1,159 @@
+import { describe, expect, test } from 'vitest';
+import type { DiskProblem } from '../../base/disk-problem.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { RestartError } from '../../base/failed-restart.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import { junitOf } from '../../run/records/junit.ts';
+import { simulate } from '../../run/simulate/simulate.ts';
+import type { Machine, MachineEvents } from '../../simulator/machine.ts';
+import { Timeline } from '../../simulator/timeline.ts';
+import { bundledSystem } from '../index.ts';
+import type { System } from '../system.ts';
+import { ProgramCluster } from './program-cluster.ts';
+
+/** What a program does when it is told to start for the second time, or later. */
+type Script = (program: {
+  readonly disk: DiskProblem;
+  answer(): void;
+  exit(how: string, log?: string): void;
+  later(ms: number, action: () => void): void;
+}) => void;
+
+/** One node, which keeps registers in a memory that outlives it. */
+function makeMachine(clock: Timeline, events: MachineEvents, script: Script, hasDisk: boolean) {
+  const values = new Map<unknown, unknown>();
+  let [isUp, starts, disk] = [false, 0, {} as DiskProblem];
+  const later = (ms: number, action: () => void) => {
+    const start = starts;
+    clock.after(ms * 1e6, () => isUp && start === starts && action());
+  };
+  const exit = (how: string, log = '') => {
+    events.log(Buffer.from(log));
+    isUp = false;
+    events.ended(how);
+  };
+  const handle = (line: string) => {
+    const { src, dest, body } = JSON.parse(line);
+    const { type, key, value, from, to, msg_id: id } = body;
+    const answer = (rest = {}) => {
+      const reply = { type: `${type}_ok`, in_reply_to: id, ...rest };
+      events.line(JSON.stringify({ src: dest, dest: src, body: reply }), clock.nowNs());
+    };
+    if (type === 'init' && starts > 1) return script({ disk, answer, exit, later });
+    if (type === 'init') events.log(Buffer.from('error: of the first process\n'));
+    if (type === 'cas' && values.get(key) !== from) return answer({ type: 'error', code: 22 });
+    if (type === 'write' || type === 'cas') values.set(key, to ?? value);
+    answer(type === 'read' ? { value: values.get(key) ?? null } : {});
+  };
+  const kill = async () => {
+    isUp = false;
+  };
+  const machine: Machine = {
+    get isUp() {
+      return isUp;
+    },
+    start: () => {
+      [isUp, starts] = [true, starts + 1];
+    },
+    write: (line) => later(1, () => handle(line)),
+    ...{ hasWritten: true, kill, close: kill, pause: () => {}, resume: () => {} },
+    ...(hasDisk && { setDiskProblem: (problem: DiskProblem) => (disk = problem) }),
+  };
+  return machine;
+}
+
+function makeCluster(script: Script, hasDisk = true): ProgramCluster {
+  const clock = new Timeline();
+  return new ProgramCluster(
+    { seed: 1, nodes: [1], workload: 'register', nodesFolder: null, tellsLeader: false },
+    {
+      ...{ clock, timeMs: () => 0, close: () => {} },
+      makeMachine: (_, __, events) => makeMachine(clock, events, script, hasDisk),
+    },
+  );
+}
+
+/** Crashes the node, does the rest, and returns the failure of the cluster, or whether its node serves. */
+async function afterCrash(
+  cluster: ProgramCluster,
+  rest: () => Promise<unknown> = () => cluster.restart(1),
+): Promise<Error | boolean> {
+  await cluster.start();
+  await cluster.crash(1);
+  await rest();
+  await cluster.clock.sleep(30_000);
+  await cluster.heal();
+  const [seen] = await cluster.observe();
+  return await Promise.race([cluster.failure, seen?.status !== null]);
+}
+
+describe('a node that is started again', () => {
+  test.each<[string, Script, string]>([
+    [
+      'exits',
+      ({ exit }) => exit('exited with code 2', 'opening the log\nbad checksum\n'),
+      'n0 exited with code 2 while it was starting again. Its log ends with:\nopening the log\nbad checksum',
+    ],
+    [
+      'answers first, and then exits',
+      ({ answer, exit, later }) => [answer(), later(500, () => exit('crashed: a trap'))],
+      'n0 crashed just after it had started again (0.5 s): a trap. It wrote nothing to its log.',
+    ],
+    [
+      'hangs',
+      () => {},
+      'n0 did not answer init within 10 s when it was started again. It wrote nothing to its log.',
+    ],
+  ])('and %s is a failed restart', async (_, script, message) => {
+    const failure = await afterCrash(makeCluster(script));
+    expect(failure).toBeInstanceOf(RestartError);
+    expect(failure).toMatchObject({ node: 1, message });
+  });
+
+  test.each<[string, Script]>([
+    [
+      'exits much later',
+      ({ answer, exit, later }) => [answer(), later(9000, () => exit('exited'))],
+    ],
+    ['is killed by the machine', ({ exit }) => exit('was killed by SIGKILL')],
+    ['finds the real disk full', ({ exit }) => exit('exited', 'No space left on device\n')],
+  ])('and %s is an error', async (_, script) => {
+    expect(await afterCrash(makeCluster(script, false))).toBeInstanceOf(HarnessError);
+  });
+
+  test.each<[DiskProblem, Script]>([
+    [{ isFull: true }, ({ disk, answer, exit }) => (disk.isFull ? exit('exited') : answer())],
+    [{ failsNextSync: true }, (is) => (is.disk.failsNextSync ? is.exit('exited') : is.answer())],
+    [{ isStalled: true }, ({ disk, answer }) => disk.isStalled || answer()],
+  ])('may fail on a disk that became %o while it was down', async (problem, script) => {
+    const cluster = makeCluster(script);
+    const rest = () => cluster.setDiskProblem(1, problem).then(() => cluster.restart(1));
+    expect(await afterCrash(cluster, rest)).toBe(true);
+  });
+
+  test('may be killed by another fault before it answers', async () => {
+    const cluster = makeCluster(({ answer, later }) => later(100, answer));
+    const rest = () => Promise.all([cluster.restart(1), cluster.crash(1)]);
+    expect(await afterCrash(cluster, rest)).toBe(true);
+  });
+});
+
+test('a failed restart makes the run a violation of its own kind', async () => {
+  const { checkTraces, ...store } = bundledSystem('sim');
+  const system: System = {
+    ...store,
+    ...{ nodeCount: 1, nodeNames: ['n0'], evidence: new Set(), workloads: ['register'] },
+    makeClusterInMemory: () => ({
+      cluster: makeCluster(({ exit }) => exit('exited with code 2', 'bad checksum\n')),
+      checkTraces: () => ({ events: 0, unread: [], diskFailures: [], starts: {}, findings: [] }),
+    }),
+  };
+  const plan = planRun({ seed: 1, system, faults: ['crash'], durationMs: 10_000, rate: 20 });
+  const verdict = await simulate(plan);
+  expect(verdict.sentence).toBe(
+    "violation: failed restart: after the 'crash' fault f1, n0 exited with code 2 while it was starting again. " +
+      'Its log ends with:\nbad checksum',
+  );
+  expect(verdict.check?.verdict).toBe('valid');
+  expect(junitOf(verdict)).toContain('name="recovers from faults"');
+});
