@@ -246,7 +246,7 @@ function withoutElection({ evidence }: Effect, lastedNs: number): Effect {
   const lasted = `${(lastedNs / 1e9).toFixed(1)} s`;
   return {
     hadEffect: false,
-    evidence: `${evidence}; not counted, because no other node took over within ${lasted}`,
+    evidence: `${evidence}; not counted, because no other node was seen to take over within ${lasted}`,
   };
 }
 

@@ -57,7 +57,11 @@ export class Watch {
     const last = this.#leader;
     if (last?.node === (best?.node ?? null) && (best === null || last?.term === best.term)) return;
     const atNs = this.#cluster.clock.nowNs() - this.#startNs;
-    this.#leader = { atNs, node: best?.node ?? null, term: best?.term ?? last?.term ?? 0 };
+    const former = observations.find(({ node }) => node === last?.node && node !== best?.node);
+    this.#leader = {
+      ...{ atNs, node: best?.node ?? null, term: best?.term ?? last?.term ?? 0 },
+      ...(former !== undefined && { former: claimOf(former) }),
+    };
     this.#observe({ type: 'leader', ...this.#leader });
   }
 
@@ -75,6 +79,11 @@ export class Watch {
         : null;
     this.#observe({ type: 'clock', atNs: atNs - this.#startNs, node, wallOffsetMs, rate });
   }
+}
+
+function claimOf({ status }: Observation): NonNullable<LeaderRecord['former']> {
+  const role = status?.role ?? 'unknown';
+  return role === 'leader' ? 'leads' : role === 'unknown' ? 'unknown' : 'follows';
 }
 
 /** How often another node or term took over. `isDuring` selects the times that count. */

@@ -45,7 +45,7 @@ describe('a transfer', () => {
     });
     expect(only.hadEffect).toBe(false);
     expect(only.evidence).toMatch(
-      /^n5 did not become leader by transfer \(no request accepted, \d+ refused: not caught up\)$/,
+      /^n5 was not seen to become leader by transfer \(no request accepted, \d+ refused: not caught up\)$/,
     );
     expect(notes[0]).toBe('start: tried to transfer leadership from n3 to n5');
   });
@@ -58,7 +58,7 @@ describe('a transfer', () => {
     );
     expect(only).toMatchObject({ hadEffect: false, leaderChanged: true });
     expect(only.evidence).toMatch(
-      /^n5 did not become leader by transfer \(\d+ requests? accepted\)$/,
+      /^n5 was not seen to become leader by transfer \(\d+ requests? accepted\)$/,
     );
   });
 
@@ -86,7 +86,9 @@ describe('a change of membership', () => {
     async (orders) => {
       const { only, notes } = await run([{ ...at(500, 1000), ...membership(2) }], { orders });
       expect(only.hadEffect).toBe(false);
-      expect(only.evidence).toMatch(/^n2 not removed in time \((no|\d+) requests? accepted/);
+      expect(only.evidence).toMatch(
+        /^n2 not seen to be removed in time \((no|\d+) requests? accepted/,
+      );
       expect(notes).toEqual(['start: tried to remove n2', 'end: tried to remove n2']);
     },
   );
@@ -101,7 +103,9 @@ describe('a change of membership', () => {
           .then(() => cluster.orderAnyway(3, { type: 'remove', node: 2 })),
     );
     expect(only.hadEffect).toBe(true);
-    expect(only.evidence).toMatch(/^n2 removed as of log entry \d+ .*not re-added in time/);
+    expect(only.evidence).toMatch(
+      /^n2 removed as of log entry \d+ .*not seen to be re-added in time/,
+    );
   });
 
   test('had no effect if nobody led before and none of its orders was accepted', async () => {
@@ -113,7 +117,7 @@ describe('a change of membership', () => {
     });
     expect(only.hadEffect).toBe(false);
     expect(only.evidence).toMatch(
-      /^no leader before the fault, so the members were unknown \(by another request\)$/,
+      /^no leader was seen before the fault, so the members were unknown \(by another request\)$/,
     );
   });
 

@@ -13,7 +13,10 @@ describe('a crash', () => {
     const { cluster, only } = await runFaults([{ ...at(500, 1000), ...crash(2) }], {
       flaws: { dead: true },
     });
-    expect(only).toMatchObject({ hadEffect: false, evidence: 'n2 did not restart in time' });
+    expect(only).toMatchObject({
+      hadEffect: false,
+      evidence: 'n2 did not report a restart in time',
+    });
     expect(only.endNs).toBe(1500e6);
     expect(cluster.nowMs).toBeGreaterThanOrEqual(11_500);
   });

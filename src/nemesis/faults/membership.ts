@@ -49,7 +49,7 @@ function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
       if (back === null) return `removed ${name}`;
       return back.isDone
         ? `removed and later re-added ${name}`
-        : `removed ${name}, not re-added in time`;
+        : `removed ${name}, not seen to be re-added in time`;
     },
     nodes,
     // A leader that is removed steps down (§6).
@@ -87,17 +87,17 @@ function membershipEffect(
   if (before.leader === null && out?.wasAccepted !== true) {
     return {
       hadEffect: false,
-      evidence: `no leader before the fault, so the members were unknown (${out})`,
+      evidence: `no leader was seen before the fault, so the members were unknown (${out})`,
     };
   }
   const late = during.map(stableConfiguration).find((each) => each && areOut(nodes, each));
   const shownBy = out?.shownBy ?? (late ? evidenceOf(late) : null);
   if (shownBy === null)
-    return { hadEffect: false, evidence: `${names} not removed in time (${out})` };
+    return { hadEffect: false, evidence: `${names} not seen to be removed in time (${out})` };
   const left = `${names} removed as of ${shownBy} (${out})`;
   const returned = back?.isDone
     ? `re-added as of ${back.shownBy} (${back})`
-    : `not re-added in time (${back})`;
+    : `not seen to be re-added in time (${back})`;
   return { hadEffect: true, evidence: `${left}, ${returned}` };
 }
 

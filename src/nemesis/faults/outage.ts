@@ -59,7 +59,7 @@ function outageEffect(
   const missing = running.filter((node) => !restarted.includes(node) && !unknown.includes(node));
   const phrases = [
     { nodes: restarted, phrase: 'went down and started again' },
-    { nodes: missing, phrase: 'did not restart in time' },
+    { nodes: missing, phrase: 'did not report a restart in time' },
     { nodes: unknown, phrase: 'did not answer before the fault' },
   ].filter(({ nodes }) => nodes.length > 0);
   const isMeasured = missing.length > 0 || unknown.length === 0;

@@ -73,7 +73,10 @@ function plan(fault: TransferFault, { snapshot }: Scene, changes: Changes): Plan
     effect: () =>
       done?.isDone === true
         ? { hadEffect: true, evidence: `${name} became leader (${done})` }
-        : { hadEffect: false, evidence: `${name} did not become leader by transfer (${done})` },
+        : {
+            hadEffect: false,
+            evidence: `${name} was not seen to become leader by transfer (${done})`,
+          },
   };
 }
 

@@ -203,7 +203,7 @@ describe('the steps of a scenario', () => {
     const [isolated, idle] = [await run(steps), await run(steps, {}, { reports: withoutTraffic })];
     expect(isolated.rounds[0]?.problem).toBeNull();
     expect(idle.rounds[0]?.problem).toBe(
-      "step 2: 'partition' had no effect: no messages were sent",
+      "step 2: 'partition' had no effect: no messages were counted",
     );
   });
 
@@ -224,7 +224,7 @@ describe('the steps of a scenario', () => {
     const transfer = await run([{ action: fault({ kind: 'transfer', order: [1] }) }], {}, flaws);
     expect(removal.rounds[0]?.problem).toBeNull();
     expect(transfer.rounds[0]?.problem).toMatch(
-      /^step 1: 'transfer' had no effect: n1 did not become/,
+      /^step 1: 'transfer' had no effect: n1 was not seen to become/,
     );
   });
 

@@ -72,6 +72,8 @@ export interface LeaderRecord {
   readonly node: number | null;
   /** Null in a verdict on a store that reports no terms. There, splitbrain only counts the leaders. */
   readonly term: number | null;
+  /** What the leader before this one said at this moment, if there was one. `unknown`: it could not be asked. */
+  readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
 export interface ClockRecord {

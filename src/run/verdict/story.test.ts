@@ -3,8 +3,10 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { planRun } from '../plan/plan.ts';
+import type { LeaderRecord } from '../records/results.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { usualRun } from '../testing/usual-run.ts';
+import { Watch } from '../watch.ts';
 import { acknowledgedAlone, leadersBefore, withAnswers } from './story.ts';
 
 const OPTIONS = usualRun({
@@ -70,7 +72,7 @@ test('a write that was called and acknowledged on the smaller side of a partitio
   const read = { ...write(30, 31, 2)[1], f: 'read', index: 1 } as HistoryEvent;
   const [first, last] = withAnswers([], [read], alone[1]);
   expect(first).toMatchObject({
-    text: 'answers process 22: write 22, although it reaches no majority',
+    text: 'answers process 22: write 22, although it is cut off from a majority',
     isWrong: true,
   });
   expect(last).toMatchObject({ text: 'answers process 30: read 30', isWrong: true });
@@ -82,14 +84,16 @@ test('a story tells messages, disks, and the state of all nodes (seed 1)', async
   const { story = [] } = await simulate(plan);
   const told = (text: RegExp) => story.findLast((line) => text.test(line.text));
   expect(told(/^votes for n/)?.message).toMatch(/^From n\d in term \d: RequestVote, with an empty/);
-  expect(told(/^has entries up to \d+ on disk$/)).toBeDefined();
+  expect(told(/^reports entries up to \d+ as synced$/)).toBeDefined();
   const { node = 0, from = 0, text = '', message, states = {} } = told(/has acknowledged/) ?? {};
   const [committed, , acknowledged] = text.match(/\d+/g) ?? [];
   expect(message).toMatch(
     new RegExp(`^From n${from} in .*: it has entries up to ${acknowledged}$`),
   );
   expect(states[node]?.join('; ')).toMatch(new RegExp(`^leader in .*; committed ${committed},`));
-  const onDisk = /disk: term \d+, log up to (\d+)/.exec(states[from]?.join() ?? '')?.[1];
+  const onDisk = /reported as synced: term \d+, log up to (\d+)/.exec(
+    states[from]?.join() ?? '',
+  )?.[1];
   expect(Number(onDisk)).toBeGreaterThanOrEqual(Number(acknowledged));
 });
 
@@ -102,4 +106,35 @@ test('without traces, the story has the leaders that were seen before the violat
     [2, 3, true],
   ]);
   expect(leadersBefore(leaders)).toEqual([]);
+});
+
+test.each([
+  [{ role: 'follower' }, 'says that it no longer leads'],
+  [{ role: 'leader', term: 1 }, 'still says that it leads'],
+  [{ role: 'unknown' }, 'cannot be asked, and may still believe that it leads'],
+  [null, 'cannot be asked, and may still believe that it leads'],
+])('a former leader with the status %j %s', async (status, text) => {
+  const leads = (term: number) => ({ role: 'leader', term });
+  const looks = [
+    [leads(1), null],
+    [status, leads(2)],
+  ];
+  let nowNs = 0;
+  const stop = { stopped: false };
+  const cluster = {
+    clock: { nowNs: () => (nowNs += 1e9) },
+    observe: async () => {
+      const statuses = looks.shift() ?? [];
+      stop.stopped = looks.length === 0;
+      return statuses.map((one, at) => ({ node: at + 1, status: one, wallOffsetMs: null }));
+    },
+  };
+  const leaders: LeaderRecord[] = [];
+  const watch = new Watch(cluster as never, 0, (one) => one.type === 'leader' && leaders.push(one));
+  await watch.run(stop as never, () => {});
+  expect(leadersBefore(leaders, nowNs).map((line) => `n${line.node} ${line.text}`)).toEqual([
+    'n1 says that it leads',
+    `n1 ${text}`,
+    'n2 says that it leads',
+  ]);
 });

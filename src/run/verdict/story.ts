@@ -73,7 +73,7 @@ export function withAnswers(
     const { type, node, time: atNs = 0 } = answer;
     if (type !== 'ok' || node === undefined) return [];
     const isWrong = answer === alone || answer === answers.at(-1);
-    const text = `${answerText(answer)}${answer === alone ? ', although it reaches no majority' : ''}`;
+    const text = `${answerText(answer)}${answer === alone ? ', although it is cut off from a majority' : ''}`;
     return [{ node, atNs, text, ...(isWrong ? { isWrong } : { isPremise: true }) }];
   });
   return [...traced, ...told].sort((a, b) => a.atNs - b.atNs);
@@ -88,6 +88,14 @@ function answerText({ process, f, key, value, logIndex }: HistoryEvent): string 
 /** How many changes of the leader are told. */
 const LEADERS_MAX = 4;
 
+/** What became of a leader. Silence does not show that it has stepped down. */
+const FORMER = {
+  leads: 'still says that it leads',
+  follows: 'says that it no longer leads',
+  unknown: 'cannot be asked, and may still believe that it leads',
+  unrecorded: 'either says that it no longer leads, or cannot be asked',
+} as const;
+
 /** Who was seen to lead before a violation, for stores whose traces do not tell it. */
 export function leadersBefore(
   leaders: readonly LeaderRecord[],
@@ -96,13 +104,13 @@ export function leadersBefore(
   const changes = leaders
     .filter(({ node, atNs }, at) => atNs <= untilNs && node !== leaders[at - 1]?.node)
     .slice(-LEADERS_MAX);
-  return changes.flatMap(({ node, atNs }, at) => {
+  return changes.flatMap(({ node, atNs, former }, at) => {
     const old = changes[at - 1]?.node ?? null;
     return [
       ...(old === null
         ? []
-        : [{ node: old, atNs, text: 'is no longer seen as the leader', leads: false }]),
-      ...(node === null ? [] : [{ node, atNs, text: 'is seen as the leader', leads: true }]),
+        : [{ node: old, atNs, text: FORMER[former ?? 'unrecorded'], leads: former === 'leads' }]),
+      ...(node === null ? [] : [{ node, atNs, text: 'says that it leads', leads: true }]),
     ];
   });
 }

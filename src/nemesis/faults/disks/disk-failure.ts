@@ -43,10 +43,10 @@ export function planDiskFailure(
 function failureEffect(nodes: readonly NodeId[], seen: FaultSnapshots): Effect {
   const { before, after } = seen;
   const restarted = nodes.filter((node) => after !== null && hasRestarted(node, before, after));
-  if (restarted.length === 0) return affectedEffect(nodes, seen, 'failed, and no node stopped');
+  if (restarted.length === 0) return affectedEffect(nodes, seen, 'failed, and no restart was seen');
   const names = endpointNames(restarted);
   return {
     hadEffect: true,
-    evidence: `${names} stopped, and restarted when the disk worked again`,
+    evidence: `${names} went down and started again`,
   };
 }

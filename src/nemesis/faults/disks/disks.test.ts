@@ -37,7 +37,7 @@ describe.each(['full-disk', 'disk-error'] as const)('a %s', (kind) => {
     const { cluster, only } = await runFaults([{ ...at(500, 1000), kind, ...NODE }], BUSY);
     expect(cluster.calls.slice(1)).toEqual(['disk 2 {}', 'restart 2']);
     expect(only).toMatchObject({ nodes: [2], hadEffect: true });
-    expect(only.evidence).toBe('n2 stopped, and restarted when the disk worked again');
+    expect(only.evidence).toBe('n2 went down and started again');
   });
 
   test('of the leader makes another node lead', async () => {

@@ -16,7 +16,7 @@ export function affectedEffect(
     return { node, calls: Math.max(0, ...seen) - Math.min(...seen, Number.POSITIVE_INFINITY) };
   });
   const hit = counts.filter(({ calls }) => calls > 0);
-  if (hit.length === 0) return { hadEffect: false, evidence: 'the nodes did not use their disks' };
+  if (hit.length === 0) return { hadEffect: false, evidence: 'no disk call was counted' };
   const phrases = hit.map(
     ({ node, calls }) => `${plural(calls, 'disk call')} of ${endpointName(node)}`,
   );

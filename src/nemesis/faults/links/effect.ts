@@ -42,7 +42,7 @@ export function stoppedEffect(
   const lost = hit.reduce((sum, each) => sum + (each.offered ?? 0), 0);
   const outcome = word === 'held' ? 'held back until the fault ended' : 'sent, none arrived';
   const measured =
-    hit.length === 0 ? 'no messages were sent' : `${plural(lost, 'message')} ${outcome}`;
+    hit.length === 0 ? 'no messages were counted' : `${plural(lost, 'message')} ${outcome}`;
   const rest = unknown.length === 0 ? '' : '; some links not measured';
   return { hadEffect: hit.length > 0, evidence: `${measured}${rest}` };
 }

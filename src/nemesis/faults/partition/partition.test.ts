@@ -49,7 +49,7 @@ describe('a partition', () => {
     // Followers send each other nothing.
     const followers = { kind: 'partition', from: { node: 1 }, to: { node: 2 } } as const;
     const { only } = await runFaults([{ ...at(500, 1000), ...followers }]);
-    expect(only).toMatchObject({ hadEffect: false, evidence: 'no messages were sent' });
+    expect(only).toMatchObject({ hadEffect: false, evidence: 'no messages were counted' });
   });
 
   test('of the leader makes another node lead', async () => {
@@ -77,7 +77,7 @@ describe('a partition', () => {
       leaderChangeRequired: true,
       leaderChanged: false,
     });
-    expect(only.evidence).toContain('not counted, because no other node took over');
+    expect(only.evidence).toContain('not counted, because no other node was seen to take over');
   });
 
   test('of the leader needs no new leader if it is short', async () => {
@@ -148,7 +148,7 @@ describe('a partition', () => {
     const silent = await runFaults([fault], { flaws: { clientMs: [0, 450] } });
     const [, n2] = await silent.cluster.observe();
     expect(n2?.offeredByClients.c1).toBeGreaterThan(10);
-    expect(silent.only).toMatchObject({ hadEffect: false, evidence: 'no messages were sent' });
+    expect(silent.only).toMatchObject({ hadEffect: false, evidence: 'no messages were counted' });
     const busy = await runFaults([fault], { flaws: { clientMs: FROM_THE_CUT } });
     expect(busy.only).toMatchObject({ hadEffect: true });
     expect(busy.only.evidence).toMatch(/^\d\d+ messages sent, none arrived$/);

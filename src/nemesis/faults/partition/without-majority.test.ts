@@ -26,8 +26,9 @@ test('a smaller side has no majority, and two halves have none', () => {
   ).toEqual([1, 2, 3, 4]);
 });
 
-test('messages in one direction are not enough, but a node that both sides reach is', () => {
-  expect(withoutMajority(oneWay([1], [2, 3, 4]), NODES)).toEqual([1]);
+test('messages in one direction are not enough, but a node that passes them on is', () => {
+  expect(withoutMajority(oneWay([1], [2, 3, 4, 5]), NODES)).toEqual([1]);
+  expect(withoutMajority(between([[1], [2, 3, 4]]), NODES)).toEqual([]);
   expect(
     withoutMajority(
       between([

@@ -200,7 +200,7 @@ describe("Raft's invariants over traces", () => {
     expect(findings).toMatchObject([
       {
         invariant: 'disk not ahead of memory',
-        message: 'node 2 has entry 99 on its disk, but its log ends at entry 1',
+        message: 'node 2 reported entry 99 as synced, but its log ends at entry 1',
         events: [{ ev: 'append' }, { ev: 'durable', index: 99 }],
       },
     ]);

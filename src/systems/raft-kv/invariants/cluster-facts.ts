@@ -157,8 +157,8 @@ export class ClusterFacts {
     };
     const half = findHalfWithoutMajority(configuration, hasEntry);
     if (half === null) return;
-    const disks = `${half.count} of ${half.voters.length} disks`;
-    const message = `node ${line.node} committed entry ${index} when only ${disks} had it`;
+    const voters = `${half.count} of ${half.voters.length} voters`;
+    const message = `node ${line.node} committed entry ${index} when only ${voters} had reported it as synced`;
     const missing = half.voters.filter((node) => !hasEntry(node));
     const evidence = missing.map((node) => this.disks.whyMissing(node, entryTerm, index));
     this.#findings.add('committed on a majority', message, ...evidence, line);

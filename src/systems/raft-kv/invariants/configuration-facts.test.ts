@@ -77,14 +77,14 @@ describe('committed on a majority of the configuration in force', () => {
   });
 
   it.each([
-    { name: 'the old half alone', configuration: JOINT, holders: [1, 2], says: '0 of 3 disks' },
-    { name: 'the new half alone', configuration: JOINT, holders: [4, 5], says: '0 of 3 disks' },
-    { name: 'learners', configuration: LEARNERS, holders: [1, 4, 5], says: '1 of 3 disks' },
+    { name: 'the old half alone', configuration: JOINT, holders: [1, 2], says: '0 of 3 voters' },
+    { name: 'the new half alone', configuration: JOINT, holders: [4, 5], says: '0 of 3 voters' },
+    { name: 'learners', configuration: LEARNERS, holders: [1, 4, 5], says: '1 of 3 voters' },
     {
       name: 'a leader that is not a voter',
       configuration: configurationOf([2, 3]),
       holders: [1, 2],
-      says: '1 of 2 disks',
+      says: '1 of 2 voters',
     },
   ])('is broken by a majority that is only $name', ({ configuration, holders, says }) => {
     const [finding, ...more] = findings(committing(configuration, ...holders));
@@ -100,7 +100,8 @@ describe('election safety in the configuration in force', () => {
     expect(findings({ 1: [vote, lead] })).toMatchObject([
       {
         invariant: 'election safety',
-        message: 'node 1 was elected in term 1 with only 1 of 3 votes (voters: 1, 2, 3)',
+        message:
+          'node 1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 1, 2, 3)',
         events: [{ ev: 'vote', node: 1 }, { ev: 'role' }],
       },
     ]);
@@ -116,7 +117,10 @@ describe('election safety in the configuration in force', () => {
     const candidate: Trace = [[1, append(JOINT)[1]], leadWith(JOINT)];
     expect(findings({ 1: candidate, 2: [vote], 4: [vote], 5: [vote] })).toEqual([]);
     expect(findings({ 1: candidate, 2: [vote], 3: [vote] })).toMatchObject([
-      { message: 'node 1 was elected in term 1 with only 1 of 3 votes (voters: 3, 4, 5)' },
+      {
+        message:
+          'node 1 was elected in term 1 with only 1 of 3 votes in the traces (voters: 3, 4, 5)',
+      },
     ]);
     expect(findings({ 1: candidate, 4: [vote], 5: [vote] })).toHaveLength(1);
   });

@@ -115,7 +115,7 @@ export class ConfigurationFacts {
       });
       if (half === null) continue;
       const share = `${half.count} of ${half.voters.length} votes`;
-      const message = `node ${line.node} was elected in term ${line.term} with only ${share} (voters: ${half.voters.join(', ')})`;
+      const message = `node ${line.node} was elected in term ${line.term} with only ${share} in the traces (voters: ${half.voters.join(', ')})`;
       const given = half.voters.map((voter) => votes?.get(voter) ?? null);
       this.#findings.add('election safety', message, ...given, line);
     }

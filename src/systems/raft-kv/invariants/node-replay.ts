@@ -114,10 +114,10 @@ export class NodeReplay {
     const { durableIndex } = this.#log;
     this.#terms.start(line);
     if (lastIndex < durableIndex) {
-      const message = `node ${node} restarted with a log up to entry ${lastIndex}, but its disk had entry ${durableIndex}`;
+      const message = `node ${node} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
       this.#findings.add('durable entries survive', message, this.#durableLine, line);
     } else if (!this.#log.restart(lastIndex, lastTerm)) {
-      const message = `node ${node} restarted with a log that it never had, up to entry ${lastIndex} of term ${lastTerm}`;
+      const message = `node ${node} restarted with a log that its trace never had, up to entry ${lastIndex} of term ${lastTerm}`;
       this.#findings.add('durable entries survive', message, this.#logLine, line);
     } else {
       this.#checkEntryTerm(lastTerm, 'restarted with', line);
@@ -187,7 +187,7 @@ export class NodeReplay {
 
   #durable(line: TraceLine & { readonly ev: 'durable' }): void {
     if (line.index > this.#log.lastIndex) {
-      const message = `node ${line.node} has entry ${line.index} on its disk, but its log ends at entry ${this.#log.lastIndex}`;
+      const message = `node ${line.node} reported entry ${line.index} as synced, but its log ends at entry ${this.#log.lastIndex}`;
       this.#findings.add('disk not ahead of memory', message, this.#logLine, line);
     }
     this.#addSyncedEntries(this.#log.durableIndex, line.index, line);

@@ -80,7 +80,7 @@ export class NodeTerms {
   /** The disk never has a later term than the node itself. */
   durable(term: number, line: TraceLine): void {
     if (term > line.term) {
-      const message = `node ${line.node} has term ${term} on its disk but is still in term ${line.term}`;
+      const message = `node ${line.node} reported term ${term} as synced but is still in term ${line.term}`;
       this.#findings.add('disk not ahead of memory', message, line);
     }
     if (term <= this.#durableTerm) return;

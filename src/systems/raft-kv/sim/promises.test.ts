@@ -36,7 +36,9 @@ function reported(...steps: readonly ((promises: Promises) => void)[]): readonly
 it('notices an acknowledgement of entries that are not on disk', () => {
   const early = (promises: Promises) => promises.sent(2, 1, acknowledged(3));
   const later = (promises: Promises) => promises.traced(2, durable(3));
-  expect(reported(early, later)).toEqual(['acknowledged entry 3, but its disk had only entry 2']);
+  expect(reported(early, later)).toEqual([
+    'acknowledged entry 3, but had reported only entry 2 as synced',
+  ]);
   expect(reported(later, early, later)).toEqual([]);
 });
 
@@ -46,7 +48,9 @@ it('notices the highest of several acknowledgements at one moment', () => {
     promises.sent(2, 1, acknowledged(3));
   };
   const later = (promises: Promises) => promises.traced(2, durable(3));
-  expect(reported(both, later)).toEqual(['acknowledged entry 4, but its disk had only entry 2']);
+  expect(reported(both, later)).toEqual([
+    'acknowledged entry 4, but had reported only entry 2 as synced',
+  ]);
 });
 
 it('accepts an acknowledgement at the moment of the sync', () => {
@@ -73,7 +77,7 @@ it('notices an acknowledgement of a snapshot that is not on disk', () => {
   const part = (promises: Promises) => promises.sent(2, 1, { ...reply, isInstalled: false });
   const sync = (promises: Promises) => promises.traced(2, durable(2));
   expect(reported(install, answer, sync)).toEqual([
-    'acknowledged entry 2, but its disk had only entry 1',
+    'acknowledged entry 2, but had reported only entry 1 as synced',
   ]);
   expect(reported(install, part, sync, answer, sync)).toEqual([]);
 });

@@ -78,7 +78,7 @@ export class Promises {
     if (!isOver && doubtful.index > durableIndex) return;
     node.doubtful = null;
     if (doubtful.index <= durableIndex) return;
-    const message = `acknowledged entry ${doubtful.index}, but its disk had only entry ${durableIndex}`;
+    const message = `acknowledged entry ${doubtful.index}, but had reported only entry ${durableIndex} as synced`;
     this.#report(id, node, 'acknowledged entries are on disk', message);
   }
 

@@ -23,9 +23,10 @@ const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine)
   'when the node had already voted in that term': ({ votedFor, term }, line) =>
     (line.ev === 'start' || line.ev === 'vote') && votedFor !== null && term === line.term,
   'while committed entries were not applied yet': (state) => state.appliedIndex < state.commitIndex,
-  'while entries were not on the node’s disk yet': ({ log }) => log.durableIndex < log.lastIndex,
+  'while entries were not reported as synced yet': ({ log }) => log.durableIndex < log.lastIndex,
   'during a change of members': ({ isJoint }) => isJoint,
-  'after a torn write': (_, line) => line.ev === 'start' && line.repairedBytes > 0,
+  'after the node had cut off a torn tail': (_, line) =>
+    line.ev === 'start' && line.repairedBytes > 0,
   'after the node had taken a snapshot': ({ sinceStart }) => 'snapshot' in sinceStart,
   'after the node had taken two snapshots': ({ sinceStart }) => (sinceStart.snapshot ?? 0) >= 2,
   'after the node had received a snapshot': ({ sinceStart }) => 'install' in sinceStart,

@@ -78,7 +78,7 @@ export class NodeState {
     return [
       `${this.role} in term ${this.term}${vote}`,
       index === 0 ? 'log: empty' : `log: ${start}up to ${index} (term ${term})`,
-      `disk: term ${this.#durableTerm}, log up to ${this.log.durableIndex}`,
+      `reported as synced: term ${this.#durableTerm}, log up to ${this.log.durableIndex}`,
       `committed ${this.commitIndex}, applied ${this.appliedIndex}`,
     ];
   }

@@ -56,7 +56,7 @@ const RULES: Readonly<Partial<Record<InvariantName, Advice>>> = {
   },
   'committed entries never change': {
     rule: 'Once an entry is committed, every server has it at this index (Figure 3).',
-    look: 'Which of the two was committed without a majority, or by a leader that lacked the other one?',
+    look: 'Was one of the two committed without a majority, or by a leader that lacked the other one?',
   },
   'committed on a majority': {
     rule: 'An entry is committed when a majority has it on disk (§5.3).',
@@ -72,7 +72,7 @@ const RULES: Readonly<Partial<Record<InvariantName, Advice>>> = {
   },
   'durable entries survive': {
     rule: 'What is on a disk is still there after a restart (Figure 2).',
-    look: 'Are the file and its folder synced? What becomes of a record that was written only in part?',
+    look: 'Does the node report a sync before it has finished? Are the file and its folder synced? What becomes of a record that was written only in part?',
   },
   'disk not ahead of memory': {
     rule: 'The log on disk has no entries that the server has removed (§5.3).',
@@ -92,7 +92,7 @@ const RULES: Readonly<Partial<Record<InvariantName, Advice>>> = {
   },
   'overlapping majorities': {
     rule: 'During a change, decisions take a majority of the old voters and one of the new ones (§6).',
-    look: 'Which of the two decided alone?',
+    look: 'Did one of the two decide alone?',
   },
   'snapshot label equals state': {
     rule: 'A snapshot is labelled with the last entry that its state includes (§7).',

@@ -20,8 +20,8 @@ export function textOf(line: TraceLine, isNeeded: boolean): string | null {
       return `removes its entries from ${line.from} on`;
     case 'durable':
       return isNeeded
-        ? `has term ${line.durableTerm} and entries up to ${line.index} on disk`
-        : `has entries up to ${line.index} on disk`;
+        ? `reports term ${line.durableTerm} and entries up to ${line.index} as synced`
+        : `reports entries up to ${line.index} as synced`;
     case 'commit':
       return line.cause?.type === 'appendReply'
         ? `commits up to entry ${line.index}, after n${line.cause.from} has acknowledged ${line.cause.index}`
