@@ -2,9 +2,13 @@ import { expect, test } from 'vitest';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { adviceFor } from './wrong-answers.ts';
 
-/** The advice if the operations with these numbers contradict each other. */
+/** The advice if the operations with these numbers contradict each other. `@2` after a line is the node that answered. */
 function adviceOn(text: string, ...calls: readonly number[]): string {
-  const history = historyOf(text);
+  const nodes = text.split('\n').map((line) => /@(\d)/.exec(line)?.[1]);
+  const history = historyOf(text.replaceAll(/@\d/g, '')).map((event) => {
+    const node = nodes[Number(event.process)];
+    return node === undefined ? event : { ...event, node: Number(node) };
+  });
   const invoked = history.filter(({ type }) => type === 'invoke');
   const answers = calls.map((call) => {
     const { process } = invoked[call] ?? {};
@@ -17,23 +21,51 @@ function adviceOn(text: string, ...calls: readonly number[]): string {
 
 const STALE = '0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1';
 
-test('a value that is read again later was not lost', () => {
-  expect(adviceOn(`${STALE} \n 3 7 8 read 2`, 0, 1, 2)).toMatch(
-    /^2 was not lost: process 3 read it at 0.008 s. So this answer came from an old copy. How/,
+test('a value that is read again later points at an old copy', () => {
+  expect(adviceOn(`${STALE} \n 3 7 8 read 2 @3`, 0, 1, 2)).toMatch(
+    /^Process 3 read 2 from n3 later, at 0.008 s. So the wrong answer probably came from an old copy. How/,
   );
   expect(
     adviceOn('0 1 2 append 7 \n 1 3 4 get [] \n 2 5 6 append 8 \n 3 7 8 get [7,8]', 0, 1),
-  ).toMatch(/^7 was not lost/);
+  ).toMatch(/^Process 3 read 7 later/);
 });
 
-test('a value that the next read lacks, too, was lost', () => {
-  expect(adviceOn(`${STALE} \n 3 7 8 read 1`, 0, 1, 2)).toMatch(/^2 was lost: the next read/);
+/** n2 acknowledges 2. These nodes then answer two reads without it. */
+const lackingOn = (first: number, second: number) =>
+  adviceOn(
+    `0 1 2 write 1 @1 \n 1 3 4 write 2 @2 \n 2 5 6 read 1 @${first} \n 3 7 8 read 1 @${second}`,
+    0,
+    1,
+    2,
+  );
+
+test('two old answers of a deposed leader do not show that a write was lost', () => {
+  expect(lackingOn(1, 1)).toMatch(
+    /^A later read lacked 2, too. All answers without it came from n1, and n2 had acknowledged it. So n1 may only have had an old copy./,
+  );
 });
 
-test('a value that was overwritten first may be either', () => {
-  const either = /^Nobody read the key again before the next write, so 2 may be lost, or/;
-  expect(adviceOn(`${STALE} \n 3 7 8 write 3 \n 4 9 10 read 3`, 0, 1, 2)).toMatch(either);
-  expect(adviceOn(STALE, 0, 1, 2)).toMatch(/^Nobody read the key again/);
+test('a write was probably lost only if the node that acknowledged it lacks it', () => {
+  expect(lackingOn(1, 2)).toContain(
+    'came from n1, n2, and n2 itself had acknowledged it. So 2 was probably lost.',
+  );
+  expect(lackingOn(1, 3)).toContain(
+    'came from n1, n3. So 2 may be lost, or these answers may have',
+  );
+  expect(adviceOn(`${STALE} \n 3 7 8 read 1`, 0, 1, 2)).toContain(
+    'does not say which nodes answered. So 2 may be lost, or',
+  );
+});
+
+test.each([
+  ['nothing follows', ''],
+  ['it is overwritten first', '3 7 8 write 3 \n 4 9 10 read 3'],
+  ['a read sees a write that is still running', '3 7 12 write 3 \n 4 9 10 read 3'],
+  ['the same value is written again', '3 7 8 write 2 \n 4 9 10 read 2'],
+])('later reads show nothing of a write if %s', (_, later) => {
+  expect(adviceOn(`${STALE} \n ${later}`, 0, 1, 2)).toMatch(
+    /^No later read shows what became of this write. So 2 may be lost, or/,
+  );
 });
 
 test('a command that succeeds although another one took its place happened twice', () => {

@@ -3,12 +3,13 @@ import { isList, sameJson } from '../../checker/history/json.ts';
 import { valueText } from '../../checker/history/text.ts';
 import type { HistoryEvent } from '../../checker/index.ts';
 import type { Advice } from '../base/advice.ts';
+import { nodeName } from '../base/network.ts';
 
 const READ_RULE = 'An answer includes every write that was acknowledged before the question.';
 const OLD_COPY =
   'How does a node make sure that it still leads, and has applied everything, before it answers (Raft §8)?';
 const LOST_WRITE =
-  'Did a majority have it on disk when it was acknowledged? How could a node without it become the leader (Raft §5.3, §5.4)?';
+  'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader (Raft §5.3, §5.4)?';
 const TWICE: Advice = {
   rule: 'Every command takes effect at one moment, and only once (Raft §8).',
   look: 'Did two nodes lead at the same time? Was a request applied again because the client had repeated it?',
@@ -17,7 +18,7 @@ const TWICE: Advice = {
 /** For a write that was acknowledged by a node that reached no majority. */
 export const ACKNOWLEDGED_ALONE: Advice = {
   rule: 'A write is acknowledged only when a majority has it on disk (Raft §5.3).',
-  look: 'A node acknowledged a write while it reached no majority. What does it wait for before it answers?',
+  look: 'A node acknowledged a write while a partition cut it off from a majority. What does it wait for before it answers?',
 };
 
 /** For answers that contradict the order of the log, although their values may be right. */
@@ -27,7 +28,7 @@ export function adviceOnOrder({ f }: HistoryEvent, reads: readonly string[]): Ad
 
 /**
  * What wrong answers to clients point at: an old copy, a lost write, or something that happened twice. It needs only the
- * history, so it works for every store.
+ * history, so it works for every store. A history shows answers, not what nodes hold: so every cause is worded as a guess.
  *
  * @param answers those that contradict each other. The last one is wrong
  * @param reads the operations that change nothing
@@ -36,7 +37,7 @@ export function adviceFor(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
   reads: readonly string[],
-  momentOf: (ns: number) => string = (ns) => `${(ns / 1e9).toFixed(3)} s`,
+  wording: Wording = {},
 ): Advice | null {
   const wrong = answers.at(-1);
   if (wrong === undefined) return null;
@@ -47,32 +48,97 @@ export function adviceFor(
   if (missing === undefined) return null;
   return {
     rule: READ_RULE,
-    look: whereIs(writtenBy(missing), { history, wrong, reads, momentOf }),
+    look: whereIs(missing, { history, wrong, reads, ...wording }),
   };
 }
 
-interface Search {
+interface Wording {
+  /** Default: seconds. */
+  readonly momentOf?: (ns: number) => string;
+  readonly nodeNames?: readonly string[] | undefined;
+}
+
+interface Search extends Wording {
   readonly history: readonly HistoryEvent[];
   readonly wrong: HistoryEvent;
   readonly reads: readonly string[];
-  readonly momentOf: (ns: number) => string;
 }
 
-/** Whether a value that a read lacked was seen later. */
-function whereIs(value: Json, { history, wrong, reads, momentOf }: Search): string {
+/** What later answers show of a write that a read lacked, and who gave them. */
+function whereIs(write: HistoryEvent, search: Search): string {
+  const {
+    history,
+    wrong,
+    reads,
+    nodeNames,
+    momentOf = (ns) => `${(ns / 1e9).toFixed(3)} s`,
+  } = search;
+  const value = writtenBy(write);
   const what = valueText(value);
+  const isRead = ({ f }: HistoryEvent) => reads.includes(f);
   const later = history.filter(
     ({ type, key, time = 0 }) => type !== 'invoke' && key === wrong.key && time > (wrong.time ?? 0),
   );
-  const again = later.find((answer) => reads.includes(answer.f) && hasValue(answer, value));
-  if (again !== undefined) {
-    const when = momentOf(again.time ?? 0);
-    return `${what} was not lost: process ${again.process} read it at ${when}. So this answer came from an old copy. ${OLD_COPY}`;
+  const again = later.find((answer) => isRead(answer) && hasValue(answer, value));
+  if (again !== undefined && !isWrittenAgain(write, search)) {
+    const from = again.node === undefined ? '' : ` from ${nodeName(again.node, nodeNames)}`;
+    return `Process ${again.process} read ${what}${from} later, at ${momentOf(again.time ?? 0)}. So the wrong answer probably came from an old copy. ${OLD_COPY}`;
   }
-  const next = later.find(({ type, f }) => type === 'ok' || !reads.includes(f));
-  return next !== undefined && reads.includes(next.f)
-    ? `${what} was lost: the next read did not have it either. ${LOST_WRITE}`
-    : `Nobody read the key again before the next write, so ${what} may be lost, or this answer came from an old copy. ${LOST_WRITE} ${OLD_COPY}`;
+  const lacking = untilReplaced(later, reads).filter(
+    // A read of yet another value may have seen a write that replaced this one.
+    (one) =>
+      isRead(one) && one.type === 'ok' && (isList(one.value) || hasValue(one, wrong.value ?? null)),
+  );
+  if (again !== undefined || lacking.length === 0) {
+    return `No later read shows what became of this write. So ${what} may be lost, or the wrong answer may have come from an old copy. ${LOST_WRITE} ${OLD_COPY}`;
+  }
+  const next = lacking.length === 1 ? 'A later read' : `${lacking.length} later reads`;
+  return `${next} lacked ${what}, too. ${guessFromNodes(write, [wrong, ...lacking], nodeNames)}`;
+}
+
+/** One node that lags behind, or believes that it still leads, can give any number of old answers. */
+function guessFromNodes(
+  write: HistoryEvent,
+  lacking: readonly HistoryEvent[],
+  nodeNames: readonly string[] | undefined,
+): string {
+  const what = valueText(writtenBy(write));
+  const either = `may be lost, or these answers may have come from old copies. ${LOST_WRITE} ${OLD_COPY}`;
+  const nodes = [...new Set(lacking.flatMap(({ node }) => node ?? []))];
+  if (lacking.some(({ node }) => node === undefined)) {
+    return `The history does not say which nodes answered. So ${what} ${either}`;
+  }
+  const names = nodes.map((node) => nodeName(node, nodeNames)).join(', ');
+  if (write.node !== undefined && nodes.includes(write.node)) {
+    const writer = nodeName(write.node, nodeNames);
+    return `The answers without it came from ${names}, and ${writer} itself had acknowledged it. So ${what} was probably lost. ${LOST_WRITE}`;
+  }
+  if (nodes.length > 1) return `The answers without it came from ${names}. So ${what} ${either}`;
+  const writer =
+    write.node === undefined ? '' : `, and ${nodeName(write.node, nodeNames)} had acknowledged it`;
+  return `All answers without it came from ${names}${writer}. So ${names} may only have had an old copy. ${OLD_COPY} If ${names} was the leader by then: ${LOST_WRITE}`;
+}
+
+/** Whether another operation wrote the same value, so that a read of it shows nothing about this write. */
+function isWrittenAgain(write: HistoryEvent, { history, reads }: Search): boolean {
+  return history.some(
+    (one) =>
+      (one.type === 'ok' || one.type === 'info') &&
+      one.key === write.key &&
+      one.index !== write.index &&
+      !reads.includes(one.f) &&
+      sameJson(writtenBy(one), writtenBy(write)),
+  );
+}
+
+/** The answers before the next one to an operation that may have replaced the value. */
+function untilReplaced(
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): readonly HistoryEvent[] {
+  const keeps = [...reads, 'append', 'add'];
+  const end = answers.findIndex(({ type, f }) => type !== 'fail' && !keeps.includes(f));
+  return end < 0 ? answers : answers.slice(0, end);
 }
 
 /** The value that an operation writes, appends or adds. */

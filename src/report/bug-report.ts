@@ -46,5 +46,5 @@ function storyText(
     const mark = isWrong === true ? '   <- must not happen' : '';
     return `    ${moment(atNs).padStart(10)}  ${nodeName(node, nodeNames)} ${text}${mark}`;
   });
-  return ['How it came about:', ...lines];
+  return ['What happened before:', ...lines];
 }

@@ -25,7 +25,7 @@ export function adviceOn(
   const answerTo = (one: ReportedOperation) => answers.filter(({ index }) => index === one.index);
   const contradicting = [...others.map(({ operation }) => operation), wrong].flatMap(answerTo);
   const at = (ns: number) => moment(ns, areEvents);
-  return adviceFor(answers, contradicting, READS, at) ?? undefined;
+  return adviceFor(answers, contradicting, READS, { momentOf: at }) ?? undefined;
 }
 
 function answerOf(operation: ReportedOperation): HistoryEvent {

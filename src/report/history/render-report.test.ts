@@ -19,7 +19,7 @@ test('the page of a history says what went wrong, and what that points at', () =
   expectSelfContained(html);
   expect(textsOf(html, 'title')).toEqual(['violation: a &lt;b>.jsonl · splitbrain']);
   expect(textsOf(html, 'h1')[0]).toMatch(/^Process 2 read 1 from x \(called at 0.005 s/);
-  expect(html).toContain('2 was not lost: process 3 read it at 0.008 s.');
+  expect(html).toContain('Process 3 read 2 later, at 0.008 s. So the wrong answer probably came');
   expect(html).toContain('contradict each other');
   expect(html).toContain('1 other record skipped');
   expect(dataOf(html).violation).toMatchObject({ operation: 2, conflicting: [0, 1] });
@@ -42,7 +42,7 @@ test('the timeline offers to choose a key only if there are keys', () => {
 test('without times, the page names events', () => {
   const history = STALE.map(({ time, ...event }) => event);
   const html = pageOf(history);
-  expect(html).toContain('process 3 read it at event 7');
+  expect(html).toContain('Process 3 read 2 later, at event 7');
   expect(textsOf(html, 'td')).toContain('event 4');
   expect(dataOf(html)).toMatchObject({ areEvents: true });
 });

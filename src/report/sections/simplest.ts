@@ -36,16 +36,18 @@ export function simplestRun(simplest: SimplestRun, nodeNames: readonly string[] 
   ]);
 }
 
-/** How many faults it takes, and how many did not matter. */
+/** How many faults it takes, and how many are not needed. */
 export function needText({ faults, isMinimal, repeated }: SimplestRun, done: number): string {
   const others = faults.before - faults.left;
   const rest =
-    others <= 0 ? '' : ` ${countNoun(others, 'other fault')} of the original run did not matter.`;
+    others <= 0
+      ? ''
+      : ` ${countNoun(others, 'other fault')} of the original run ${others === 1 ? 'is' : 'are'} not needed for that.`;
   const often =
     repeated === undefined ? '' : `, in ${repeated.failed} of ${repeated.runs} repetitions`;
   if (done === 0) return `It needs no fault${often}.${rest.replace(' other', '')}`;
   const enough = `${countNoun(done, 'fault')} ${done === 1 ? 'is' : 'are'} enough${often}`;
   if (repeated !== undefined) return `${enough}.${rest}`;
   if (!isMinimal) return `${enough}. Fewer may be: the search was stopped.${rest}`;
-  return `${enough}, and without ${done === 1 ? 'it' : 'any of them'} nothing went wrong.${rest}`;
+  return `${enough}, and without ${done === 1 ? 'it' : 'any of them'} this failure did not happen.${rest}`;
 }

@@ -40,7 +40,9 @@ test('names the last fault if none was active', () => {
 });
 
 test('says if there was no leader, and nothing if leaders were not observed', () => {
-  expect(situationAt(11.5e9).Leader).toBe('none was seen from 11.400 s until n1 led at 11.900 s');
+  expect(situationAt(11.5e9).Leader).toBe(
+    'none was seen from 11.400 s until n1 said that it led at 11.900 s',
+  );
   expect(situationAt(11.5e9, { leaders: [] })).not.toHaveProperty('Last known leader');
 });
 
@@ -53,10 +55,10 @@ test('names a write that the answering node had not applied yet', () => {
     const violation = { operation: read, related, fromNs: 0, toNs: 3e9 };
     return Object.fromEntries(situationFacts(verdict, violation));
   };
-  expect(replacedBy(350)['How it happened']).toBe(
-    'n1 had applied the log only up to entry 349, but write 343 is log entry 350',
+  expect(replacedBy(350)['Probable cause']).toBe(
+    'n1 answered as of log entry 349, but write 343 is log entry 350',
   );
-  expect(replacedBy(349)).not.toHaveProperty('How it happened');
+  expect(replacedBy(349)).not.toHaveProperty('Probable cause');
 });
 
 test('is unknown without a time', () => {

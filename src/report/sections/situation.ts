@@ -82,7 +82,9 @@ function leaderFacts({ leaders }: VerdictFile, { toNs }: Span, nameOf: NameOf): 
   if (last.node === null) {
     const next = leaders.find(({ atNs, node }) => atNs > toNs && node !== null);
     const until =
-      next === undefined ? '' : ` until ${nameOf(next.node)} led at ${moment(next.atNs)}`;
+      next === undefined
+        ? ''
+        : ` until ${nameOf(next.node)} said that it led at ${moment(next.atNs)}`;
     return [[LEADER, `none was seen from ${moment(last.atNs)}${until}`]];
   }
   return [[LAST_LEADER, `${nameOf(last.node)}${last.term === null ? '' : `, term ${last.term}`}`]];
@@ -98,7 +100,7 @@ function answeredByFacts(violation: Violation | null, nameOf: NameOf): Fact[] {
   return [['Answered by', `${nameOf(node)}${details.join('')}`]];
 }
 
-/** Names the write that the answering node had not applied yet, if log indices are recorded. */
+/** Names the write that the answer does not include, if log indices are recorded. */
 function missedEntryFacts(violation: Violation | null, nameOf: NameOf): Fact[] {
   if (violation === null || violation.operation.logIndex === null) return [];
   const { node, logIndex } = violation.operation;
@@ -106,10 +108,7 @@ function missedEntryFacts(violation: Violation | null, nameOf: NameOf): Fact[] {
     if (relation !== 'replacer' || write.logIndex === null || write.logIndex <= logIndex) continue;
     const missed = `${operationText(write)} is log entry ${write.logIndex}`;
     return [
-      [
-        'How it happened',
-        `${nameOf(node)} had applied the log only up to entry ${logIndex}, but ${missed}`,
-      ],
+      ['Probable cause', `${nameOf(node)} answered as of log entry ${logIndex}, but ${missed}`],
     ];
   }
   return [];

@@ -14,7 +14,7 @@ test('a violation that was shrunk says what it takes, instead of which faults we
   };
   const html = renderRun({ ...input, simplest });
   expect(html).toContain(
-    'It has 3 nodes. 1 fault is enough, and without it nothing went wrong. 8 other faults of the',
+    'It has 3 nodes. 1 fault is enough, and without it this failure did not happen. 8 other faults of the',
   );
   expect(html).toContain('href="shrunk/a run/report.html"');
   expect(html).toContain('<code>npx splitbrain run --scenario s.json</code>');

@@ -59,17 +59,18 @@ export function storyTable(
   });
   const head = ['Time', ...nodes.map(nameOf)].map((name) => h('th', { scope: 'col' }, name));
   return h('div', { class: 'story' }, [
-    h('p', { class: 'table-title' }, 'How it came about'),
+    h('p', { class: 'table-title' }, 'What happened before'),
     h(
       'div',
-      { class: 'table-scroll', tabIndex: 0, role: 'region', 'aria-label': 'How it came about' },
+      { class: 'table-scroll', tabIndex: 0, role: 'region', 'aria-label': 'What happened before' },
       h('table', null, [h('thead', null, h('tr', null, head)), h('tbody', null, body)]),
     ),
     h('p', { class: 'note' }, [
-      story.some(({ leads }) => leads === true) && 'A lane is blue while its node leads. ',
+      story.some(({ leads }) => leads === true) &&
+        'A lane is blue while its node says that it leads. ',
       rows.some(({ stopped }) => stopped.length > 0) && 'Stripes: a fault has stopped the node. ',
       opened !== undefined &&
-        'Click a row to see its messages, and all logs and disks at that moment. ',
+        'Click a row to see its messages, and what each node had reported of its log and disk by then. ',
       isHere && 'The timeline follows the row that you click. ',
       (isHere || opened !== undefined) && 'The arrow keys go on from there. ',
       h('span', { class: 'wrong' }, 'Red'),

@@ -35,12 +35,12 @@ function legend({ violation, violationName, keys, bands }: PageData): Html {
 export function timelineSection({ config }: RunFile, data: PageData): Html {
   const losses =
     config.cluster === 'sim'
-      ? ' Even without faults, some operations time out, because the simulator loses a few packets.'
+      ? ' Even without faults, some operations can time out, because the simulator loses a few packets.'
       : '';
   return timeline(
     data,
     'Each row is a client. After an unknown outcome, it gets a new process number; the row keeps the first one. ' +
-      'Half of the clients read from one fixed node each, and their reads fail while that node is down, cut off or refuses them.' +
+      'Half of the clients read from one fixed node each, and their reads can fail while that node is down, cut off or refuses them.' +
       losses,
   );
 }

@@ -39,10 +39,11 @@ function meaningOf({ verdict, check, reasons }: VerdictFile): string {
   }
   switch (verdict) {
     case 'valid':
-      if (check?.consistency !== undefined) return 'The store kept its promise about transactions.';
+      if (check?.consistency !== undefined)
+        return 'In this run, the store kept its promise about transactions.';
       return check?.guarantee === undefined
-        ? 'The store behaved like a single correct copy of the data.'
-        : 'The nodes did what this workload asks for.';
+        ? 'In this run, the store behaved like a single correct copy of the data.'
+        : 'In this run, the nodes did what this workload asks for.';
     case 'violation':
       if (check?.verdict === 'violation') {
         const who =

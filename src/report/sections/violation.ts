@@ -20,15 +20,18 @@ function relationText(
   violating: ReportedOperation,
 ): string {
   const value = valueText(readValue(violating));
+  const wrote = { ok: 'wrote', info: 'may have written', fail: 'failed to write' }[
+    operation.outcome
+  ];
   switch (relation) {
     case 'violating':
       return `no order of the operations explains this ${violating.f}`;
     case 'writer':
-      return 'wrote the value that was read';
+      return `${wrote} the value that was read`;
     case 'origin':
-      return `wrote ${valueText(writtenValue(operation))}, the value before ${value}`;
+      return `${wrote} ${valueText(writtenValue(operation))}, the value before ${value}`;
     case 'replacer':
-      return `replaced ${value} before this ${violating.f} was called`;
+      return `came after the write of ${value}, and finished before this ${violating.f} was called`;
     case 'before':
       return `finished before this ${violating.f}`;
     case 'concurrent':

@@ -61,7 +61,9 @@ export function conclude(records: RunRecords): VerdictFile {
   const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
   const story = withAnswers(background, contradicting, alone);
   const isOrder = last !== undefined && check?.verdict !== 'violation';
-  const ofClients = isOrder ? adviceOnOrder(last, reads) : adviceFor(history, contradicting, reads);
+  const ofClients = isOrder
+    ? adviceOnOrder(last, reads)
+    : adviceFor(history, contradicting, reads, { nodeNames: config.system.nodeNames });
   const clientAdvice = alone === null ? ofClients : ACKNOWLEDGED_ALONE;
   const advice = traces.advice ?? (isLinearizable ? clientAdvice : null);
   const facts = {
