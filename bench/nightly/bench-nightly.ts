@@ -43,11 +43,14 @@ export async function benchNightly(folder: string, isQuick: boolean): Promise<vo
     `${runs} runs in ${budgetMs / 1000} s; ${share.toFixed(1)} % of the budget in runs`,
     share >= 95,
   );
-  const [first] = readNights(results, system.name);
+  const [first] = readNights(results, { name: system.name, definition: null });
   if (first === undefined) throw new Error('the night left no record');
   for (let number = 2; number <= NIGHTS; number++) copyNight(first, number);
   const startMs = performance.now();
-  const [latest, ...earlier] = readNights(results, system.name).toReversed();
+  const [latest, ...earlier] = readNights(results, {
+    name: system.name,
+    definition: null,
+  }).toReversed();
   if (latest === undefined) throw new Error('there are no nights');
   writeIndex(latest.folder, pageOf([...earlier.reverse(), latest], claims));
   const ms = performance.now() - startMs;

@@ -42,8 +42,9 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
       }),
     ) as never,
   handler: async ({ system: path, results, json, format }) => {
-    const { system, claims, file } = await readStore(path);
-    const nights = readNights(results, system.name);
+    const store = await readStore(path);
+    const { system, claims, file } = store;
+    const nights = readNights(results, store);
     const rows = claims.map((claim) => claimRow(claim, nights, ''));
     const version = nights.at(-1)?.night.version ?? null;
     const shown = { system: system.name, version, claims: rows };

@@ -4,6 +4,7 @@ import { forFile, forReader } from '../base/command-line.ts';
 import { commitOf } from '../base/commit.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { UsageError } from '../base/errors.ts';
+import { fitClaims } from '../nightly/claims/read-claims.ts';
 import { type NightOutcome, runNight } from '../nightly/night.ts';
 import { parseShard } from '../nightly/shards/shard.ts';
 import { bundledSystem } from '../systems/index.ts';
@@ -47,23 +48,26 @@ export const nightlyCommand: CommandModule<object, NightlyArguments> = {
 
 async function runAndShow(args: NightlyArguments): Promise<NightOutcome> {
   const budgetMs = parseDurationMs(args.budget, '--budget');
-  const durationMs = parseDurationMs(args.duration, '--duration');
+  const durationMs = parseDurationMs(args.duration ?? NIGHT_DURATION, '--duration');
   const firstSeed = seedOf(args);
   const shard = args.shard === undefined ? {} : { shard: parseShard(args.shard) };
   const store = await readStore(args.system);
+  const isChosen = args.duration !== undefined;
+  const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
   const view = new NightView(args.quiet || args.json);
   const systems = await placesOf(store, args.docker, (line) => view.say(line));
   const version = await store.system.version(store.system.chooseSettings({}));
   const commit = commitOf(dirname(store.file));
   const interrupt = new Interrupt(() => view.clear());
   const outcome = await runNight({
-    ...{ results: args.results, claims: store.claims, systems, version, commit },
-    definition: isBundled(store) ? null : store.file,
+    ...{ results: args.results, claims, systems, version, commit },
+    definition: store.definition,
     ...{ command: nightCommand(args), budgetMs, durationMs, firstSeed, ...shard },
     stop: interrupt.stop,
     commandOf: (claim, job) => repeatCommand(store, claim, job),
     onCluster: (cluster) => interrupt.watch(cluster),
-    onBegin: ({ folder, night }) => view.begin(folder, night),
+    onBegin: ({ folder, night }) =>
+      view.begin(folder, night, store.definition === null ? 'the bundled store' : store.name),
     onRun: (job, claim, result) => view.show(job, claim, result),
   });
   interrupt.release();
@@ -74,10 +78,6 @@ async function runAndShow(args: NightlyArguments): Promise<NightOutcome> {
   // For shards, this is done when they are merged.
   if (args.shard === undefined) tellGitHub(outcome.page);
   return outcome;
-}
-
-function isBundled({ system }: ClaimedStore): boolean {
-  return system.name === bundledSystem('sim').name;
 }
 
 /** The command that starts a night or continues it. It does not depend on how splitbrain was started. */
@@ -94,7 +94,7 @@ function nightCommand({
     ...['--budget', budget],
     ...(system === undefined ? [] : ['--system', forFile.path(system)]),
     ...(docker === 'auto' ? [] : ['--docker', docker]),
-    ...(duration === NIGHT_DURATION ? [] : ['--duration', duration]),
+    ...(duration === undefined ? [] : ['--duration', duration]),
     ...(seed === undefined ? [] : ['--seed', String(seed)]),
     ...(shard === undefined ? [] : ['--shard', shard]),
     ...(results === RESULTS_OPTION.default ? [] : ['--results', forFile.path(results)]),
@@ -117,7 +117,7 @@ async function placesOf(
     if (docker !== 'never') return [system];
     throw new UsageError('--docker never: this store runs only in containers. Leave it out.');
   }
-  if (docker === 'never' || !isBundled(store)) return [system];
+  if (docker === 'never' || store.definition !== null) return [system];
   const missing = (await checkPrerequisites()).find(({ ok }) => !ok);
   if (missing === undefined) return [system, bundledSystem('docker')];
   const reason = `${missing.name}: ${missing.detail}. To see how to fix it, run: ${forReader.command('doctor')}`;

@@ -1,3 +1,4 @@
+import { findRecoveryProblem } from '../base/recovery-problem.ts';
 import type { StoredNight } from './night-folder.ts';
 import type { FailureLine, Job, NightRecord } from './records.ts';
 
@@ -45,25 +46,33 @@ export function failuresOf(nights: readonly StoredNight[]): readonly Failure[] {
 export function failuresAfter(known: readonly Failure[], stored: StoredNight): readonly Failure[] {
   const linesOf = groupBySeed(stored.failures);
   const failures = new Map<string, Failure>();
+  /** Each seed belongs to one failure of each class. */
+  const assigned = new Set<string>();
+  const assign = (seed: FailedSeed) => {
+    const kind = classOf(seed.line);
+    assigned.add(`${kind} ${seedKey(seed.line)}`);
+    // A run that failed in another way does not show that a violation is fixed.
+    const isTelling = (line: FailureLine) =>
+      kind === 'error' || [kind, null].includes(classOf(line));
+    return withLines(seed, (linesOf.get(seedKey(seed.line)) ?? []).filter(isTelling), stored);
+  };
   for (const failure of known) {
     if (failure.status === 'fixed') continue;
-    const seeds = failure.seeds.map((seed) => {
-      const lines = linesOf.get(seedKey(seed.line)) ?? [];
-      linesOf.delete(seedKey(seed.line));
-      return withLines(seed, lines, stored);
+    failures.set(failureKey(failure), {
+      ...failure,
+      seeds: failure.seeds.map(assign),
+      isNew: false,
     });
-    failures.set(failureKey(failure), { ...failure, seeds, isNew: false });
   }
-  for (const lines of linesOf.values()) {
-    const line = lines.find(hasFailed);
-    if (line === undefined) continue;
+  for (const line of stored.failures) {
+    const kind = classOf(line);
+    if (kind === null || assigned.has(`${kind} ${seedKey(line)}`)) continue;
     const { claim, what } = line;
     const verdict = line.verdict === 'violation' ? 'violation' : 'error';
     const none = { since: stored.night, isNew: true, status: 'certain', seeds: [] } as const;
     const failure = failures.get(failureKey(line)) ?? { claim, what, verdict, ...none };
     const empty = { line, folder: stored.folder, version: '', runs: 0, failed: 0 };
-    const seeds = [...failure.seeds, withLines(empty, lines, stored)];
-    failures.set(failureKey(line), { ...failure, seeds });
+    failures.set(failureKey(line), { ...failure, seeds: [...failure.seeds, assign(empty)] });
   }
   return [...failures.values()].map((failure) => concluded(failure, stored));
 }
@@ -75,7 +84,7 @@ function withLines(
   { folder, night: { version } }: StoredNight,
 ): FailedSeed {
   const { runs, failed } = seed.version === version ? seed : { runs: 0, failed: 0 };
-  const failedLines = lines.filter(hasFailed);
+  const failedLines = lines.filter((line) => classOf(line) === classOf(seed.line));
   const line = failedLines.findLast((one) => one.run !== null) ?? failedLines.at(-1);
   return {
     ...(line === undefined ? seed : { line, folder }),
@@ -91,7 +100,8 @@ function concluded(failure: Failure, { failures: lines }: StoredNight): Failure 
   if (failing.length > 0) {
     return { ...failure, seeds: failing, status: isFlaky ? 'flaky' : 'certain' };
   }
-  const tonight = new Set(lines.map(seedKey));
+  const passed = lines.filter((line) => failure.verdict === 'error' || classOf(line) === null);
+  const tonight = new Set(passed.map(seedKey));
   const isTried = failure.seeds.some(({ line }) => tonight.has(seedKey(line)));
   return { ...failure, status: isTried ? 'fixed' : 'not tried' };
 }
@@ -116,6 +126,8 @@ export function failureKey({ claim, what }: Pick<Failure, 'claim' | 'what'>): st
   return `${claim}: ${what}`;
 }
 
-function hasFailed({ verdict }: FailureLine): boolean {
-  return verdict === 'violation' || verdict === 'error';
+/** What a run says about the store; null if it did not fail. */
+function classOf({ verdict, what }: FailureLine): string | null {
+  if (verdict === 'violation') return findRecoveryProblem(what) ?? 'refutation';
+  return verdict === 'error' ? verdict : null;
 }

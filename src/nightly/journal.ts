@@ -5,7 +5,7 @@ import { seedKey } from './failures.ts';
 import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
 import type { FailureLine, Job, NightRecord, RunResult } from './records.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, withRun } from './tally.ts';
+import { emptyTally, refutesClaim, withRun } from './tally.ts';
 
 /** The records of the current night, in memory and on the disk. What was noted survives a kill. */
 export class Journal {
@@ -46,6 +46,14 @@ export class Journal {
     return tallyIn(this.#night.tallies, claim)?.examples.valid === undefined;
   }
 
+  /** The kinds of failure, and the reasons of inconclusive runs, for which this claim has a report tonight. */
+  reportedKinds(claim: Claim): readonly string[] {
+    const failures = this.#failures.filter((line) => line.claim === claim.name);
+    const { inconclusive = [] } = tallyIn(this.#night.tallies, claim) ?? {};
+    const reported = [...failures, ...inconclusive].filter(({ run }) => run !== null);
+    return [...new Set(reported.map(({ what }) => what))];
+  }
+
   /** Notes what a run showed. A seed that fails, or has failed before, also gets a line of its own. */
   end(
     job: Job,
@@ -55,7 +63,8 @@ export class Journal {
     spent: Pick<NightRecord, 'spentMs' | 'busyMs'>,
   ): void {
     const { verdict, what, sentence } = result;
-    const hasFailed = verdict === 'error' || (verdict === 'violation' && claim.expect !== verdict);
+    const isExpected = claim.expect === 'violation' && refutesClaim(result);
+    const hasFailed = verdict === 'error' || (verdict === 'violation' && !isExpected);
     if (hasFailed || job.why === 'failed before') {
       const { cluster, seed, durationMs } = job;
       const line = {
@@ -78,7 +87,10 @@ export class Journal {
     this.update({
       ...spent,
       running: running.filter((one) => seedKey(one) !== seedKey(job)),
-      tallies: [...tallies.filter((one) => one !== tally), withRun(tally, job.cluster, result)],
+      tallies: [
+        ...tallies.filter((one) => one !== tally),
+        withRun(tally, { ...job, command }, result),
+      ],
     });
   }
 }

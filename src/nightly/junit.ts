@@ -1,11 +1,17 @@
+import { findRecoveryProblem } from '../base/recovery-problem.ts';
+import { describeInconclusive } from '../report/night/inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { type JunitCase, junitXml } from '../run/records/junit-xml.ts';
 
 /**
  * A night as JUnit XML, for CI systems: a case for each claim, and one for the night itself. A claim that
- * lacks evidence is skipped.
+ * lacks evidence is skipped. Outages and failed restarts have a case of their own, and so have inconclusive runs.
  */
-export function junitOf({ system, verdict, sentence, claims, failures }: NightPage): string {
+export function junitOf(page: NightPage): string {
+  const { system, verdict, sentence, claims } = page;
+  const open = page.failures.filter(({ status }) => status !== 'fixed');
+  const ofRecovery = open.filter(({ what }) => findRecoveryProblem(what) !== null);
+  const failures = open.filter((failure) => !ofRecovery.includes(failure));
   const className = `splitbrain.${system}`;
   const claimCases = claims.map((claim): JunitCase => {
     const { name, isViolationExpected } = claim;
@@ -16,10 +22,14 @@ export function junitOf({ system, verdict, sentence, claims, failures }: NightPa
       ...(outcome === undefined ? {} : { outcome }),
     };
   });
+  const recovery = problemOf(ofRecovery);
+  const doubt = describeInconclusive(page);
   const night: JunitCase = { className, name: 'the night' };
   const error = { kind: 'error', type: 'error', message: sentence, details: sentence } as const;
   return junitXml(`splitbrain nightly: ${system}`, [
     ...claimCases,
+    ...(recovery ? [{ className, name: 'recovers from faults', outcome: recovery }] : []),
+    ...(doubt ? [{ className, name: doubt, outcome: 'skipped' as const }] : []),
     verdict === 'error' ? { ...night, outcome: error } : night,
   ]);
 }
@@ -28,11 +38,15 @@ function outcomeOf(
   { name, state, isViolationExpected }: ClaimRow,
   failures: readonly FailureRow[],
 ): JunitCase['outcome'] {
-  const found = failures.filter(({ claim, status }) => claim === name && status !== 'fixed');
+  const isShown = state === (isViolationExpected ? 'refuted' : 'upheld');
+  return (
+    problemOf(failures.filter(({ claim }) => claim === name)) ?? (isShown ? undefined : 'skipped')
+  );
+}
+
+function problemOf(found: readonly FailureRow[]): JunitCase['outcome'] {
   const [first] = found;
-  if (first === undefined) {
-    return state === (isViolationExpected ? 'refuted' : 'upheld') ? undefined : 'skipped';
-  }
+  if (first === undefined) return undefined;
   const problem = { message: first.sentence, details: found.map(detailsOf).join('\n\n') };
   return first.verdict === 'violation'
     ? { kind: 'failure', ...problem }

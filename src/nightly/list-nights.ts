@@ -4,6 +4,7 @@ import type { ClaimRow } from '../report/night/night-page-data.ts';
 import { foldersIn } from '../run/records/folder.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { readNightFolder } from './night-folder.ts';
+import { locateStore } from './store-identity.ts';
 
 /** A night in a results folder. */
 export interface ListedNight {
@@ -11,6 +12,8 @@ export interface ListedNight {
   readonly name: string;
   /** The store, and which part of the night this is if several machines shared it. */
   readonly subject: string;
+  /** Equal for the nights of one store. Names may be equal for different stores. */
+  readonly store: string;
   /** ISO 8601. */
   readonly startedAt: string;
   readonly verdict: Verdict;
@@ -40,6 +43,7 @@ export function listNights(results: string): ListedNight[] {
       {
         name,
         subject,
+        store: `${system} ${locateStore({ folder: join(results, name), night })}`,
         startedAt,
         verdict,
         sentence,

@@ -12,6 +12,8 @@ import {
 import { readJsonLines } from '../run/records/json-lines.ts';
 import { nameOnOneLine } from './claims/claim.ts';
 import type { FailureLine, NightRecord } from './records.ts';
+import { isNightOf, type StoreIdentity } from './store-identity.ts';
+import { countRecoveryProblems } from './tally.ts';
 
 export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
@@ -28,9 +30,9 @@ export interface StoredNight {
  * All nights of a system in a results folder, oldest first. These files are all that a night remembers. Shards
  * count only after they were merged.
  */
-export function readNights(results: string, system: string): readonly StoredNight[] {
+export function readNights(results: string, store: StoreIdentity): readonly StoredNight[] {
   return readNightFolders(results).filter(
-    ({ night }) => night.system === system && night.shard === undefined,
+    (stored) => stored.night.shard === undefined && isNightOf(store, stored),
   );
 }
 
@@ -55,7 +57,8 @@ export function readNightFolder(folder: string): StoredNight | null {
   // A night that was killed may have left half a line.
   const failures = existsSync(file) ? (readJsonLines(file) as FailureLine[]) : [];
   const named = failures.map((line) => ({ ...line, claim: nameOnOneLine(line.claim) }));
-  return { folder, night, failures: named };
+  const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, named));
+  return { folder, night: { ...night, tallies }, failures: named };
 }
 
 /** Early versions recorded the names of claims with their line breaks. */

@@ -13,7 +13,6 @@ import {
   makeNightFolder,
   NIGHT_PAGE,
   readNightFolders,
-  readNights,
   type StoredNight,
 } from './night-folder.ts';
 import { pageOf, writeIndex } from './page.ts';
@@ -22,6 +21,7 @@ import type { Job, NightRecord, RunResult } from './records.ts';
 import { pruneValidRuns } from './runs/prune.ts';
 import { recoverRuns } from './runs/recover.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
+import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 
 /** Everything that a night needs to start. */
 export interface NightRequest
@@ -55,28 +55,34 @@ const PAGE_INTERVAL_MS = 10_000;
  * before the next one starts, so the same command continues a night that was killed.
  */
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
-  const nights = readNights(request.results, request.systems[0].name);
-  const current =
-    findUnfinished(readNightFolders(request.results), request) ?? beginNight(request, nights);
+  const store = { name: request.systems[0].name, definition: request.definition };
+  const own = readNightFolders(request.results).filter((night) => isNightOf(store, night));
+  const nights = own.filter(({ night }) => night.shard === undefined);
+  const current = findUnfinished(own, request) ?? beginNight(request, store, nights);
   request.onBegin(current);
   const earlier = nights.filter(({ folder }) => folder !== current.folder);
   pruneValidRuns(earlier);
   return await new Night(request, current, earlier).run();
 }
 
-function beginNight(request: NightRequest, nights: readonly StoredNight[]): StoredNight {
-  const { results, systems, version, commit, command, budgetMs, firstSeed, shard } = request;
+function beginNight(
+  request: NightRequest,
+  store: StoreIdentity,
+  nights: readonly StoredNight[],
+): StoredNight {
+  const { results, version, commit, command, budgetMs, firstSeed, shard } = request;
   const startedAt = new Date().toISOString();
+  const folder = makeNightFolder(results, startedAt);
   const night: NightRecord = {
     format: 2,
     number: (nights.at(-1)?.night.number ?? 0) + 1,
-    ...{ system: systems[0].name, version, startedAt, endedAt: null },
+    ...{ ...recordStore(store, folder), version, startedAt, endedAt: null },
     ...{ verdict: 'inconclusive', sentence: 'inconclusive: no run has ended yet' },
     ...{ budgetMs, spentMs: 0, busyMs: 0, command, harness: thisProcess() },
     ...{ firstSeed, seeds: 0, running: [], tallies: [], commit },
     ...(shard === undefined ? {} : { shard }),
   };
-  return { folder: makeNightFolder(results, startedAt), night, failures: [] };
+  return { folder, night, failures: [] };
 }
 
 class Night {
@@ -104,7 +110,8 @@ class Night {
     this.#shrunk = new Set(this.#known.map(failureKey));
     this.#journal = new Journal(current);
     this.#interrupted = current.night.running;
-    this.#budget = new Budget(current.night, request.durationMs);
+    const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
+    this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
     this.#runner = new Runner(request, current.folder);
   }
 
@@ -152,11 +159,13 @@ class Night {
       this.#interrupted = this.#interrupted.filter((job) => job !== again);
       return again;
     }
-    const { claims, durationMs } = this.#request;
+    const { claims } = this.#request;
     const situation = { claims, known: this.#known, earlier: this.#earlier };
     const isMain = this.#isMain(cluster);
     const next = nextJob({ ...situation, current: this.#journal.stored, cluster, isMain });
-    return next === null ? null : this.#journal.begin({ durationMs, ...next });
+    if (next === null) return null;
+    const durationMs = this.#claimOf(next)?.durationMs ?? this.#request.durationMs;
+    return this.#journal.begin({ durationMs, ...next });
   }
 
   async #make(job: Job): Promise<RunResult | null> {
@@ -164,7 +173,10 @@ class Night {
     if (claim === undefined) return null;
     const places = this.#runner.places.filter((one) => one === job.cluster);
     const share = this.#isMain(job.cluster) ? 1 / places.length : 0;
-    const wanted = this.#wantedOf(job, claim);
+    const wanted = {
+      verdicts: this.#wantedOf(job, claim),
+      known: this.#journal.reportedKinds(claim),
+    };
     const result = await this.#budget.measure(job.cluster, share, () =>
       this.#runner.run(job, claim, wanted),
     );
@@ -179,7 +191,8 @@ class Night {
   /** Looks for the simplest run with the same violation, once for each kind that is new. */
   async #shrink(job: Job, claim: Claim, { verdict, what, run }: RunResult): Promise<void> {
     const isFailure = verdict === 'violation' && claim.expect === 'linearizable' && run !== null;
-    if (!isFailure || job.cluster !== 'sim') return;
+    // The page links to the latest run of a seed.
+    if (!isFailure || job.cluster !== 'sim' || job.why !== 'failed before') return;
     const key = failureKey({ claim: claim.name, what });
     if (this.#shrunk.has(key)) return;
     this.#shrunk.add(key);
@@ -210,7 +223,7 @@ class Night {
     return this.#request.systems[0].cluster === cluster;
   }
 
-  #claimOf(job: Job): Claim | undefined {
+  #claimOf(job: Pick<Job, 'claim'>): Claim | undefined {
     return this.#request.claims.find(({ name }) => name === job.claim);
   }
 
@@ -221,14 +234,14 @@ class Night {
       const nights = [...this.#earlier, this.#journal.stored] as const;
       return pageOf(nights, this.#request.claims, this.#failure);
     };
+    this.#concludedMs = performance.now();
     try {
       const { verdict, sentence, claims } = page();
       this.#journal.update({ verdict, sentence, claims });
-      writeIndex(folder, page());
+      return { folder, ...writeIndex(folder, page()) };
     } catch (error) {
       this.#fail(error);
     }
-    this.#concludedMs = performance.now();
     return { folder, index: join(folder, NIGHT_PAGE), page: page() };
   }
 }

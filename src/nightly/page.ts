@@ -3,6 +3,7 @@ import { packageVersion } from '../base/package-folder.ts';
 import type {
   ClaimRow,
   FailureRow,
+  InconclusiveRow,
   NightPage,
   TrendPoint,
 } from '../report/night/night-page-data.ts';
@@ -10,18 +11,24 @@ import { renderNight } from '../report/night/render-night.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
+import { writeMissingReports } from './failure-pages.ts';
 import { type Failure, failuresOf } from './failures.ts';
 import { junitOf } from './junit.ts';
 import { NIGHT_PAGE, pathFrom, type StoredNight } from './night-folder.ts';
+import type { Tally } from './records.ts';
 import { runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
-/** Writes the page of a night into its folder, also as `junit.xml`, and returns its path. */
-export function writeIndex(folder: string, page: NightPage): string {
-  const file = join(folder, NIGHT_PAGE);
-  writeWhole(file, renderNight(page));
+/** Writes the page of a night into its folder, also as `junit.xml`. Returns its path, and the page with all its links. */
+export function writeIndex(
+  folder: string,
+  given: NightPage,
+): { readonly index: string; readonly page: NightPage } {
+  const index = join(folder, NIGHT_PAGE);
+  const page = writeMissingReports(folder, given);
+  writeWhole(index, renderNight(page));
   writeWhole(join(folder, RUN_FILES.junit), junitOf(page));
-  return file;
+  return { index, page };
 }
 
 /**
@@ -49,6 +56,7 @@ export function pageOf(
     command: night.command,
     versions: { splitbrain: packageVersion(), node: process.versions.node },
     ...{ claims: rows, failures },
+    inconclusive: night.tallies.flatMap(inconclusiveRows),
     nights: [
       ...points.slice(0, -1),
       { ...(points.at(-1) as TrendPoint), verdict: verdict.verdict },
@@ -68,6 +76,8 @@ export function claimRow(claim: Claim, nights: readonly StoredNight[], from: str
     before: before.length === 0 ? null : statusOf(claim, before).state,
     missing,
     runs: runsIn(total),
+    inconclusiveRuns: total.runs.inconclusive,
+    recoveryProblems: total.recoveryProblems ?? {},
     containerRuns: total.containerRuns,
     operations: total.operations,
     timeMs: total.timeMs,
@@ -78,7 +88,9 @@ export function claimRow(claim: Claim, nights: readonly StoredNight[], from: str
 
 function failureRow(failure: Failure, from: string): FailureRow {
   const { claim, what, verdict, status, isNew, since, seeds } = failure;
-  const best = seeds.find(({ line }) => line.run !== null) ?? seeds[0];
+  const reported = seeds.filter(({ line }) => line.run !== null);
+  // The reports of earlier nights may be gone.
+  const best = reported.find(({ folder }) => folder === from) ?? reported[0] ?? seeds[0];
   if (best === undefined) throw new Error(`the failure '${what}' has no seed`);
   const { run, sentence, command } = best.line;
   return {
@@ -88,6 +100,19 @@ function failureRow(failure: Failure, from: string): FailureRow {
     href: run === null ? null : pathFrom(from, best.folder, `${run}/report.html`),
     seeds: seeds.length,
   };
+}
+
+function inconclusiveRows({ claim, runs, inconclusive = [] }: Tally): readonly InconclusiveRow[] {
+  const rows = inconclusive.map(({ run, ...group }) => {
+    return { claim, ...group, href: run === null ? null : `${run}/report.html` };
+  });
+  const unexplained = rows.reduce((rest, row) => rest - row.runs, runs.inconclusive);
+  if (unexplained === 0) return rows;
+  const sentence = 'inconclusive: an older version of splitbrain did not record why';
+  return [
+    ...rows,
+    { claim, what: '', sentence, runs: unexplained, seeds: [], command: null, href: null },
+  ];
 }
 
 /** New failures come first, violations before errors, and fixed ones last. */

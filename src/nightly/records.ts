@@ -1,4 +1,5 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
+import type { RecoveryProblem } from '../base/recovery-problem.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import type { Verdict } from '../run/records/results.ts';
@@ -15,6 +16,8 @@ export interface NightRecord {
   readonly number: number;
   /** The name of the store. */
   readonly system: string;
+  /** Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Missing in nights of older versions. */
+  readonly definition?: string | null;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
   /** Of the repository that has the claims; null if there is none. */
@@ -66,8 +69,12 @@ export interface Tally {
   /** See `conditionsOf`. */
   readonly conditions: string;
   readonly runs: Readonly<Record<Verdict, number>>;
+  /** Of the violations, those that refute no claim, by kind. */
+  readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
+  /** The inconclusive runs, by reason. Missing in nights of older versions. */
+  readonly inconclusive?: readonly InconclusiveRuns[];
   readonly containerRuns: number;
-  /** How many runs it took until the first violation; null if there was none. */
+  /** How many runs it took until the first violation that refutes the claim; null if there was none. */
   readonly foundAfter: number | null;
   /** Only valid runs count for these. */
   readonly operations: number;
@@ -77,6 +84,14 @@ export interface Tally {
   readonly withoutServiceMs: number;
   /** The folders of one valid run and one violation, if they were kept. */
   readonly examples: { readonly valid?: string; readonly violation?: string };
+}
+
+/** Runs of one claim that were inconclusive for the same reason. Details are those of the first. */
+export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 'run'> {
+  readonly runs: number;
+  /** The first few. */
+  readonly seeds: readonly number[];
+  readonly command: string;
 }
 
 /** What a night needs to know of a run that has ended. */

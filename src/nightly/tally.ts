@@ -1,13 +1,18 @@
-import type { PlaceName } from '../systems/system.ts';
+import { findRecoveryProblem } from '../base/recovery-problem.ts';
 import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
-import type { RunResult, Tally } from './records.ts';
+import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
+
+/** So many seeds are kept for each reason of inconclusive runs. */
+const SEEDS_MAX = 20;
 
 export function emptyTally(claim: Claim): Tally {
   return {
     claim: claim.name,
     conditions: conditionsOf(claim),
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0 },
+    recoveryProblems: {},
+    inconclusive: [],
     containerRuns: 0,
     foundAfter: null,
     operations: 0,
@@ -22,16 +27,49 @@ export function runsIn({ runs }: Tally): number {
   return runs.valid + runs.violation + runs.inconclusive + runs.error;
 }
 
+/** Whether a run shows that the store is not what a claim says. An outage or a failed restart does not. */
+export function refutesClaim({ verdict, what }: Pick<RunResult, 'verdict' | 'what'>): boolean {
+  return verdict === 'violation' && findRecoveryProblem(what) === null;
+}
+
+export function countRefutations({ runs, recoveryProblems = {} }: Tally): number {
+  return Object.values(recoveryProblems).reduce((rest, count) => rest - count, runs.violation);
+}
+
+/** Completes a tally of an older version, which counted outages like all other violations. */
+export function countRecoveryProblems(tally: Tally, lines: readonly FailureLine[]): Tally {
+  if (tally.recoveryProblems !== undefined) return tally;
+  const own = lines.filter(
+    (line) => line.claim === tally.claim && line.conditions === tally.conditions,
+  );
+  const counts = own.map(recoveryProblemsIn).reduce((sum, one) => addCounts(sum, one), {});
+  return { ...tally, recoveryProblems: counts };
+}
+
+function recoveryProblemsIn({
+  what,
+}: Pick<RunResult, 'what'>): NonNullable<Tally['recoveryProblems']> {
+  const problem = findRecoveryProblem(what);
+  return problem === null ? {} : { [problem]: 1 };
+}
+
 /** Adds a run. Only a valid one is evidence. */
-export function withRun(tally: Tally, cluster: PlaceName, result: RunResult): Tally {
-  const { verdict, run, ...counts } = result;
+export function withRun(
+  tally: Tally,
+  { cluster, seed, command }: Pick<FailureLine, 'cluster' | 'seed' | 'command'>,
+  result: RunResult,
+): Tally {
+  const { verdict, run, what, sentence, ...counts } = result;
   const { examples } = tally;
-  const isExample = run !== null && (verdict === 'valid' || verdict === 'violation');
+  const isExample = run !== null && (verdict === 'valid' || refutesClaim(result));
   const one: Tally = {
     ...tally,
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
+    recoveryProblems: recoveryProblemsIn(result),
+    inconclusive:
+      verdict === 'inconclusive' ? [{ what, sentence, run, command, runs: 1, seeds: [seed] }] : [],
     containerRuns: cluster === 'sim' ? 0 : 1,
-    foundAfter: verdict === 'violation' ? 1 : null,
+    foundAfter: refutesClaim(result) ? 1 : null,
     ...(verdict === 'valid'
       ? counts
       : { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0 }),
@@ -46,6 +84,8 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     claim: sum.claim,
     conditions: sum.conditions,
     runs: addCounts(sum.runs, tally.runs),
+    recoveryProblems: addCounts(sum.recoveryProblems ?? {}, tally.recoveryProblems ?? {}),
+    inconclusive: joinReasons([...(sum.inconclusive ?? []), ...(tally.inconclusive ?? [])]),
     containerRuns: sum.containerRuns + tally.containerRuns,
     foundAfter:
       sum.foundAfter ?? (tally.foundAfter === null ? null : runsIn(sum) + tally.foundAfter),
@@ -55,6 +95,16 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     withoutServiceMs: sum.withoutServiceMs + tally.withoutServiceMs,
     examples: tally.examples,
   }));
+}
+
+function joinReasons(groups: readonly InconclusiveRuns[]): readonly InconclusiveRuns[] {
+  const joined = new Map<string, InconclusiveRuns>();
+  for (const group of groups) {
+    const first = joined.get(group.what) ?? { ...group, runs: 0, seeds: [] };
+    const seeds = [...first.seeds, ...group.seeds].slice(0, SEEDS_MAX);
+    joined.set(group.what, { ...first, runs: first.runs + group.runs, seeds });
+  }
+  return [...joined.values()];
 }
 
 function addCounts<K extends string>(

@@ -1,7 +1,9 @@
 import { plural } from '../base/plural.ts';
+import { FAILED_RESTART, OUTAGE } from '../base/recovery-problem.ts';
 import type { ClaimRow, FailureRow } from '../report/night/night-page-data.ts';
 import { tallyText } from '../report/night/tally.ts';
 import type { Verdict } from '../run/records/results.ts';
+import { refutesClaim } from './tally.ts';
 
 /** What the verdict of a night depends on. */
 export interface NightFacts {
@@ -27,7 +29,19 @@ export function verdictOf(facts: NightFacts): {
   };
   const open = failures.filter(({ status }) => status !== 'fixed');
   const violations = open.filter(({ verdict }) => verdict === 'violation');
-  if (violations.length > 0) return because('violation', textOf(violations));
+  const refuting = violations.filter(refutesClaim);
+  if (refuting.length > 0) {
+    const others = violations.filter((one) => !refutesClaim(one));
+    const also = others.length === 0 ? '' : `; also ${describeRecovery(others)}`;
+    return because('violation', textOf(refuting) + also);
+  }
+  if (violations.length > 0) {
+    const isRefuted = claims.some(
+      (claim) => !claim.isViolationExpected && claim.state === 'refuted',
+    );
+    const rest = isRefuted ? '' : ', but no claim was refuted';
+    return because('violation', `${describeRecovery(violations)}${rest}: ${textOf(violations)}`);
+  }
   if (failure !== null) return { verdict: 'error', sentence: `error: ${failure}` };
   const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
   if (isOver && missed !== undefined) {
@@ -48,6 +62,14 @@ export function verdictOf(facts: NightFacts): {
     return because('inconclusive', `${tally}; '${weak.name}' lacks evidence (${weak.missing})`);
   }
   return because('valid', tally);
+}
+
+function describeRecovery(failures: readonly FailureRow[]): string {
+  const has = (kind: string) => failures.some(({ what }) => what === kind);
+  return [
+    ...(has(FAILED_RESTART) ? ['a node could not start again'] : []),
+    ...(has(OUTAGE) ? ['the store had an outage'] : []),
+  ].join(' and ');
 }
 
 /** The new failures, or how many known ones there are. */

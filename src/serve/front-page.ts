@@ -36,7 +36,7 @@ export function frontPage(results: string): string {
       h('main', null, [
         nights.length + runs.length === 0 && nothingYet(results),
         ...latestOfEachStore(nights).map((night) =>
-          section(`claims-${night.subject}`, `Claims of ${night.subject}`, claimsOf(night)),
+          section(`claims-${night.name}`, `Claims of ${night.subject}`, claimsOf(night)),
         ),
         rowsSection(
           'night',
@@ -51,7 +51,7 @@ export function frontPage(results: string): string {
 /** Of these nights, the first of each store that has claims. */
 function latestOfEachStore(nights: readonly ListedNight[]): readonly ListedNight[] {
   const tested = nights.filter(({ claims }) => claims.length > 0);
-  return [...new Map(tested.toReversed().map((night) => [night.subject, night])).values()];
+  return [...new Map(tested.toReversed().map((night) => [night.store, night])).values()];
 }
 
 function claimsOf({ name, claims }: ListedNight): Html {

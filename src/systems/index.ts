@@ -1,5 +1,5 @@
 import { raftKv } from './raft-kv/raft-kv.ts';
-import type { System } from './system.ts';
+import type { Evidence, System } from './system.ts';
 
 export { loadSystem } from './load-system.ts';
 
@@ -8,9 +8,10 @@ export function bundledSystem(cluster: 'sim' | 'docker'): System {
   return raftKv(cluster);
 }
 
-/** The system of an earlier run; null if it does not come with splitbrain. */
-export function systemOf(run: Pick<System, 'name' | 'cluster'>): System | null {
-  if (run.cluster === 'processes') return null;
-  const bundled = bundledSystem(run.cluster);
-  return bundled.name === run.name ? bundled : null;
+/** Whether an earlier run tested the bundled store. A user's store may have the same name, but it has no traces. */
+export function isBundledStore(record: {
+  readonly name: string;
+  readonly evidence: readonly Evidence[];
+}): boolean {
+  return record.evidence.includes('traces') && record.name === bundledSystem('sim').name;
 }

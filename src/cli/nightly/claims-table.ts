@@ -1,6 +1,7 @@
 import stringWidth from 'string-width';
 import { plural } from '../../base/plural.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
+import { describeOtherRuns } from '../../report/night/tally.ts';
 import { alignColumns } from '../terminal/table.ts';
 
 /**
@@ -25,6 +26,11 @@ export function stateText({ state, isViolationExpected }: ClaimRow): string {
 
 /** The evidence for the state, or what is missing for it. */
 export function evidenceText(claim: ClaimRow): string {
+  const others = describeOtherRuns(claim);
+  return others === '' ? describeRuns(claim) : `${describeRuns(claim)} (${others})`;
+}
+
+function describeRuns(claim: ClaimRow): string {
   const { state, missing, runs, operations } = claim;
   if (runs === 0) return 'no night has tested it yet';
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;

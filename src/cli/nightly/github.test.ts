@@ -20,6 +20,14 @@ it('GitHub shows an annotation for each failure, new ones first', () => {
   );
 });
 
+it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
+  const weak = { ...VIOLATION, verdict: 'inconclusive', sentence: 'inconclusive: idle' } as const;
+  const night = nightOf(1, { tallies: [tallyOf(PROMISE, weak, weak)] });
+  expect(annotationsOf(pageOf([night], [PROMISE])).at(-1)).toBe(
+    '::warning title=inconclusive runs::2 of 2 runs were inconclusive:%0Apromise: idle (2 runs, seeds 0, 1)',
+  );
+});
+
 it('GitHub shows the claims and failures of a night, and no markup from the store', () => {
   const summary = summaryOf(page);
   expect(summary).toContain('| promise | refuted |');

@@ -3,6 +3,7 @@ import { visible } from '../../../checker/history/visible.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellLine } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
+import { inconclusiveLines } from './night-view.ts';
 
 /** In GitHub Actions, shows the result of a night on the page of the workflow run. */
 export function tellGitHub(page: NightPage): void {
@@ -12,8 +13,15 @@ export function tellGitHub(page: NightPage): void {
   if (summary !== undefined) appendFileSync(summary, summaryOf(page));
 }
 
-/** Workflow commands that make annotations: an error for each failure. */
-export function annotationsOf({ verdict, sentence, failures }: NightPage): readonly string[] {
+/** Workflow commands that make annotations: an error for each failure, and a warning about inconclusive runs. */
+export function annotationsOf(page: NightPage): readonly string[] {
+  const doubts = inconclusiveLines(page).map((line) => line.trim());
+  const warnings =
+    doubts.length === 0 ? [] : [annotation('warning', 'inconclusive runs', doubts.join('\n'))];
+  return [...annotateVerdict(page), ...warnings];
+}
+
+function annotateVerdict({ verdict, sentence, failures }: NightPage): readonly string[] {
   const open = failures.filter(({ status }) => status !== 'fixed');
   if (open.length > 0) {
     return open.map((failure) => {
@@ -37,14 +45,23 @@ function annotation(level: 'error' | 'warning', title: string, text: string): st
 }
 
 /** Markdown for the page of the workflow run. */
-export function summaryOf({ system, sentence, claims, failures }: NightPage): string {
+export function summaryOf(page: NightPage): string {
+  const { system, sentence, claims, failures } = page;
+  const doubts = inconclusiveLines(page).map(
+    (line, i) => `${i === 0 ? '' : '* '}${plainText(line.trim())}`,
+  );
   const lines = failures
     .filter(({ status }) => status !== 'fixed')
     .map(
       (failure) =>
         `* **${ageOf(failure)}**: ${plainText(failure.sentence)}\n  ${codeText(failure.command)}`,
     );
-  const parts = [`### ${plainText(sentence)}`, claimsTable(system, claims), lines.join('\n')];
+  const parts = [
+    `### ${plainText(sentence)}`,
+    claimsTable(system, claims),
+    lines.join('\n'),
+    doubts.join('\n'),
+  ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n\n`;
 }
 

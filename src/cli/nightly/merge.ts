@@ -49,7 +49,7 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
     const command = forFile.command('nightly', 'merge', ...folders.map(forFile.path));
     const outcome = mergeShards({
       ...{ results, folders, command },
-      ...{ system: store.system.name, claims: store.claims },
+      ...{ store, claims: store.claims },
     });
     if (json) printJson(outcome);
     else new NightView(false).end(outcome, false);

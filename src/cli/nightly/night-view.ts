@@ -3,8 +3,9 @@ import { plural } from '../../base/plural.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
-import { runsIn } from '../../nightly/tally.ts';
-import type { FailureRow } from '../../report/night/night-page-data.ts';
+import { refutesClaim, runsIn } from '../../nightly/tally.ts';
+import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
+import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { clearLiveLine, showLiveLine } from '../terminal/live-line.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { columnsOf, quoteLines } from '../terminal/text.ts';
@@ -37,29 +38,33 @@ export class NightView {
     print(line);
   }
 
-  begin(folder: string, { tallies, running, spentMs, budgetMs }: NightRecord): void {
+  begin(folder: string, { tallies, running, spentMs, budgetMs }: NightRecord, store: string): void {
     this.#runs = tallies.reduce((sum, tally) => sum + runsIn(tally), 0);
     this.#operations = tallies.reduce((sum, { operations }) => sum + operations, 0);
     this.#startMs = performance.now() - spentMs;
     this.#budgetMs = budgetMs;
     this.#shownMs = performance.now();
-    if (spentMs === 0) return this.say(`Starting ${folder}`);
+    if (spentMs === 0) return this.say(`Testing ${store} in ${folder}`);
     const again =
       running.length === 0 ? '' : `; ${plural(running.length, 'interrupted run')} will be repeated`;
     this.say(`Continuing ${folder} after ${plural(this.#runs, 'run')}${again}`);
   }
 
   /** Shows a run in a line of its own if it is the first that failed in this way. */
-  show(job: Job, claim: Claim, { verdict, sentence, what, operations }: RunResult): void {
+  show(job: Job, claim: Claim, result: RunResult): void {
+    const { verdict, sentence, what, operations } = result;
     this.#runs++;
     if (verdict === 'valid') this.#operations += operations;
     const failure = `${claim.name}: ${what}`;
     const isFailed = verdict === 'violation' || verdict === 'error';
     if (isFailed && !this.#found.has(failure)) {
       this.#found.add(failure);
-      const isExpected = verdict === claim.expect;
+      const isExpected = claim.expect === 'violation' && refutesClaim(result);
       const text = isExpected ? `violation, as expected: ${claim.name}` : sentence;
-      this.say(`${text} (${job.cluster} seed ${job.seed})`);
+      const [first, ...log] = quoteLines(text);
+      const seed = `${job.cluster} seed ${job.seed}`;
+      if (log.length === 0) this.say(`${first} (${seed})`);
+      else for (const line of [`${seed}: ${first}`, ...log]) this.say(line);
     }
     this.#showProgress();
   }
@@ -73,6 +78,7 @@ export class NightView {
     print(page.sentence);
     for (const line of claimLines(page.claims, this.#columns - 2)) print(`  ${line}`);
     for (const line of failureLines(page.failures)) print(line);
+    for (const line of inconclusiveLines(page)) print(line);
     if (isStopped) print('  To continue this night, run the same command again.');
     printLine(`  page  ${forReader.path(index)}`);
   }
@@ -100,6 +106,22 @@ export function failureLines(failures: readonly FailureRow[]): readonly string[]
   return [
     ...shown.flatMap((failure) => linesOf(failure)),
     ...(hidden === 0 ? [] : [`  and ${hidden} more on the page`]),
+  ];
+}
+
+/** How many runs were inconclusive, and the most frequent reasons with their seeds. */
+export function inconclusiveLines(
+  page: Pick<NightPage, 'inconclusive' | 'nights'>,
+): readonly string[] {
+  const total = describeInconclusive(page);
+  if (total === null) return [];
+  const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, FAILURES_MAX);
+  const hidden = page.inconclusive.length - shown.length;
+  const reasonIn = (sentence: string) => sentence.replace('inconclusive: ', '').split('\n')[0];
+  return [
+    `  ${total}:`,
+    ...shown.map((row) => `    ${row.claim}: ${reasonIn(row.sentence)} (${describeSeeds(row)})`),
+    ...(hidden === 0 ? [] : [`    and ${plural(hidden, 'more reason')} on the page`]),
   ];
 }
 

@@ -13,7 +13,7 @@ export interface NightlyArguments {
   readonly budget: string;
   readonly system?: string | undefined;
   readonly docker: 'auto' | 'always' | 'never';
-  readonly duration: string;
+  readonly duration?: string | undefined;
   readonly seed?: number | undefined;
   readonly shard?: string | undefined;
   readonly 'on-failure'?: string | undefined;
@@ -41,7 +41,7 @@ export const NIGHTLY_OPTIONS: Readonly<Record<keyof NightlyArguments, Options>> 
   duration: {
     type: 'string',
     requiresArg: true,
-    default: NIGHT_DURATION,
+    defaultDescription: `${NIGHT_DURATION}, or as long as the faults need`,
     describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   seed: {

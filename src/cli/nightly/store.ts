@@ -4,6 +4,7 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import type { Job } from '../../nightly/records.ts';
+import type { StoreIdentity } from '../../nightly/store-identity.ts';
 import { definitionFile } from '../../systems/definition-file.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { loadSystem } from '../../systems/load-system.ts';
@@ -12,7 +13,7 @@ import { commandOf } from '../options.ts';
 import type { StoreArguments } from '../run/store-options.ts';
 
 /** A store and its claims. */
-export interface ClaimedStore {
+export interface ClaimedStore extends StoreIdentity {
   /** The folder or file that the user named; missing for the bundled store. */
   readonly path?: string;
   readonly system: System;
@@ -24,17 +25,20 @@ export interface ClaimedStore {
 /**
  * Reads the claims about a store.
  *
- * @param path the folder with a `splitbrain.yaml`, which can also have claims about the bundled store, by its
- * name. Default: the claims that come with splitbrain
+ * @param path the folder with a `splitbrain.yaml`, which describes a store, or has nothing but the name of the
+ * bundled store and claims about it. Default: the claims that come with splitbrain
  * @throws UsageError that names the file, the line and the fix
  */
 export async function readStore(path?: string): Promise<ClaimedStore> {
   const file = definitionFile(path ?? packageFolder());
   const bundled = bundledSystem('sim');
-  const { name } = (new YamlFile(file).text ?? {}) as { readonly name?: unknown };
-  const system = name === bundled.name ? bundled : await loadSystem(file);
+  const { name, claims, ...description } = Object(new YamlFile(file).text);
+  const isBundled = Object.keys(description).length === 0 && name === bundled.name;
+  const system = isBundled ? bundled : await loadSystem(file);
   return {
     ...(path === undefined ? {} : { path }),
+    name: system.name,
+    definition: isBundled ? null : file,
     system,
     file,
     claims: readClaims(file, system),
@@ -43,13 +47,13 @@ export async function readStore(path?: string): Promise<ClaimedStore> {
 
 /** The command that repeats a run of a night. */
 export function repeatCommand(
-  { path, system }: Pick<ClaimedStore, 'path' | 'system'>,
+  { path, definition }: Pick<ClaimedStore, 'path' | 'definition'>,
   { settings, faults, scenario, consistency }: Claim,
   { cluster, seed, durationMs }: Job,
 ): string {
   const set = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   const target =
-    system.name === bundledSystem('sim').name
+    definition === null
       ? { ...(cluster === 'docker' && { cluster }), ...optionsOf(settings) }
       : { system: path, set };
   const args = {

@@ -2,6 +2,7 @@ import { workloadByName } from '../../../workloads/index.ts';
 import { PLACES } from '../../base/place.ts';
 import { plural } from '../../base/plural.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
+import { fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
 
 /** @param store how to call the store, as in `the bundled store` */
 export function planLines(config: RunConfig, store: string): readonly string[] {
@@ -24,7 +25,16 @@ export function planLines(config: RunConfig, store: string): readonly string[] {
     ...(config.consistency === undefined ? [] : [line('consistency', config.consistency)]),
     ...settingLines(config),
     line('faults', faults.join(', ') || 'none'),
+    ...shortFaultLines(config),
   ];
+}
+
+function shortFaultLines({ drawn, faults, durationMs, electionTimeoutMs }: RunConfig): string[] {
+  if (drawn?.includes('faults') !== true || faults.length === 0) return [];
+  if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, faults) === electionTimeoutMs) return [];
+  const neededS = neededDurationMs(electionTimeoutMs, faults) / 1000;
+  const text = `In so short a run, faults may end before a new leader is elected. For longer ones, use --duration ${neededS}s`;
+  return [line('remark', text)];
 }
 
 /**

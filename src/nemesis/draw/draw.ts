@@ -58,10 +58,9 @@ export function drawScenario(random: Random, options: DrawOptions): Scenario {
 /** The shortest fault phase, in ms, for which `drawScenario` can draw these faults. */
 export function shortestFaultPhaseMs({
   kinds,
-  faultPhaseMs,
   electionTimeoutMs,
-}: DrawOptions): number {
-  const timing = timingFor(faultPhaseMs, electionTimeoutMs);
+}: Pick<DrawOptions, 'kinds' | 'electionTimeoutMs'>): number {
+  const timing = timingFor(0, electionTimeoutMs);
   const outages = kindsIn('outages', kinds);
   const isAlone = outages.length === 0;
   const spans = [

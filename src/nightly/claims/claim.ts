@@ -21,6 +21,8 @@ export interface Claim {
   /** Whether the clients of its runs are broken on purpose. */
   readonly hasPlantedBug?: boolean;
   readonly evidence: Evidence;
+  /** The length of its runs, if the night's usual one is too short for its faults. */
+  readonly durationMs?: number;
 }
 
 /** What runs without a violation must add up to before a claim counts as upheld. */

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../cli/testing/command.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import type { Settings } from '../../systems/system.ts';
 import { DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
-import { readClaims } from './read-claims.ts';
+import { fitClaims, readClaims } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -146,5 +146,29 @@ describe('claims about transactions', () => {
     expect(errorOf('claims:\n  - name: a\n    consistency: serializable')).toMatch(
       /^splitbrain.yaml:3: .* has no transactions/,
     );
+  });
+});
+
+describe('the claims of a store with slow elections', () => {
+  const system = { ...bundledSystem('sim'), electionTimeoutMs: 4000 };
+  const fitInto = (durationMs: number, isChosen: boolean) => {
+    writeFileSync(
+      join(folder, 'long.yaml'),
+      'name: long\nsteps: [{ at: 70s, crash: n1, for: 1s }]\nrun: { duration: 2m }',
+    );
+    const claims =
+      '[{ name: a, faults: [pause] }, { name: b, faults: [] }, { name: c, scenario: long.yaml }]';
+    writeFileSync(file, `claims: ${claims}`);
+    return fitClaims(readClaims(file, system), system, { durationMs, isChosen });
+  };
+
+  it('get runs that are long enough', () => {
+    const lengths = fitInto(40_000, false).map(({ durationMs = 0 }) => durationMs / 1000);
+    expect(lengths).toEqual([91, 40, 120, 115]);
+  });
+
+  it('get the length that the user chose, or say that it is too short', () => {
+    expect(fitInto(600_000, true).filter(({ durationMs }) => durationMs !== undefined)).toEqual([]);
+    expect(() => fitInto(40_000, true)).toThrow(/^the claim 'a': --duration: .* at least 91s long/);
   });
 });

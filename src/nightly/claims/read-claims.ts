@@ -8,6 +8,8 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile } from '../../nemesis/scenario/named-scenarios.ts';
+import { chooseDurationMs } from '../../run/plan/duration.ts';
+import { planPhases } from '../../run/plan/phases.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { System } from '../../systems/system.ts';
 import {
@@ -49,6 +51,35 @@ export function readClaims(file: string, system: System): readonly Claim[] {
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
   // Weaker promises allow old values.
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
+}
+
+/**
+ * Makes sure that each claim's faults fit into its runs.
+ *
+ * @param isChosen whether the user chose this length. Otherwise runs are made longer where they must be
+ * @throws UsageError if the user's length is too short
+ */
+export function fitClaims(
+  claims: readonly Claim[],
+  system: System,
+  { durationMs, isChosen }: { readonly durationMs: number; readonly isChosen: boolean },
+): readonly Claim[] {
+  planPhases(durationMs);
+  return claims.map((claim) => {
+    const options = { seed: 1, system, ...optionsOf(claim) };
+    if (!isChosen && claim.scenario === undefined) {
+      const neededMs = chooseDurationMs(durationMs, system.electionTimeoutMs, claim.faults);
+      return { ...claim, durationMs: neededMs };
+    }
+    try {
+      planRun({ ...options, durationMs });
+      return claim;
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      if (isChosen) throw new UsageError(`the claim '${claim.name}': ${error.message}`);
+      return { ...claim, durationMs: planRun(options).config.durationMs };
+    }
+  });
 }
 
 /** What a claim decides about each of its runs. */

@@ -1,6 +1,6 @@
 import type { StoredNight } from '../night-folder.ts';
 import type { Tally } from '../records.ts';
-import { emptyTally, sumOf } from '../tally.ts';
+import { countRefutations, emptyTally, sumOf } from '../tally.ts';
 import { type Claim, conditionsOf } from './claim.ts';
 
 /** Whether the runs so far have shown that a claim holds. */
@@ -33,7 +33,7 @@ export function statusOf(claim: Claim, nights: readonly StoredNight[]): ClaimSta
   const total = sumOf([emptyTally(claim), ...counted.map(({ tally }) => tally)]);
   const parts = partsOf(claim, total);
   const least = parts.reduce((a, b) => (b.progress < a.progress ? b : a));
-  const isRefuted = total.runs.violation > 0;
+  const isRefuted = countRefutations(total) > 0;
   const isUpheld = !isExpected && least.progress >= 1;
   const example = counted.findLast(
     ({ tally }) => tally.examples[isRefuted ? 'violation' : 'valid'],

@@ -9,18 +9,33 @@ import type { RunResult } from '../records.ts';
 
 export interface FolderRequest
   extends PlannedRun,
-    Pick<RunRequest, 'command' | 'stop' | 'onProgress' | 'onCluster'> {
+    Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster'> {
   /** The folder of the night. */
   readonly night: string;
-  /** The verdicts after which the records are kept. */
-  readonly wanted: readonly Verdict[];
+  readonly wanted: WantedRuns;
+}
+
+/** The runs whose records are kept. */
+export interface WantedRuns {
+  /** All with these verdicts. */
+  readonly verdicts: readonly Verdict[];
+  /** And each that is not valid, unless its `what` is listed here, because the night has a report of it. */
+  readonly known: readonly string[];
+}
+
+export function isWanted(
+  { verdicts, known }: WantedRuns,
+  { verdict, reasons }: VerdictFile,
+): boolean {
+  if (verdicts.includes(verdict)) return true;
+  return verdict !== 'valid' && !known.includes(kindOf(reasons[0] ?? ''));
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
   const { folder, verdict } = await executeRun({ ...run, results: night, startedAt: new Date() });
-  const isKept = wanted.includes(verdict.verdict);
+  const isKept = isWanted(wanted, verdict);
   // The night has one such file for all its runs, in which an expected violation is no failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });
   if (isKept) await writeReport(folder);
@@ -55,6 +70,6 @@ export function resultOf(
 
 /** The part of a reason that runs with the same bug have in common. */
 function kindOf(reason: string): string {
-  const [start = ''] = reason.split(/[:(;]/);
+  const [start = ''] = reason.split(/[:(;\n]/);
   return start.trim().replaceAll(/\d+/g, '…');
 }

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
+import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { planRun } from '../../run/plan/plan.ts';
-import type { Verdict } from '../../run/records/results.ts';
 import type { RunRequest } from '../../run/run.ts';
 import type { System } from '../../systems/system.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
 import type { Job, RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
-import { runInFolder } from './run-in-folder.ts';
+import { runInFolder, type WantedRuns } from './run-in-folder.ts';
 import { SimPool } from './sim-pool.ts';
 import type { SimTask } from './worker.ts';
 
@@ -55,10 +55,9 @@ export class Runner {
   /**
    * Never rejects: a run that cannot be made is an error.
    *
-   * @param wanted the verdicts after which the records of the run are kept
    * @returns null if it was interrupted, and has found nothing
    */
-  async run(job: Job, claim: Claim, wanted: readonly Verdict[]): Promise<RunResult | null> {
+  async run(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult | null> {
     const { stop } = this.#request;
     try {
       const result = await this.#start(job, claim, wanted);
@@ -86,13 +85,15 @@ export class Runner {
     await this.#pool?.close();
   }
 
-  #start(job: Job, claim: Claim, wanted: readonly Verdict[]): Promise<RunResult> {
+  #start(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult> {
     const { systems, definition, commandOf, stop, onCluster } = this.#request;
     const { cluster, seed, durationMs } = job;
     const { hasPlantedBug = false } = claim;
     const options = { seed, durationMs, ...optionsOf(claim) };
     const command = commandOf(claim, job);
-    const shared = { night: this.#folder, command, wanted };
+    const bundled = cluster === 'sim' ? [] : ['--cluster', cluster];
+    const target = definition === null ? bundled : ['--system', forFile.path(definition)];
+    const shared = { night: this.#folder, command, target, wanted };
     if (cluster === 'sim' && this.#pool !== null) {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, definition });
     }

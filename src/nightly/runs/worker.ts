@@ -9,10 +9,10 @@ import { bundledSystem, loadSystem } from '../../systems/index.ts';
 import type { System } from '../../systems/system.ts';
 import type { RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
-import { type FolderRequest, resultOf, runInFolder } from './run-in-folder.ts';
+import { type FolderRequest, isWanted, resultOf, runInFolder } from './run-in-folder.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
-export interface SimTask extends Pick<FolderRequest, 'command' | 'night' | 'wanted'> {
+export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted'> {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
   /** The `splitbrain.yaml` of the store; null for the bundled one. */
@@ -44,9 +44,10 @@ export default async function runTask({
   const store = await storeOf(definition);
   const system = hasPlantedBug ? withPlantedBug(store) : store;
   const planned = planRun({ ...options, system });
-  // In memory it is faster.
-  if (rest.wanted.length === 0) {
-    return resultOf(await simulate(planned), planned.config.durationMs, null);
+  // In memory it is faster. If the records turn out to be needed, the same seed gives the same run again.
+  if (rest.wanted.verdicts.length === 0) {
+    const verdict = await simulate(planned);
+    if (!isWanted(rest.wanted, verdict)) return resultOf(verdict, planned.config.durationMs, null);
   }
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
 }

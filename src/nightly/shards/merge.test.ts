@@ -5,12 +5,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { thisProcess } from '../../base/process-identity.ts';
 import { readNights, saveFailures, saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
+import type { StoreIdentity } from '../store-identity.ts';
 import { lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from '../testing/nights.ts';
 import { mergeShards } from './merge.ts';
 
 let folder: string;
+let store: StoreIdentity;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'splitbrain-merge-'));
+  store = { name: 'store', definition: join(folder, 'splitbrain.yaml') };
+  writeFileSync(join(folder, 'splitbrain.yaml'), 'name: store');
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -19,7 +23,7 @@ const merge = () => {
   return mergeShards({
     results: results ?? '',
     folders: [shards ?? ''],
-    system: 'store',
+    store,
     claims: [PROMISE],
     command: 'merge',
   });
@@ -51,7 +55,7 @@ describe('merging the shards of a night', () => {
     shard(1);
     shard(2);
     expect(merge().page.verdict).toBe('valid');
-    const [night, ...others] = readNights(join(folder, 'results'), 'store');
+    const [night, ...others] = readNights(join(folder, 'results'), store);
     expect(others).toEqual([]);
     expect(night?.night).toMatchObject({ number: 1, verdict: 'valid', spentMs: 7_200_000 });
   });

@@ -16,14 +16,15 @@ import {
 } from '../night-folder.ts';
 import { pageOf, writeIndex } from '../page.ts';
 import type { NightRecord } from '../records.ts';
+import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
 import { sumOfShards } from './sum.ts';
 
 export interface MergeRequest {
   readonly results: string;
   /** The folders of the shards, or folders that contain them. */
   readonly folders: readonly string[];
-  /** The name of the store that has these claims. */
-  readonly system: string;
+  /** The store that has these claims. */
+  readonly store: StoreIdentity;
   readonly claims: readonly Claim[];
   readonly command: string;
 }
@@ -35,15 +36,15 @@ export interface MergeRequest {
  * @throws UsageError if the shards do not belong together
  */
 export function mergeShards(request: MergeRequest): NightOutcome {
-  const { results, folders, system, claims, command } = request;
+  const { results, folders, store, claims, command } = request;
   const shards = latestOfEach(folders.flatMap(findShards));
   const [first] = shards;
   if (first === undefined)
     throw new UsageError(
       `there are no shards in ${folders.join(', ')}. Name the folders to which nightly --shard wrote its results.`,
     );
-  checkMatch(system, first, shards);
-  const nights = readNights(results, system);
+  checkMatch(store, first, shards);
+  const nights = readNights(results, store);
   const parts = shards.map(({ night }) => night.startedAt);
   const before = nights.find(({ night }) => night.parts?.some((part) => parts.includes(part)));
   const startedAt = parts.toSorted()[0] ?? first.night.startedAt;
@@ -51,6 +52,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const number = before?.night.number ?? (nights.at(-1)?.night.number ?? 0) + 1;
   const night: NightRecord = {
     ...sumOfShards(shards, first.night),
+    ...recordStore(store, folder),
     number,
     startedAt,
     parts,
@@ -69,7 +71,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const page = pageOf([...earlier, { folder, night, failures }], claims, problemOf(shards));
   const { verdict, sentence, claims: rows } = page;
   saveNight(folder, { ...night, verdict, sentence, claims: rows });
-  return { folder, index: writeIndex(folder, page), page };
+  return { folder, ...writeIndex(folder, page) };
 }
 
 function findShards(folder: string): readonly StoredNight[] {
@@ -87,10 +89,19 @@ function latestOfEach(shards: readonly StoredNight[]): readonly StoredNight[] {
 }
 
 /** @throws UsageError if the shards are not parts of the same night of this store */
-function checkMatch(system: string, first: StoredNight, shards: readonly StoredNight[]): void {
-  if (first.night.system !== system) {
+function checkMatch(
+  store: StoreIdentity,
+  first: StoredNight,
+  shards: readonly StoredNight[],
+): void {
+  if (!isNightOf(store, first)) {
+    const { system } = first.night;
+    const tested =
+      system === store.name
+        ? `another store that is named ${system}`
+        : `${system}, not ${store.name}`;
     throw new UsageError(
-      `the shards tested ${first.night.system}, not ${system}. Name the store with --system, as you did for the shards.`,
+      `the shards tested ${tested}. Name the store with --system, as you did for the shards.`,
     );
   }
   for (const { folder, night } of shards) {
@@ -102,7 +113,7 @@ function checkMatch(system: string, first: StoredNight, shards: readonly StoredN
     const differs =
       night.shard?.count !== first.night.shard?.count
         ? 'are parts of different wholes'
-        : night.system !== first.night.system
+        : !isNightOf(store, { folder, night })
           ? 'tested different stores'
           : night.version !== first.night.version
             ? 'tested different versions of the store'

@@ -22,7 +22,9 @@ export const VIOLATION: RunResult = {
 };
 
 export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
-  return results.reduce((tally, result) => withRun(tally, 'sim', result), emptyTally(claim));
+  const add = (tally: Tally, result: RunResult, seed: number) =>
+    withRun(tally, lineOf(seed), result);
+  return results.reduce(add, emptyTally(claim));
 }
 
 /** A line of a seed that failed. */

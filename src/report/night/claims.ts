@@ -3,7 +3,7 @@ import { type Html, h } from '../html.ts';
 import { type Row, table } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { ClaimRow } from './night-page-data.ts';
-import { promiseIn } from './tally.ts';
+import { describeOtherRuns, promiseIn } from './tally.ts';
 
 const COLUMNS = [
   { title: 'State' },
@@ -67,11 +67,13 @@ function stateBadge({ state, isViolationExpected }: ClaimRow): Html {
 function notesOf(claim: ClaimRow): readonly string[] {
   const { state, before, missing, isViolationExpected, runs } = claim;
   const isChanged = before !== null && before !== state && !isViolationExpected;
+  const others = describeOtherRuns(claim);
   return [
     ...(isChanged ? [`Previous night: ${before}.`] : []),
     ...(state === 'not shown'
       ? [runs === 0 ? 'Not tested yet.' : `So far ${missing}, in ${countNoun(runs, 'run')}.`]
       : []),
+    ...(others === '' ? [] : [`Runs that do not count: ${others}.`]),
     ...(isViolationExpected
       ? [
           'Known to be broken. Each night must find this violation, which proves that the tests work.',

@@ -1,6 +1,7 @@
+import { findRecoveryProblem, OUTAGE } from '../../base/recovery-problem.ts';
 import { countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { headline } from '../sections/headline.ts';
+import { logExcerpt, pageHeadline } from '../sections/headline.ts';
 import { command } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { FailureRow } from './night-page-data.ts';
@@ -12,7 +13,8 @@ export function failureList(failures: readonly FailureRow[]): Html {
     h('article', { class: `failure ${failure.status}` }, [
       h('p', { class: 'kicker' }, [statusBadge(failure), h('span', null, ageOf(failure))]),
       h('h3', null, titleOf(failure)),
-      h('p', null, headline(failure)),
+      h('p', null, pageHeadline(failure)),
+      logExcerpt(failure),
       h('p', { class: 'sentence' }, rateOf(failure)),
       failure.href !== null && h('p', null, h('a', { href: failure.href }, 'See the report')),
       failure.status !== 'fixed' && command('Repeat the run', failure.command),
@@ -27,12 +29,14 @@ export function isTestError({ status, verdict }: FailureRow): boolean {
 
 function titleOf(failure: FailureRow): string {
   const { claim, what } = failure;
-  return isTestError(failure) ? `${what} while '${claim}' was tested` : `${claim}: ${what}`;
+  const isAboutClaim = !isTestError(failure) && findRecoveryProblem(what) === null;
+  return isAboutClaim ? `${claim}: ${what}` : `${what} while '${claim}' was tested`;
 }
 
-function statusBadge({ status, isNew, verdict }: FailureRow): Html {
+function statusBadge({ status, isNew, verdict, what }: FailureRow): Html {
   if (status === 'fixed') return badge('valid', 'fixed');
-  const name = verdict === 'error' ? 'test error' : 'violation';
+  const kind = what === OUTAGE ? 'outage' : (findRecoveryProblem(what) ?? 'violation');
+  const name = verdict === 'error' ? 'test error' : kind;
   return badge(verdict, isNew ? `new ${name}` : `known ${name}`);
 }
 

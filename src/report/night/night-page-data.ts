@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/index.ts';
+import type { RecoveryProblem } from '../../base/recovery-problem.ts';
 import type { Verdict } from '../../run/records/results.ts';
 
 /** What runs have shown about a claim of linearizability. */
@@ -17,6 +18,10 @@ export interface ClaimRow {
   /** What the evidence lacks most; null if nothing is missing. */
   readonly missing: string | null;
   readonly runs: number;
+  /** How many of them proved nothing. Missing in nights of older versions, like `recoveryProblems`. */
+  readonly inconclusiveRuns?: number;
+  /** How many of them had an outage or a failed restart, which do not refute it. */
+  readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   readonly containerRuns: number;
   readonly operations: number;
   /** On the cluster's clock, which is virtual in the simulator. */
@@ -45,6 +50,19 @@ export interface FailureRow {
   readonly href: string | null;
   /** How many seeds failed in this way. */
   readonly seeds: number;
+}
+
+/** Runs of one claim that were inconclusive for the same reason. */
+export interface InconclusiveRow {
+  readonly claim: string;
+  readonly what: string;
+  readonly runs: number;
+  /** The first few. */
+  readonly seeds: readonly number[];
+  /** `sentence`, `command` and `href` are those of the first run. */
+  readonly sentence: string;
+  readonly command: string | null;
+  readonly href: string | null;
 }
 
 /** One night among others. */
@@ -84,6 +102,8 @@ export interface NightPage {
   readonly claims: readonly ClaimRow[];
   /** New ones first, fixed ones last. */
   readonly failures: readonly FailureRow[];
+  /** Of this night. */
+  readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */
   readonly nights: readonly TrendPoint[];
 }

@@ -43,6 +43,7 @@ function page(changes: Partial<NightPage> = {}): string {
     ...{ commit: 'abc1234', startedAt: night.startedAt, endedAt: null, budgetMs: 600_000 },
     ...{ spentMs: 600_000, busyMs: 590_000, command: 'npx splitbrain nightly' },
     ...{ versions: { splitbrain: '0.1.0', node: '24.0.0' }, claims: [claim], failures: [] },
+    inconclusive: [],
     nights: [night],
     ...changes,
   });

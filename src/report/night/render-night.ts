@@ -7,14 +7,18 @@ import { command, facts, section } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import { claimsTable } from './claims.ts';
 import { failureList, isTestError } from './failures.ts';
-import type { ClaimRow, NightPage } from './night-page-data.ts';
+import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
+import type { ClaimRow, FailureRow, NightPage } from './night-page-data.ts';
 import { countExpected } from './tally.ts';
 import { trends } from './trends.ts';
 
 /** Answers the first question of the morning: is there a reason to worry? */
-function adviceOf({ verdict, failures }: NightPage): string {
+function adviceOf(page: NightPage): string {
+  const { verdict, failures } = page;
+  const doubt = describeInconclusive(page);
   switch (verdict) {
     case 'valid':
+      if (doubt !== null) return `No violation was found, but ${doubt}. See below why.`;
       return failures.some(isTestError)
         ? 'Nothing to worry about in the store, but the test itself failed at times.'
         : 'Nothing to worry about.';
@@ -23,6 +27,7 @@ function adviceOf({ verdict, failures }: NightPage): string {
         ? 'Look at this today: the store has a new problem.'
         : 'Nothing new, but the store still has known problems.';
     case 'inconclusive':
+      if (doubt !== null) return `No violation was found, but evidence is missing, and ${doubt}.`;
       return 'No problem was found, but there are too few runs to be sure.';
     case 'error':
       return 'The test has a problem, so this night says little about the store.';
@@ -36,6 +41,7 @@ function top(page: NightPage): Html {
     ({ isNew, verdict }) => isNew && verdict === 'violation',
   ).length;
   const errors = page.failures.filter(isTestError).length;
+  const inconclusive = countInconclusive(page);
   const { upheld, broken } = countExpected(claims);
   const numbers: readonly (readonly [string, string])[] = [
     [`${upheld + broken} of ${claims.length}`, 'claims as expected'],
@@ -44,6 +50,7 @@ function top(page: NightPage): Html {
       ? []
       : [[count(errors), errors === 1 ? 'test error' : 'test errors'] as const]),
     [count(night?.runs ?? 0), 'runs this night'],
+    ...(inconclusive === 0 ? [] : [[count(inconclusive), 'of them inconclusive'] as const]),
     [count(night?.operations ?? 0), 'operations checked'],
   ];
   return h('header', { class: `verdict ${page.verdict}` }, [
@@ -96,9 +103,35 @@ export function renderNight(page: NightPage): string {
         top(page),
         page.failures.length > 0 && section('failures', 'Failures', failureList(page.failures)),
         section('claims', 'Claims', claimsTable(page.claims)),
+        page.inconclusive.length > 0 &&
+          section('inconclusive', 'Inconclusive runs', inconclusiveList(page.inconclusive)),
         page.nights.length > 1 && section('trends', 'Night by night', trends(page.nights)),
         section('night', 'This night', about(page)),
       ]),
+    ],
+  });
+}
+
+/** All that is known about a failure whose run left no report. */
+export function renderFailure(system: string, failure: FailureRow): string {
+  const note =
+    'This run has no records. It failed before it made any, or its folder was deleted. To get them, repeat the run.';
+  return renderPage({
+    title: `${failure.verdict}: ${system} · splitbrain`,
+    styles: [asset('style/night.css')],
+    scripts: [asset('browser/copy.js')],
+    body: [
+      masthead(system),
+      h(
+        'main',
+        null,
+        section(
+          'failure',
+          'Failure',
+          failureList([{ ...failure, href: null }]),
+          h('p', null, note),
+        ),
+      ),
     ],
   });
 }

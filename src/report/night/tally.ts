@@ -1,3 +1,4 @@
+import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
@@ -27,4 +28,17 @@ export function tallyText(claims: readonly ClaimRow[]): string {
 export function promiseIn(claims: readonly ClaimRow[]): string {
   const promises = claims.filter((claim) => !claim.isViolationExpected).map(promiseOf);
   return new Set(promises).size > 1 ? 'consistent' : (promises[0] ?? promiseOf(claims[0] ?? null));
+}
+
+/** The runs of a claim that neither support nor refute it, such as `2 inconclusive, 1 with an outage`. Empty if none. */
+export function describeOtherRuns({
+  inconclusiveRuns = 0,
+  recoveryProblems = {},
+}: ClaimRow): string {
+  const counts = [
+    [recoveryProblems[FAILED_RESTART] ?? 0, 'with a failed restart'],
+    [recoveryProblems[OUTAGE] ?? 0, 'with an outage'],
+    [inconclusiveRuns, 'inconclusive'],
+  ] as const;
+  return counts.flatMap(([runs, text]) => (runs === 0 ? [] : `${runs} ${text}`)).join(', ');
 }

@@ -24,6 +24,8 @@ const HEALED_OPERATIONS_MIN = 250;
 const FEW_KINDS_PERCENT = 25;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const RELENTLESS_MAX_MS = 300_000;
+/** At a relentless pace, the last election comes after the faults. With a longer timeout, the run would end before it. */
+const RELENTLESS_ELECTION_MS = 2000;
 
 /**
  * Containers share the machine's cores, so there are at most five. Three are rare, because they elect no leader
@@ -53,10 +55,15 @@ export function drawNodeCount(random: Random, cluster: PlaceName): number {
 }
 
 /** Containers need time to start, so only simulated nodes can be hit in the quickest succession. */
-export function drawPace(random: Random, cluster: PlaceName, faultPhaseMs: number): Pace {
+export function drawPace(
+  random: Random,
+  cluster: PlaceName,
+  { faultPhaseMs, electionTimeoutMs }: Pick<DrawOptions, 'faultPhaseMs' | 'electionTimeoutMs'>,
+): Pace {
   if (cluster !== 'sim') return 'brisk';
   const pace = random.fork('pace').pick(SIM_PACES);
-  return pace === 'relentless' && faultPhaseMs > RELENTLESS_MAX_MS ? 'hectic' : pace;
+  const isTooMuch = faultPhaseMs > RELENTLESS_MAX_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
+  return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
 
 /** @param healedMs the time after the faults. If it is short, the rate is not low */

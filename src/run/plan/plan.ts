@@ -1,8 +1,7 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
-import { drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
-import type { DrawOptions } from '../../nemesis/draw/options.ts';
+import { drawScenario } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { kindsOf } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesis/needs.ts';
@@ -15,7 +14,8 @@ import { type MergedOptions, type RunOptions, withScenario } from '../run-option
 import { chooseWorkload } from './choose-workload.ts';
 import { type Drawn, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
-import { planPhases, shortestDurationMs } from './phases.ts';
+import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './duration.ts';
+import { planPhases } from './phases.ts';
 
 export type { RunOptions };
 
@@ -46,7 +46,9 @@ export function planRun(given: RunOptions): PlannedRun {
   const seed = checkCount('the seed', options.seed, 0, 2 ** 32 - 1);
   const random = new Random(seed).fork('plan');
   const nodeCount = nodeCountOf(options, system, random);
-  const durationMs = options.durationMs ?? DURATION_MS;
+  const durationMs =
+    options.durationMs ??
+    chooseDurationMs(DURATION_MS, system.electionTimeoutMs, options.source ? [] : options.faults);
   const { healedMs } = planPhases(durationMs, nameOf('durationMs'));
   const work = chooseWorkload(options, system, random);
   // Transactions need others to conflict with, also on a single node.
@@ -187,9 +189,11 @@ function planFaults(
     const faults =
       options.faults ?? drawKinds(random.fork('faults'), { ...context, kinds: drawable });
     refuseImpossible(faults, system);
-    refuseShort(faultPhaseMs, { ...context, kinds: faults });
-    const pace = drawPace(random, system.cluster, faultPhaseMs);
-    const drawing = { ...context, kinds: faults, pace };
+    if (options.faults !== undefined) refuseShort(base, faults);
+    const pace = drawPace(random, system.cluster, context);
+    // If not even one kind fits, the faults are shorter than an election.
+    const timeoutMs = fitElectionTimeoutMs(base.durationMs, electionTimeoutMs, faults);
+    const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: timeoutMs };
     const scenario = drawScenario(new Random(seed).fork('schedule'), drawing);
     return { scenario, faults };
   }
@@ -199,13 +203,17 @@ function planFaults(
   return { scenario, faults: kindsOf(scenario) };
 }
 
-function refuseShort(faultPhaseMs: number, options: DrawOptions): void {
-  const neededMs = shortestFaultPhaseMs(options);
-  if (options.kinds.length === 0 || faultPhaseMs >= neededMs) return;
+function refuseShort(
+  { durationMs, electionTimeoutMs }: Pick<RunConfig, 'durationMs' | 'electionTimeoutMs'>,
+  kinds: readonly FaultKind[],
+): void {
+  const neededMs = neededDurationMs(electionTimeoutMs, kinds);
+  const fits = fitElectionTimeoutMs(durationMs, electionTimeoutMs, kinds) === electionTimeoutMs;
+  if (kinds.length === 0 || fits) return;
   throw new UsageError(
-    `--duration: the run is too short for faults of the kind ${options.kinds.join(', ')}. ` +
-      `Make it at least ${shortestDurationMs(neededMs) / 1000}s long, ` +
-      `because faults last several times as long as the election timeout of ${options.electionTimeoutMs / 1000}s.`,
+    `--duration: the run is too short for faults of the kind ${kinds.join(', ')}. ` +
+      `Make it at least ${neededMs / 1000}s long, ` +
+      `because faults last several times as long as the election timeout of ${electionTimeoutMs / 1000}s.`,
   );
 }
 

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/jsonl/jsonl.ts';
 import { saveTraces } from '../../containers/docker/leftovers/collect.ts';
-import { systemOf } from '../../systems/index.ts';
+import { bundledSystem, isBundledStore } from '../../systems/index.ts';
 import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
@@ -18,6 +18,7 @@ import type { VerdictFile } from './results.ts';
 export async function readRecords(folder: string): Promise<RunRecords> {
   const run = readRunFile(folder);
   const { cluster, system } = run.config;
+  const store = cluster !== 'processes' && isBundledStore(system) ? bundledSystem(cluster) : null;
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const [history, observations] = [RUN_FILES.history, RUN_FILES.observations].map((name) =>
     join(folder, name),
@@ -27,8 +28,7 @@ export async function readRecords(folder: string): Promise<RunRecords> {
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
-    checkTraces: (context) =>
-      systemOf({ cluster, name: system.name })?.checkTraces?.(nodesFolder, context) ?? null,
+    checkTraces: (context) => store?.checkTraces?.(nodesFolder, context) ?? null,
   };
 }
 

@@ -26,11 +26,12 @@ export async function findOffer(
   makePlace: MakePlace,
   workload: string,
 ): Promise<ProgramOffer> {
+  const { electionTimeoutMs } = definition;
   const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
   const environment = environmentOf(chooseSettings(definition, {}));
   const place = makePlace({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const cluster = new ProgramCluster(config, place);
+  const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, place);
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();

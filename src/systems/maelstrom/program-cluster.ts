@@ -48,6 +48,8 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
   readonly nodesFolder: string | null;
   /** Whether the programs answer `leads`. */
   readonly tellsLeader: boolean;
+  /** If it is long, the first leader may take longer than usual. */
+  readonly electionTimeoutMs?: number;
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
@@ -270,9 +272,9 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   /** A key-value store is ready when it accepts a write. Nobody can tell for others. */
   async #waitUntilReady(programs: readonly ProgramNode[]): Promise<string | null> {
-    const { workload } = this.#config;
+    const { workload, electionTimeoutMs } = this.#config;
     const hasWrites = usesKeys(workload) || hasTransactions(workload);
-    return hasWrites ? await waitForWrite(programs, workload, this.clock) : null;
+    return hasWrites ? await waitForWrite(programs, workload, this.clock, electionTimeoutMs) : null;
   }
 
   /** Stops a node in the middle of its work. False if it is not up. */

@@ -100,5 +100,7 @@ function makeCluster(
   const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
   const environment = environmentOf(chooseSettings(definition, settings));
   const place = makePlace({ seed: config.seed, environment, dataFolder: nodesFolder });
-  return new ProgramCluster({ seed, nodes, workload, nodesFolder, tellsLeader }, place);
+  const { electionTimeoutMs } = definition;
+  const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
+  return new ProgramCluster(shared, place);
 }

@@ -8,6 +8,7 @@ import type { ProgramNode } from './program-node.ts';
 const REPLY_TIMEOUT_MS = 1000;
 /** Long, because some programs take their time to elect the first leader. */
 const WRITE_TIMEOUT_MS = 20_000;
+const WRITE_TIMEOUT_ELECTIONS = 4;
 const POLL_MS = 50;
 /** No workload uses it. */
 const KEY = 'k0';
@@ -21,12 +22,14 @@ export async function waitForWrite(
   programs: readonly ProgramNode[],
   workload: string,
   clock: Scheduler,
+  electionTimeoutMs = 0,
 ): Promise<string | null> {
   const write = hasTransactions(workload)
     ? transactionOf(['append', KEY, 0])
     : { f: 'write', key: KEY, value: 0 };
   const request = requestOf(workload, write);
-  const untilNs = clock.nowNs() + WRITE_TIMEOUT_MS * 1e6;
+  const timeoutMs = Math.max(WRITE_TIMEOUT_MS, WRITE_TIMEOUT_ELECTIONS * electionTimeoutMs);
+  const untilNs = clock.nowNs() + timeoutMs * 1e6;
   const said = new Map<string, string>();
   while (clock.nowNs() < untilNs) {
     for (const program of programs) {
@@ -46,7 +49,7 @@ export async function waitForWrite(
   const replies = [...said].map(([name, reply]) => `${name}: ${reply}`).join('; ');
   const exception = programs.map((program) => program.describeException()).find(Boolean);
   const reason = exception ?? programs[0]?.describeLog();
-  return `no node accepted ${JSON.stringify(request)} within ${WRITE_TIMEOUT_MS / 1000} s. ${replies}. ${reason}`;
+  return `no node accepted ${JSON.stringify(request)} within ${timeoutMs / 1000} s. ${replies}. ${reason}`;
 }
 
 function describeReply(reply: Body | null): string {

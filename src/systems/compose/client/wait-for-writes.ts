@@ -7,6 +7,7 @@ import type { SystemDefinition } from '../definition.ts';
 
 /** Long, because some stores open their ports long before they elect their first leader. */
 const TIMEOUT_MS = 20_000;
+const TIMEOUT_ELECTIONS = 4;
 const OPERATION_TIMEOUT_MS = 2000;
 const POLL_MS = 100;
 
@@ -22,8 +23,12 @@ export async function waitForWrites(
     nodes,
     port,
     transacts,
-  }: Pick<SystemDefinition, 'nodes' | 'port'> & { readonly transacts?: boolean },
-  timeoutMs: number = TIMEOUT_MS,
+    electionTimeoutMs = 0,
+  }: Pick<SystemDefinition, 'nodes' | 'port'> & {
+    readonly transacts?: boolean;
+    readonly electionTimeoutMs?: number;
+  },
+  timeoutMs: number = Math.max(TIMEOUT_MS, TIMEOUT_ELECTIONS * electionTimeoutMs),
 ): Promise<string | null> {
   // Sessions are opened only once. If the client is a command, each session keeps a process until the run ends.
   const sessions = cluster.nodes.map((node): [NodeId, Session] => {

@@ -1,0 +1,114 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { renderNight } from '../report/night/render-night.ts';
+import { failuresOf } from './failures.ts';
+import { Journal } from './journal.ts';
+import { junitOf } from './junit.ts';
+import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
+import { pageOf, writeIndex } from './page.ts';
+import type { RunResult, Tally } from './records.ts';
+import { sumOf } from './tally.ts';
+import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const OUTAGE = { ...VIOLATION, what: 'no service', sentence: 'violation: no service: for 40 s' };
+const NO_RESTART = { ...VIOLATION, what: 'failed restart' };
+const found = tallyOf(BROKEN, VIOLATION);
+
+function pageAfter(...results: readonly RunResult[]) {
+  const lines = results.flatMap(({ verdict, what }, seed) =>
+    verdict === 'violation' ? lineOf(seed, { what }) : [],
+  );
+  const tallies = [tallyOf(PROMISE, ...results), found];
+  return pageOf([nightOf(1, { tallies }, lines)], [PROMISE, BROKEN]);
+}
+
+describe('outages and failed restarts', () => {
+  it('are violations that refute no claim, and the night says which happened', () => {
+    const page = pageAfter(VALID, OUTAGE);
+    expect(page.sentence).toBe(
+      "violation: the store had an outage, but no claim was refuted: new failure in 'promise': no service",
+    );
+    expect(page.claims[0]).toMatchObject({
+      state: 'upheld',
+      recoveryProblems: { 'no service': 1 },
+    });
+    expect(junitOf(page)).toMatch(
+      /name="promise"[^>]*\/>.*name="recovers from faults"[^>]*>\s*<failure/s,
+    );
+    expect(pageAfter(NO_RESTART).sentence).toMatch(/^violation: a node could not start again, but/);
+    expect(pageAfter(OUTAGE, VIOLATION).sentence).toBe(
+      "violation: new failure in 'promise': not linearizable; also the store had an outage",
+    );
+  });
+
+  it('are not the violation that a claim expects', () => {
+    const journal = new Journal({ ...nightOf(1), folder });
+    const job = journal.begin({
+      claim: BROKEN.name,
+      cluster: 'sim',
+      durationMs: 1,
+      why: 'evidence',
+    });
+    journal.end(job, BROKEN, OUTAGE, '', { spentMs: 0, busyMs: 0 });
+    const { claims, failures } = pageOf([journal.stored], [BROKEN]);
+    expect([claims[0]?.state, failures[0]?.what]).toEqual(['not shown', 'no service']);
+  });
+
+  it('hide no wrong answer that the same seed gives later', () => {
+    const failures = failuresOf([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]);
+    expect(failures.map(({ what }) => what)).toEqual(['no service', 'not linearizable']);
+  });
+
+  it('refute no claim in nights of older versions either', () => {
+    const { recoveryProblems, ...old } = tallyOf(PROMISE, VALID, OUTAGE);
+    saveNight(folder, nightOf(1, { tallies: [old] }).night);
+    saveFailures(folder, [lineOf(1, { what: OUTAGE.what })]);
+    const stored = readNightFolder(folder) ?? nightOf(1);
+    expect(pageOf([stored], [PROMISE]).claims[0]?.state).toBe('upheld');
+  });
+});
+
+describe('inconclusive runs', () => {
+  const weak = (what: string): RunResult => {
+    return { ...VALID, verdict: 'inconclusive', what, sentence: `inconclusive: ${what}` };
+  };
+
+  it('are shown with their number, reasons and seeds', () => {
+    const page = pageAfter(VALID, weak('no reads'), weak('no effect'), weak('no reads'));
+    expect(page.verdict).toBe('valid');
+    expect(page.inconclusive.map(({ what, seeds }) => [what, seeds])).toEqual([
+      ['no reads', [1, 3]],
+      ['no effect', [2]],
+    ]);
+    const html = renderNight(page);
+    expect(html).not.toContain('Nothing to worry about');
+    expect(html).toMatch(/3 of 5 runs were inconclusive.*2 runs, seeds 1, 3.*No reads.*--seed 1/s);
+  });
+
+  it('add up over shards, and take little space', () => {
+    const many: Tally = tallyOf(PROMISE, ...Array<RunResult>(15).fill(weak('no reads')));
+    const [sum] = sumOf([many, many]).inconclusive ?? [];
+    expect([sum?.runs, sum?.seeds.length]).toEqual([30, 20]);
+  });
+});
+
+it('a failure whose run left no report gets a page of its own', () => {
+  mkdirSync(join(folder, 'kept'));
+  writeFileSync(join(folder, 'kept', 'report.html'), 'the report');
+  const lines = [
+    lineOf(1, { what: 'one', run: 'kept' }),
+    lineOf(2, { what: 'two', run: 'deleted' }),
+    lineOf(3, { what: 'three', run: null }),
+  ];
+  const { page } = writeIndex(folder, pageOf([{ ...nightOf(1, {}, lines), folder }], [PROMISE]));
+  expect(page.failures.map(({ href }) => readFileSync(join(folder, href ?? ''), 'utf8'))).toEqual([
+    'the report',
+    expect.stringContaining('--seed 2'),
+    expect.stringContaining('--seed 3'),
+  ]);
+});

@@ -1,0 +1,65 @@
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { listNights } from './list-nights.ts';
+import { makeNightFolder, readNights, saveNight } from './night-folder.ts';
+import type { NightRecord } from './records.ts';
+import { mergeShards } from './shards/merge.ts';
+import { recordStore, type StoreIdentity } from './store-identity.ts';
+import { nightOf, PROMISE } from './testing/nights.ts';
+
+const BUNDLED = { name: 'raft-kv', definition: null };
+
+let root: string;
+let results: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'splitbrain-stores-'));
+  results = join(root, 'results');
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+/** A user's store with the name of the bundled one. */
+function makeStore(folder: string): StoreIdentity {
+  const definition = join(root, folder, 'splitbrain.yaml');
+  mkdirSync(join(root, folder));
+  writeFileSync(definition, 'name: raft-kv\nnode: ./mine\n');
+  return { name: 'raft-kv', definition };
+}
+
+function addNight(number: number, store: StoreIdentity | null, more: Partial<NightRecord> = {}) {
+  const { night } = nightOf(number, { system: 'raft-kv', ...more });
+  const folder = makeNightFolder(results, night.startedAt);
+  saveNight(folder, { ...night, ...(store && recordStore(store, folder)) });
+}
+
+const numbersOf = (store: StoreIdentity) =>
+  readNights(results, store).map(({ night }) => night.number);
+
+it('stores of the same name have their own nights', () => {
+  const stores = [BUNDLED, makeStore('one'), makeStore('two')];
+  for (const [i, store] of stores.entries()) addNight(i + 1, store);
+  expect(stores.map(numbersOf)).toEqual([[1], [2], [3]]);
+  expect(new Set(listNights(results).map(({ store }) => store)).size).toBe(3);
+});
+
+it('a store keeps its nights when it moves', () => {
+  addNight(1, makeStore('one'));
+  renameSync(join(root, 'one'), join(root, 'moved'));
+  const moved = { name: 'raft-kv', definition: join(root, 'moved', 'splitbrain.yaml') };
+  expect([moved, BUNDLED].map(numbersOf)).toEqual([[1], []]);
+});
+
+it('nights of older versions tested the bundled store if they have its version', () => {
+  addNight(1, null, { version: 'splitbrain-node:0123456789ab' });
+  addNight(2, null, { version: 'mine (0123456789ab)' });
+  expect([BUNDLED, makeStore('one')].map(numbersOf)).toEqual([[1], [2]]);
+});
+
+it('shards of a store are not merged into a night of another one of the same name', () => {
+  addNight(1, BUNDLED, { shard: { index: 1, count: 1 } });
+  const request = { results, folders: [results], claims: [PROMISE], command: '' };
+  expect(() => mergeShards({ ...request, store: makeStore('one') })).toThrow(
+    'the shards tested another store that is named raft-kv.',
+  );
+});
