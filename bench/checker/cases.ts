@@ -15,12 +15,17 @@ import { structureHistory } from './structures.ts';
  */
 const MOST_MADE_HERE = 10_000;
 
+/** The histories, or the plan of one that another process generates. */
+type Input =
+  | { readonly histories: () => Promise<HistoryEvent[][]> | HistoryEvent[][] }
+  | { readonly plan: Synthetic };
+
 /** Something to measure with the checker and with Porcupine. */
-export interface Case {
+export type Case = Input & {
   readonly name: string;
   readonly model: string;
-  /** The model in `bench/checker/porcupine/models.go`; null if Porcupine runs out of memory. */
-  readonly porcupine: string | null;
+  /** The model in `bench/porcupine/models.go`. */
+  readonly porcupine: string;
   /** The target for the median time of one pass over all histories; null if there is none. */
   readonly targetMs: number | null;
   /** Whether to skip minimizing the counterexamples. */
@@ -31,10 +36,7 @@ export interface Case {
   readonly when: 'always' | 'not quick' | 'full';
   /** The limit of the check. Its verdict may then be `inconclusive`. */
   readonly timeLimitMs?: number;
-  readonly histories: () => Promise<HistoryEvent[][]> | HistoryEvent[][];
-  /** Instead of `histories`, for a history that another process generates. */
-  readonly plan?: Synthetic;
-}
+};
 
 /** The published histories: `SPLITBRAIN_HISTORIES`, or a folder beside the project; or null. */
 export function publishedFolder(): string | null {
@@ -77,8 +79,8 @@ function publishedCases(folder: string): Case[] {
     },
     kv('Kv50 ok', 'c50-ok.txt', 'kv', 20),
     kv('Kv50 bad', 'c50-bad.txt', 'kv', 8),
-    kv('KvNoPartition10 ok', 'c10-ok.txt', 'kv-no-partition', 3),
-    kv('KvNoPartition10 bad', 'c10-bad.txt', 'kv-no-partition', 3),
+    kv('Kv10 ok, which only splitbrain divides by key', 'c10-ok.txt', 'kv-no-partition', 3),
+    kv('Kv10 bad, which only splitbrain divides by key', 'c10-bad.txt', 'kv-no-partition', 3),
   ];
 }
 
@@ -91,8 +93,7 @@ function registerCases(): Case[] {
     isStale = false,
   ): Case => ({
     ...{ name, model: 'cas-register', targetMs, when },
-    // For longer histories Porcupine needs more memory than machines have.
-    porcupine: operations <= 10_000 ? 'register' : null,
+    porcupine: 'register',
     ...madeOf({ operations, clients, crashedPerMille, keys: 1, seed: 7 }, isStale),
   });
   return [
@@ -106,8 +107,8 @@ function registerCases(): Case[] {
   ];
 }
 
-function madeOf(plan: Synthetic, isStale: boolean): Pick<Case, 'histories' | 'plan'> {
-  if (plan.operations > MOST_MADE_HERE) return { plan, histories: () => [] };
+function madeOf(plan: Synthetic, isStale: boolean): Input {
+  if (plan.operations > MOST_MADE_HERE) return { plan };
   const make = () => syntheticHistory(plan);
   return { histories: () => [isStale ? withStaleRead(make()) : make()] };
 }

@@ -1,19 +1,30 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HistoryEvent, Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/history/event.ts';
 import type { Operation } from '../../checker/history/operation.ts';
-import { toOperations } from '../../checker/history/operations.ts';
+import type { Paired } from '../../checker/history/pairing.ts';
 import { modelByName } from '../../checker/models/index.ts';
 import { interpret } from '../../checker/models/interpret.ts';
 
-/** Porcupine's result for one history. */
-export interface Timed {
-  /** `Ok`, `Illegal`, or `Unknown` after a timeout. */
+/** What `bench/porcupine/main.go` prints for one history. */
+interface Timed {
+  /** `Ok`, `Illegal`, `Unknown` after the timeout, or `OutOfMemory`. */
   readonly result: string;
-  /** The time of each run, without parsing. */
   readonly ms: readonly number[];
 }
+
+/** For one check of one history. */
+interface Limits {
+  readonly timeoutMs: number;
+  readonly memoryMiB: number;
+  /** How often each history is checked. */
+  readonly runs: number;
+}
+
+/** For reading the files. Porcupine keeps to its own timeout, so this only ends a process that hangs. */
+const SPARE_MS = 300_000;
+const LINES_AT_A_TIME = 10_000;
 
 /** Porcupine, built for this run in a temporary folder. */
 export class Porcupine {
@@ -40,49 +51,68 @@ export class Porcupine {
     return execFileSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).trim();
   }
 
+  get version(): string {
+    const built = execFileSync('go', ['version', '-m', join(this.#folder, 'porcupine')], {
+      encoding: 'utf8',
+    });
+    return /anishathalye\/porcupine\s+(\S+)/.exec(built)?.[1] ?? 'of an unknown version';
+  }
+
   /**
    * Checks the histories.
    *
-   * @param model one of the models in `bench/checker/porcupine/models.go`
+   * @param model one of the models in `bench/porcupine/models.go`
    * @param meaning the name of this package's model, whose `interpret` is applied first
+   * @returns for each history the time of each run, without parsing; or why one was not decided
    */
   time(
     model: string,
     meaning: string,
-    histories: readonly (readonly HistoryEvent[])[],
-    limits: { readonly timeoutMs: number; readonly runs: number },
-  ): Timed[] {
+    histories: readonly Paired[],
+    { timeoutMs, memoryMiB, runs }: Limits,
+  ): (readonly number[])[] | string {
     const files = histories.map((history) => this.#write(history, meaning));
-    const options = { encoding: 'utf8', maxBuffer: 1 << 28 } as const;
-    const { timeoutMs, runs } = limits;
-    const { status, stdout } = spawnSync(
+    const { status, signal, stdout } = spawnSync(
       join(this.#folder, 'porcupine'),
-      [model, String(timeoutMs), String(runs), ...files],
-      options,
+      [model, `${timeoutMs}`, `${memoryMiB}`, `${runs}`, ...files],
+      { encoding: 'utf8', timeout: SPARE_MS + files.length * runs * timeoutMs },
     );
+    for (const file of files) rmSync(file);
     const lines = stdout.split('\n').filter((line) => line !== '');
     const timed = lines.map((line) => JSON.parse(line) as Timed);
-    // It may have been killed because it used too much memory.
-    while (timed.length < files.length) timed.push({ result: `died (${status})`, ms: [] });
-    return timed;
+    if (timed.some(({ result }) => result === 'Unknown')) return `> ${timeoutMs / 1_000} s`;
+    if (timed.some(({ result }) => result === 'OutOfMemory')) return `> ${memoryMiB} MiB`;
+    if (timed.length < files.length) return `ended with ${signal ?? `exit code ${status}`}`;
+    return timed.map(({ ms }) => ms);
   }
 
-  #write(history: readonly HistoryEvent[], meaning: string): string {
+  #write({ table }: Paired, meaning: string): string {
     this.#files += 1;
     const file = join(this.#folder, `${this.#files}.jsonl`);
     const model = modelByName(meaning);
-    const operations = toOperations(history).operations.map((one) => interpret(model, one));
-    const end = Math.max(0, ...history.slice(-1).map(({ time, index }) => time ?? index)) + 1;
-    const counting = operations.filter(
-      ({ outcome, f }) =>
-        outcome !== 'fail' && !(outcome === 'info' && ['read', 'get'].includes(f)),
-    );
-    writeFileSync(file, counting.map((one) => `${JSON.stringify(lineOf(one, end))}\n`).join(''));
+    let end = 0;
+    for (const { callAt, returnAt } of table)
+      end = Math.max(end, Number.isFinite(returnAt) ? returnAt : callAt);
+    writeFileSync(file, '');
+    for (let from = 0; from < table.length; from += LINES_AT_A_TIME) {
+      const length = Math.min(LINES_AT_A_TIME, table.length - from);
+      const counting = table
+        .pick(Int32Array.from({ length }, (_, at) => from + at))
+        .list.map((one) => interpret(model, one))
+        .filter(
+          ({ outcome, f }) =>
+            outcome !== 'fail' && !(outcome === 'info' && ['read', 'get'].includes(f)),
+        );
+      appendFileSync(
+        file,
+        counting.map((one) => `${JSON.stringify(lineOf(one, end + 1))}\n`).join(''),
+      );
+    }
     return file;
   }
 }
 
-/** An operation as `bench/checker/porcupine/main.go` reads it; a crashed one returns at the end of all. */
+/** An operation as `bench/porcupine/main.go` reads it; a crashed one returns at the end of all. */
 function lineOf(operation: Operation, end: number): object {
   const { process, f, key, input, output, outcome, callAt, returnAt } = operation;
   const [from, to] = f === 'cas' ? (input as readonly Json[]) : [input, null];

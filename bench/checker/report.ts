@@ -1,4 +1,4 @@
-import { writePage } from '../page.ts';
+import { NOT_RUN, type Page } from '../page.ts';
 import { type Growth, growthTable } from './growth/growth.ts';
 
 /** One line of the table: a measured case, and what it is compared with. */
@@ -10,7 +10,7 @@ export interface Row {
   readonly ms: number | string;
   /** The median of the peer; null if it has none. */
   readonly otherMs: number | null;
-  /** The name of the peer, or why it has no time. */
+  /** The name of the peer, or why it has no time. Empty if none was run. */
   readonly other: string;
   /** Empty if there is none. */
   readonly target: string;
@@ -32,7 +32,8 @@ export function tableOf(rows: readonly Row[]): string {
       row.otherMs === null || typeof row.ms === 'string'
         ? ''
         : `${(row.otherMs / row.ms).toPrecision(3)}x`;
-    const other = row.otherMs === null ? row.other : `${shown(row.otherMs)} (${row.other})`;
+    const other =
+      row.otherMs === null ? row.other || NOT_RUN : `${shown(row.otherMs)} (${row.other})`;
     const cells = [row.name, row.verdicts, row.engines, shown(row.ms), other, ratio, row.target];
     const met = row.isMet === null ? '' : row.isMet ? 'yes' : '**no**';
     return `| ${cells.join(' | ')} | ${met} |`;
@@ -52,26 +53,19 @@ splitbrain was that many times faster.
 * "One pass" checks all logs one after another. "Each log repeated" checks each log five times in a row, as
   Porcupine is measured. It takes the best median of four series for both checkers.`;
 
-const GROWTH_INTRO = `## Longer histories
-
-The first column is the CPU time of a check of 10,000 operations by 10 clients. The others say how much more time
+const GROWTH_INTRO = `The first column is the CPU time of a check of 10,000 operations by 10 clients. The others say how much more time
 each operation takes if there are 100,000 or a million: 1.0x means that the time grows no faster than the history.
 A check is \`inconclusive\` after a minute of CPU time. The memory is what the process grew by during the check of the
 longest history that was decided.`;
 
-/** Writes the table and its numbers to `results/benchmarks/`. @returns the page's path */
-export function publish(
-  root: string,
-  rows: readonly Row[],
-  growth: readonly Growth[],
-  about: About,
-): string {
-  return writePage(root, {
+/** @param growth null if it was not measured */
+export function pageOf(rows: readonly Row[], growth: readonly Growth[] | null, about: About): Page {
+  return {
     ...{ name: 'checker', title: 'The checker, measured', ...about },
     intro: INTRO,
-    body: `${tableOf(rows)}\n\n${GROWTH_INTRO}\n\n${growthTable(growth)}`,
+    body: `${tableOf(rows)}\n\n## Longer histories\n\n${growth === null ? NOT_RUN : `${GROWTH_INTRO}\n\n${growthTable(growth)}`}`,
     data: { rows, growth },
-  });
+  };
 }
 
 function shown(ms: number | string): string {

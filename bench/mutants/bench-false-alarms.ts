@@ -1,5 +1,5 @@
 import type { Verdict } from '../../src/run/records/results.ts';
-import { writePage } from '../page.ts';
+import { NOT_RUN, Publisher } from '../page.ts';
 import { LEGAL } from './catalogue/index.ts';
 import { refuse, untilMsOf } from './options.ts';
 import { withPool } from './pool.ts';
@@ -22,6 +22,7 @@ type Run = Omit<SeedTask, 'untilEpochMs'> & SeedResult;
 export async function benchFalseAlarms(root: string, minutes: string | undefined): Promise<void> {
   const untilEpochMs = performance.timeOrigin + untilMsOf(minutes);
   if (Number.isNaN(untilEpochMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
+  const publisher = await Publisher.begin(root);
   const stores = Array.from({ length: ROUNDS }, (_, round) => storesIn(round)).flat();
   const runs: Run[] = [];
   await withPool(async (pool) => {
@@ -38,12 +39,13 @@ export async function benchFalseAlarms(root: string, minutes: string | undefined
   });
   const rows = [UNCHANGED, ...LEGAL].map(({ id, change, why }) => {
     const own = runs.filter(({ ids }) => (id === null ? ids.length === 0 : ids.includes(id)));
+    if (own.length === 0) return [id ?? '', change, why, 0, NOT_RUN, NOT_RUN];
     const count = (verdict: Verdict) => own.filter((run) => run.verdict === verdict).length;
     const alarms = count('violation') + count('error');
     return [id ?? '', change, why, own.length, count('inconclusive'), alarms];
   });
   const alarms = runs.filter(({ verdict }) => verdict === 'violation' || verdict === 'error');
-  const page = writePage(root, {
+  const page = await publisher.writePage({
     name: 'false-alarms',
     title: 'Does a night report a correct store?',
     command: `npm run bench -- false-alarms${minutes === undefined ? '' : ` --minutes ${minutes}`}`,

@@ -1,6 +1,6 @@
 import { plural } from '../../src/base/plural.ts';
 import { notOneOf } from '../../src/cli/usage/one-of.ts';
-import { writePage } from '../page.ts';
+import { Publisher } from '../page.ts';
 import { MUTANTS, RARE } from './catalogue/index.ts';
 import { benchInDocker } from './docker/bench-in-docker.ts';
 import { dockerPart, readResults } from './docker/results.ts';
@@ -48,7 +48,8 @@ export async function benchMutants(
   if (unknown !== undefined) return refuse(notOneOf('--only', unknown, possible));
   const untilMs = untilMsOf(minutes);
   if (Number.isNaN(untilMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
-  if (docker) return await benchInDocker(root, folder, { ids, isNew: only !== undefined, untilMs });
+  if (docker) return await benchInDocker(await Publisher.begin(root), folder, { ids, untilMs });
+  const publisher = only === undefined ? await Publisher.begin(root) : null;
   const results = await searchAll(ids, { budgetSeconds, untilMs }, (id, result) => {
     if (!json) process.stdout.write(`${lineOf(id, result)}\n`);
   });
@@ -57,8 +58,8 @@ export async function benchMutants(
     .filter(({ id }) => results.has(id) && countHits(results.get(id) ?? []) === 0);
   const matrix = matrixOf(results, { runs: REACH_SEEDS.length, reached: await reachOf(escaped) });
   process.stdout.write(json ? `${JSON.stringify(matrix, null, 2)}\n` : `${summaryOf(matrix)}\n`);
-  if (only !== undefined) return;
-  const page = writePage(root, {
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     name: 'mutants',
     title: 'Which bugs does a night find?',
     command: `npm run bench -- mutants${budget === undefined ? '' : ` --budget ${budget}`}${minutes === undefined ? '' : ` --minutes ${minutes}`}`,

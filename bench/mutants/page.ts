@@ -1,4 +1,5 @@
 import { median } from '../checker/measure.ts';
+import { NOT_RUN } from '../page.ts';
 import { MUTANTS, OMISSIONS, RARE } from './catalogue/index.ts';
 import { GROUPS, type Mutant } from './mutant.ts';
 import type { SearchResult } from './search.ts';
@@ -95,7 +96,7 @@ function escapedPart({ mutants, reach }: Matrix): string {
   const rows = mutants
     .filter((row) => !isFound(row))
     .map(({ id, group, bug, needs, searches }) => {
-      return [id, group, bug, needs, seedsOf(searches), reach.reached[id] ?? 'not measured'];
+      return [id, group, bug, needs, seedsOf(searches), reach.reached[id] ?? NOT_RUN];
     });
   return `## Not found
 

@@ -5,7 +5,7 @@ import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
 import { loadProgram } from '../../src/systems/maelstrom/index.ts';
 import type { Cluster, System } from '../../src/systems/system.ts';
-import { writePage } from '../page.ts';
+import { NOT_RUN, Publisher } from '../page.ts';
 import { measureSeed } from '../sim/measure-seed.ts';
 import { type MaelstromResult, runMaelstrom } from './maelstrom.ts';
 
@@ -32,6 +32,7 @@ interface Row {
  * clients that never wait, and in Maelstrom if its command is installed.
  */
 export async function benchNodes(root: string, folder: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const seconds = isQuick ? SECONDS.quick : SECONDS.whole;
   const source = join(root, 'examples', 'raft-go');
   const [program, wasm] = [join(folder, 'raft'), join(folder, 'raft.wasm')];
@@ -47,8 +48,8 @@ export async function benchNodes(root: string, folder: string, isQuick: boolean)
   const peer = runMaelstrom(program, folder, { nodes: NODES, clients: CLIENTS, seconds });
   const body = bodyOf(rows, peer);
   process.stdout.write(`${body}\n`);
-  if (isQuick) return;
-  const page = writePage(root, {
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     name: 'nodes',
     title: 'How fast do programs run as nodes?',
     command: 'npm run bench -- nodes',
@@ -151,9 +152,9 @@ function bodyOf(rows: readonly Row[], peer: MaelstromResult | null): string {
     (row) =>
       `| ${row.place} | ${number(row.operationsPerSecond)} | ${number(row.simulatedPerCpuSecond, 1)} | ${number(row.memoryMb)} MB | ${number(row.startSeconds, 1)} s |`,
   );
-  if (peer !== null) {
-    lines.push(`| Maelstrom, processes | ${number(peer.operationsPerSecond)} | | | |`);
-  }
+  lines.push(
+    `| Maelstrom, processes | ${peer === null ? NOT_RUN : number(peer.operationsPerSecond)} | | | |`,
+  );
   return `| place | operations a second | simulated seconds in a second of CPU time | memory of a node | nodes ready after |
 | --- | --- | --- | --- | --- |
 ${lines.join('\n')}

@@ -1,5 +1,6 @@
-// Times Porcupine on histories that the benchmark wrote: `porcupine MODEL TIMEOUT_MS RUNS FILE...`
+// Times Porcupine on histories that the benchmark wrote: `porcupine MODEL TIMEOUT_MS MEMORY_MIB RUNS FILE...`
 // prints one line of JSON per file with the verdict and the milliseconds of each run, without parsing.
+// It ends at the first file that needs more time or memory.
 package main
 
 import (
@@ -7,6 +8,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"runtime/debug"
+	"runtime/metrics"
 	"strconv"
 	"time"
 
@@ -29,11 +32,13 @@ type line struct {
 func main() {
 	model, known := models[os.Args[1]]
 	timeoutMs, _ := strconv.Atoi(os.Args[2])
-	runs, _ := strconv.Atoi(os.Args[3])
+	memoryMiB, _ := strconv.Atoi(os.Args[3])
+	runs, _ := strconv.Atoi(os.Args[4])
 	if !known {
 		panic("unknown model " + os.Args[1])
 	}
-	for _, file := range os.Args[4:] {
+	go limitMemory(uint64(memoryMiB) << 20)
+	for _, file := range os.Args[5:] {
 		history := read(file, os.Args[1] == "etcd")
 		var took []float64
 		var result porcupine.CheckResult
@@ -47,6 +52,22 @@ func main() {
 		}
 		out, _ := json.Marshal(map[string]any{"result": string(result), "ms": took})
 		fmt.Println(string(out))
+		if result == porcupine.Unknown {
+			return
+		}
+	}
+}
+
+// limitMemory ends the process if it needs more than the limit, although garbage was collected.
+func limitMemory(limit uint64) {
+	debug.SetMemoryLimit(int64(limit))
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	for range time.Tick(20 * time.Millisecond) {
+		metrics.Read(live)
+		if live[0].Value.Uint64() > limit {
+			fmt.Println(`{"result":"OutOfMemory","ms":[]}`)
+			os.Exit(0)
+		}
 	}
 }
 

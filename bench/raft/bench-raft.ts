@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { engineVersion } from '../../src/containers/docker/docker-cli.ts';
 import { ensureNodeImage } from '../../src/systems/raft-kv/containers/node-image.ts';
 import { median } from '../checker/measure.ts';
-import { writePage } from '../page.ts';
+import { NOT_RUN, Publisher } from '../page.ts';
 import { InContainers } from './containers.ts';
 import { buildEtcd, type Etcd } from './etcd-build.ts';
 import { ETCD_PORTS, type EtcdStore, startEtcd } from './etcd-store.ts';
@@ -46,6 +46,7 @@ interface Rounds {
  * to `results/benchmarks/`. With `--quick` it writes no table and uses no containers.
  */
 export async function benchRaft(root: string, folder: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const etcd = buildEtcd(root);
   const other = etcd === null ? 'etcd: not built, because Go is not installed' : versionsOf(etcd);
   const settings = [onLoopback(root, folder, isQuick ? PLANS.quick : PLANS.whole)];
@@ -59,8 +60,8 @@ export async function benchRaft(root: string, folder: string, isQuick: boolean):
     parts.push({ name: setting.name, rounds, table });
     process.stdout.write(`\n${setting.name}; ${other}\n${table}\n\n`);
   }
-  if (isQuick) return;
-  const page = writePage(root, {
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     ...{
       name: 'raft',
       title: 'The bundled store, measured',
@@ -68,7 +69,10 @@ export async function benchRaft(root: string, folder: string, isQuick: boolean):
       other,
     },
     intro: INTRO,
-    body: parts.map(({ name, table }) => `## ${name}\n\n${table}`).join('\n\n'),
+    body: [
+      ...parts.map(({ name, table }) => `## ${name}\n\n${table}`),
+      ...(settings.length > 1 ? [] : [`## In containers\n\n${NOT_RUN}: Docker was not available.`]),
+    ].join('\n\n'),
     data: { places: parts.map(({ name, rounds }) => ({ name, rounds })) },
   });
   process.stdout.write(`${page}\n`);

@@ -1,3 +1,4 @@
+import { NOT_RUN } from '../page.ts';
 import type { Figures } from './load.ts';
 
 /** The measurements of a store. All but the first two are sums over all nodes. */
@@ -36,7 +37,7 @@ export function tableOf(ours: Measured, own: Measured | null, gateway: Measured 
     '| | splitbrain | etcd, its own client | ratio | etcd, same load generator over JSON | ratio |';
   const body = LINES.map(({ name, pick, better }) => {
     const cells = [own, gateway].flatMap((other) => {
-      if (other === null) return ['', ''];
+      if (other === null) return [NOT_RUN, ''];
       return [shown(pick(other)), ratioOf(pick(ours), pick(other), better)];
     });
     return `| ${[name, shown(pick(ours)), ...cells].join(' | ')} |`;

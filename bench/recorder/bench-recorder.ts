@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { engineVersion } from '../../src/containers/docker/docker-cli.ts';
-import { writePage } from '../page.ts';
+import { NOT_RUN, Publisher } from '../page.ts';
 import { etcdWays } from './etcd.ts';
 import { compareWays, tableOf, type Way } from './ways.ts';
 import { waysOf } from './ways-of-client.ts';
@@ -17,6 +17,7 @@ const CLIENTS = 6;
  * is available. Writes the table to `results/benchmarks/`, except with `--quick`.
  */
 export async function benchRecorder(root: string, folder: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const size = isQuick ? QUICK : WHOLE;
   const parts: string[] = [];
   const data: Record<string, object> = {};
@@ -42,13 +43,11 @@ export async function benchRecorder(root: string, folder: string, isQuick: boole
     } finally {
       await etcd.stop();
     }
-  }
-  if (isQuick) return;
-  const page = writePage(root, {
+  } else parts.push(`## etcd\n\n${NOT_RUN}: Docker was not available.`);
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     ...{ name: 'recorder', title: 'What recording costs', command: 'npm run bench -- recorder' },
-    other: hasDocker
-      ? 'etcd as in examples/etcd/compose.yaml'
-      : 'etcd: not measured without Docker',
+    other: hasDocker ? 'etcd as in examples/etcd/compose.yaml' : `etcd: ${NOT_RUN}`,
     intro: INTRO,
     body: parts.join('\n\n'),
     data,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { syntheticHistory } from '../../checker/testing/histories/synthetic.ts';
 import { writeHistory } from '../checker/source.ts';
-import { writePage } from '../page.ts';
+import { Publisher } from '../page.ts';
 import { Browser } from './browser.ts';
 
 /** The goals for each size. */
@@ -46,14 +46,15 @@ const PANNING = `new Promise((resolve) => {
  * under `results/benchmarks/`, except with `--quick`, which leaves out the longest history.
  */
 export async function benchReport(root: string, folder: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const rows: string[] = [];
   for (const size of isQuick ? SIZES.slice(0, 1) : SIZES) {
     const row = rowOf(size, await measure(root, folder, size.operations));
     rows.push(row);
     process.stdout.write(`${row}\n`);
   }
-  if (isQuick) return;
-  const page = writePage(root, {
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     name: 'report',
     title: 'How fast are the pages of long histories?',
     command: 'npm run bench -- report',
@@ -90,6 +91,7 @@ async function measure(root: string, folder: string, operations: number): Promis
     await browser.open(pathToFileURL(page).href);
     const readyMs = await browser.evaluate<number>(READY);
     const paintMs = await browser.evaluate<number>(PAINTED);
+    if (paintMs < 0) throw new Error('the browser did not say when it had painted the first text');
     const frames = await browser.evaluate<number[]>(PANNING);
     const frameMs = frames.sort((a, b) => a - b)[FRAMES / 2] ?? Number.NaN;
     return { mb: statSync(page).size / 1e6, paintMs, readyMs, frameMs };

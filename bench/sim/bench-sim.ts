@@ -1,6 +1,6 @@
 import { planNightly } from '../mutants/nightly-plan.ts';
 import { table } from '../mutants/table.ts';
-import { writePage } from '../page.ts';
+import { Publisher } from '../page.ts';
 import { type Measured, measureSeed } from './measure-seed.ts';
 
 /** The first runs of a process take several times longer than all others. */
@@ -13,14 +13,15 @@ const QUICK_SEEDS = 20;
  * all checks, and what takes the time. Writes the page under `results/benchmarks/`, except with `--quick`.
  */
 export async function benchSim(root: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const count = isQuick ? QUICK_SEEDS : SEEDS;
   for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) await measureSeed(planNightly(seed));
   const seeds: Measured[] = [];
   for (let seed = 1; seed <= count; seed++) seeds.push(await measureSeed(planNightly(seed)));
   const body = bodyOf(seeds);
   process.stdout.write(`${body}\n`);
-  if (isQuick) return;
-  const page = writePage(root, {
+  if (publisher === null) return;
+  const page = await publisher.writePage({
     name: 'sim',
     title: 'How fast is the simulator?',
     command: 'npm run bench -- sim',

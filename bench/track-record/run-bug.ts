@@ -11,6 +11,8 @@ export interface TrackedRun {
   readonly seed: number;
   readonly verdict: VerdictFile['verdict'];
   readonly sentence: string;
+  /** Whether the history itself has a violation. Others rest on what the nodes report. */
+  readonly isSeenByClients: boolean;
   /** How often the scenario happened. */
   readonly rounds: number;
   /** When the violation was found, in seconds after the start of the run; null if there was none. */
@@ -38,6 +40,7 @@ function runScript(root: string, bug: KnownBug, release: string) {
   const { verdict, counterexample } = checkTransactions(events, { consistency: 'serializable' });
   return {
     verdict,
+    isSeenByClients: verdict === 'violation',
     sentence: `${verdict}: ${counterexample?.explanation ?? 'no anomaly'}`,
     foundS: counterexample && Math.round((events.at(-1)?.time ?? 0) / 1e9),
   };
@@ -70,6 +73,7 @@ export async function runBug(
   const foundNs = stream?.violation?.foundNs ?? check?.counterexamples[0]?.atNs;
   return {
     ...{ bug: bug.id, release, seed, verdict, sentence },
+    isSeenByClients: check?.verdict === 'violation',
     rounds: rounds.happened,
     foundS: verdict === 'violation' && foundNs !== undefined ? Math.round(foundNs / 1e9) : null,
   };

@@ -1,11 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { count } from '../../src/report/format.ts';
-import { writePage } from '../page.ts';
+import { NOT_RUN, Publisher } from '../page.ts';
 import type { Case, Measured } from './measure.ts';
 
-/** The upper end of what Elle's authors have published, in transactions a second. */
-const ELLE_RATE = 160_000;
 const HEAD = [
   'history',
   'consistency',
@@ -14,7 +12,6 @@ const HEAD = [
   'first check',
   'later checks',
   'a second',
-  'times Elle',
   'memory: history, peak',
 ];
 
@@ -35,7 +32,8 @@ const CASES: readonly Case[] = [
 ];
 
 /** `npm run bench -- transactions [--quick]`: with `--quick`, it leaves out the million and writes no page. */
-export function benchTransactions(root: string, isQuick: boolean): void {
+export async function benchTransactions(root: string, isQuick: boolean): Promise<void> {
+  const publisher = isQuick ? null : await Publisher.begin(root);
   const script = fileURLToPath(new URL('measure.js', import.meta.url));
   const rows = CASES.filter(({ transactions }) => !isQuick || transactions < 1e6).map((one) => {
     const text = execFileSync(process.execPath, [script, JSON.stringify(one)], {
@@ -47,19 +45,16 @@ export function benchTransactions(root: string, isQuick: boolean): void {
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n');
   process.stdout.write(`${body}\n`);
-  if (isQuick) return;
-  writePage(root, {
+  if (publisher === null) return;
+  await publisher.writePage({
     ...{ name: 'transactions', body, data: { rows } },
     title: 'How fast are transactions checked?',
     command: 'npm run bench -- transactions',
-    other: 'Elle by its published figure',
+    other: `Elle: ${NOT_RUN}`,
     intro: `20 clients run transactions of one to four
 operations on 10 keys, and a new key replaces each after 16 writes. Times are CPU time of \`checkTransactions\` on a paired
-history in memory, with the replay of its order. To read a file takes several times as long. The first check of a process
-includes compiling the checker; the rate is that of later checks. The goal is a million in 5 s and 1 GB.
-
-**Elle did not run here.** Its published figure is 100,000 to 160,000 transactions a second, on other machines and
-histories. The ratio is to the higher one, so it is only a rough guide.`,
+history in memory, with the replay of its order. Reading a file does not count. The first check of a process
+includes compiling the checker; the rate is that of later checks. The goal is a million in 5 s and 1 GB.`,
   });
 }
 
@@ -68,12 +63,7 @@ function cellsOf(row: Case & Measured): readonly string[] {
   return [
     `${row.hasRegisters ? 'registers' : 'lists'}${row.lag > 0 ? ', stale reads' : ''}`,
     ...[row.consistency, count(row.transactions), row.verdict],
-    ...[
-      `${count(row.firstMs)} ms`,
-      `${count(row.laterMs)} ms`,
-      count(rate),
-      (rate / ELLE_RATE).toFixed(1),
-    ],
+    ...[`${count(row.firstMs)} ms`, `${count(row.laterMs)} ms`, count(rate)],
     `${count(row.historyMb)} MB, ${count(row.memoryMb)} MB`,
   ];
 }

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { NOT_RUN } from '../../page.ts';
 import type { Measurement } from './measure-check.ts';
 import { shapes } from './shapes.ts';
 
@@ -47,10 +48,10 @@ function rowOf({ name, measured }: Growth): string {
   const first = measured[0]?.ms ?? Number.NaN;
   const times = SIZES.map((size, index) => {
     const one = measured[index];
-    if (one === undefined) return '';
+    if (one === undefined) return NOT_RUN;
     if (one.verdict !== 'valid') return one.verdict;
     const ratio = one.ms / size / (first / SIZES[0]);
-    return index === 0 ? `${one.ms.toPrecision(3)} ms` : `${ratio.toPrecision(2)}x`;
+    return index === 0 ? `${Number(one.ms.toPrecision(3))} ms` : `${ratio.toPrecision(2)}x`;
   });
   const decided = measured.filter(({ verdict }) => verdict === 'valid');
   const [last, size] = [decided.at(-1), SIZES[decided.length - 1] ?? 1];

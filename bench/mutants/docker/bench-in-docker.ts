@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { evidenceIn } from '../../../src/run/verdict/evidence.ts';
+import type { Publisher, Stamp } from '../../page.ts';
 import { runCommand } from '../../run-command.ts';
 import { copyWithBug } from './mutant-package.ts';
 import {
@@ -11,30 +12,34 @@ import {
   writeResults,
 } from './results.ts';
 
-const NOTHING: DockerResult = { found: null, runs: 0, minutes: 0, others: [] };
+type Progress = Omit<DockerResult, keyof Stamp>;
+
+const NOTHING: Progress = { found: null, runs: 0, minutes: 0, others: [] };
 
 export interface DockerSearch {
   readonly ids: readonly string[];
-  /** Whether to forget what earlier runs have shown. */
-  readonly isNew: boolean;
   /** No run begins later than this, on the clock of `performance.now()`. */
   readonly untilMs: number;
 }
 
 /**
  * `npm run bench -- mutants --docker`: looks for some of the bugs in containers. They take turns, and each run is
- * saved at once, so the same command continues after an interruption.
+ * saved at once, so the same command continues after an interruption. A search begins again if the code has changed
+ * since. The rows of other bugs stay as they are.
  *
  * @param folder for temporary files
  */
 export async function benchInDocker(
-  root: string,
+  publisher: Publisher,
   folder: string,
-  { ids, isNew, untilMs }: DockerSearch,
+  { ids, untilMs }: DockerSearch,
 ): Promise<void> {
-  const kept = Object.entries(readResults(root)).filter(([id]) => !isNew || !ids.includes(id));
-  let results: DockerResults = Object.fromEntries(kept);
-  const resultOf = (id: string) => results[id] ?? NOTHING;
+  const { root } = publisher;
+  let results: DockerResults = readResults(root);
+  const resultOf = (id: string): Progress => {
+    const result = results[id];
+    return result !== undefined && publisher.isCurrent(result) ? result : NOTHING;
+  };
   while (performance.now() < untilMs) {
     const [id] = ids
       .filter((each) => !isDecided(resultOf(each)))
@@ -43,7 +48,7 @@ export async function benchInDocker(
     const copy = join(folder, id);
     if (!existsSync(copy)) copyWithBug(root, copy, id);
     const result = await searchOnce(copy, join(root, 'results', 'mutants', id), resultOf(id));
-    results = { ...results, [id]: result };
+    results = { ...results, [id]: { ...result, ...(await publisher.stamp()) } };
     writeResults(root, results);
   }
 }
@@ -52,8 +57,8 @@ export async function benchInDocker(
 async function searchOnce(
   copy: string,
   results: string,
-  { runs, minutes, others }: DockerResult,
-): Promise<DockerResult> {
+  { runs, minutes, others }: Progress,
+): Promise<Progress> {
   const seed = runs + 1;
   const startMs = performance.now();
   const options = ['--cluster', 'docker', '--seed', `${seed}`, '--results', results];

@@ -1,0 +1,182 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { NOT_RUN, Publisher } from '../page.ts';
+import { type Case, cases, publishedFolder } from './cases.ts';
+import { growthTable, measureGrowth } from './growth/growth.ts';
+import { measure, measureEach, median } from './measure.ts';
+import { pairing } from './pairing.ts';
+import { Porcupine } from './porcupine.ts';
+import { pageOf, type Row, tableOf } from './report.ts';
+import { type Source, sourceOf, sourceOfPlan } from './source.ts';
+import { wholeProcess } from './whole-process.ts';
+
+const PORCUPINE_LIMITS = { timeoutMs: 5_000, memoryMiB: 4_096 };
+const PORCUPINE_RUNS = 5;
+const PORCUPINE_RUNS_OF_EACH = 15;
+const SERIES_OF_EACH = 4;
+const FIRST_PASSES = 5;
+const FIRST_PASS_TARGET_MS = 60;
+
+const NO_HISTORIES: Row = {
+  ...{
+    name: 'Porcupine’s etcd logs and kv files: not found, see SPLITBRAIN_HISTORIES',
+    verdicts: '',
+    engines: '',
+  },
+  ...{ ms: NOT_RUN, otherMs: null, other: '', target: '', isMet: null },
+};
+
+interface CheckerOptions {
+  readonly quick?: boolean | undefined;
+  readonly full?: boolean | undefined;
+  readonly only?: string | undefined;
+  readonly 'skip-growth'?: boolean | undefined;
+}
+
+/**
+ * `npm run bench -- checker [--quick | --full | --only SHAPE] [--skip-growth]`: measures the checker and, if Go is
+ * installed, Porcupine on the same histories. It writes the table to `results/benchmarks/`, except with `--quick`.
+ * `--only SHAPE` measures only how the time for histories of that kind grows, and writes nothing. `--skip-growth` leaves
+ * that part out, which takes longest.
+ */
+export async function benchChecker(
+  root: string,
+  folder: string,
+  options: CheckerOptions,
+): Promise<void> {
+  const { quick = false, full = false, only, 'skip-growth': skipsGrowth = false } = options;
+  if (only !== undefined) {
+    process.stdout.write(`${growthTable(measureGrowth(folder, only))}\n`);
+    return;
+  }
+  const publisher = quick ? null : await Publisher.begin(root);
+  const isIn = ({ when }: Case) => when === 'always' || (when === 'not quick' ? !quick : full);
+  const porcupine = Porcupine.build(join(root, 'bench', 'porcupine'), folder);
+  const rows: Row[] = [];
+  for (const one of cases().filter(isIn)) {
+    for (const row of await rowsOf(one, porcupine, folder)) {
+      rows.push(row);
+      process.stdout.write(`${tableOf(rows).split('\n').at(-1)}\n`);
+    }
+  }
+  const published = publishedFolder();
+  if (published === null) rows.unshift(NO_HISTORIES);
+  else rows.splice(1, 0, firstPass(published));
+  rows.push(pairing(100_000));
+  if (!quick) rows.push(...wholeProcess(root, folder, 1_000_000));
+  const other =
+    porcupine === null
+      ? `Porcupine: ${NOT_RUN}, because Go could not build it`
+      : porcupineText(porcupine);
+  process.stdout.write(`\n${other}\n${tableOf(rows)}\n`);
+  if (publisher === null) return;
+  const growth = skipsGrowth ? null : measureGrowth(folder);
+  if (growth !== null) process.stdout.write(`\n${growthTable(growth)}\n`);
+  const command = `npm run bench -- checker${full ? ' --full' : ''}${skipsGrowth ? ' --skip-growth' : ''}`;
+  process.stdout.write(`${await publisher.writePage(pageOf(rows, growth, { command, other }))}\n`);
+}
+
+async function rowsOf(one: Case, porcupine: Porcupine | null, folder: string): Promise<Row[]> {
+  const source =
+    'plan' in one ? sourceOfPlan(one.plan, folder) : sourceOf(await one.histories(), folder);
+  const { timeLimitMs = 60_000 } = one;
+  const options = one.decisionOnly ? { timeLimitMs, minimizingMs: 0 } : { timeLimitMs };
+  const measured = await measure(source, one.model, options);
+  const ms = median(measured.ms);
+  const { targetMs } = one;
+  // Porcupine comes second, because preparing its input leaves garbage.
+  const { each, ...other } = await otherOf(one, source, porcupine);
+  const row: Row = {
+    name: one.name,
+    ...{ verdicts: measured.verdicts, engines: measured.engines, ms, ...other },
+    target: targetMs === null ? '' : `<= ${targetMs} ms`,
+    isMet: targetMs === null ? null : ms <= targetMs && isDecided(one, measured.verdicts),
+  };
+  if (one.comparesEach !== true || porcupine === null || each === null) return [row];
+  let [ours, theirs] = [await measureEach(source, one.model, options), each];
+  // Other work can slow the machine down for seconds, so both get the best of several series.
+  for (let series = 1; series < SERIES_OF_EACH; series++) {
+    ours = bestOf(ours, await measureEach(source, one.model, options));
+    const { each: again } = await otherOf(one, source, porcupine);
+    theirs = bestOf(theirs, again ?? []);
+  }
+  return [row, ...byEach(row, ours, theirs)];
+}
+
+function sumOf(ms: readonly number[]): number {
+  return ms.reduce((sum, one) => sum + one, 0);
+}
+
+function bestOf(some: readonly number[], others: readonly number[]): number[] {
+  return some.map((ms, place) => Math.min(ms, others[place] ?? ms));
+}
+
+/**
+ * Two rows for measurements of each history by itself: the sum of all, and the history with the
+ * worst ratio to Porcupine.
+ */
+function byEach(whole: Row, ours: readonly number[], theirs: readonly number[]): Row[] {
+  const name = whole.name.replace('one pass', 'each log repeated');
+  const ratios = ours.map((ms, place) => (theirs[place] ?? Number.NaN) / ms);
+  const slower = ratios.filter((ratio) => !(ratio >= 1)).length;
+  const worst = ratios.indexOf(Math.min(...ratios));
+  const all: Row = {
+    ...whole,
+    ...{ name, ms: sumOf(ours), otherMs: sumOf(theirs), target: '', isMet: null },
+  };
+  const slowest: Row = {
+    ...{ name: `${name}: the log with the worst ratio`, verdicts: '', engines: '' },
+    ...{ ms: ours[worst] ?? Number.NaN, otherMs: theirs[worst] ?? null },
+    other: `Porcupine; slower on ${slower} of ${ours.length}`,
+    ...{ target: 'none slower', isMet: slower === 0 },
+  };
+  return [all, slowest];
+}
+
+/** An `inconclusive` verdict meets the target only if the case has a time limit. */
+function isDecided({ timeLimitMs }: Case, verdicts: string): boolean {
+  return timeLimitMs !== undefined || !verdicts.includes('inconclusive');
+}
+
+async function otherOf(
+  one: Case,
+  source: Source,
+  porcupine: Porcupine | null,
+): Promise<Pick<Row, 'other' | 'otherMs'> & { readonly each: readonly number[] | null }> {
+  if (porcupine === null) return { otherMs: null, other: '', each: null };
+  const runs = one.comparesEach === true ? PORCUPINE_RUNS_OF_EACH : PORCUPINE_RUNS;
+  const timed = porcupine.time(one.porcupine, one.model, await source(), {
+    ...PORCUPINE_LIMITS,
+    runs,
+  });
+  if (typeof timed === 'string') return { otherMs: null, other: `Porcupine: ${timed}`, each: null };
+  const medians = timed.map(median);
+  return { otherMs: sumOf(medians), other: 'Porcupine', each: medians };
+}
+
+/** One pass over the etcd logs in a new process, several times. */
+function firstPass(folder: string): Row {
+  const script = fileURLToPath(new URL('./first-pass.js', import.meta.url));
+  const ms = Array.from({ length: FIRST_PASSES }, () =>
+    Number(execFileSync(process.execPath, [script, folder], { encoding: 'utf8' })),
+  );
+  const name = '102 etcd logs, first pass of a new process, decision only';
+  const target = `<= ${FIRST_PASS_TARGET_MS} ms`;
+  const isMet = median(ms) <= FIRST_PASS_TARGET_MS;
+  return {
+    name,
+    verdicts: '',
+    engines: '',
+    ms: median(ms),
+    otherMs: null,
+    other: '',
+    target,
+    isMet,
+  };
+}
+
+function porcupineText({ version, goVersion }: Porcupine): string {
+  const { timeoutMs, memoryMiB } = PORCUPINE_LIMITS;
+  return `Porcupine ${version} in the same run (${goVersion}), with at most ${timeoutMs / 1_000} s and ${memoryMiB} MiB for a history`;
+}
