@@ -20,15 +20,15 @@ require('net').createServer((socket) => {
 setInterval(Date.now, 100);
 `;
 
-/** Asks the C library for the time, but the kernel for sleep. */
+/** Asks the C library for the time, but sleeps in the kernel's sigtimedwait, which keeps the true rate. */
 const PERL = `
 use Socket;
 socket(my $server, PF_INET, SOCK_STREAM, 0);
 setsockopt($server, SOL_SOCKET, SO_REUSEADDR, 1);
 bind($server, sockaddr_in(${PORT}, INADDR_ANY));
 listen($server, 9);
-my $length = pack("qq", 0, 1e8);
-while (1) { time(); syscall(${process.arch === 'arm64' ? 101 : 35}, $length, 0); }
+my ($signals, $length) = (pack("q", 0), pack("qq", 0, 1e8));
+while (1) { time(); syscall(${process.arch === 'arm64' ? 137 : 128}, $signals, 0, $length, 8); }
 `;
 
 describe.skipIf(isSkipped)('clocks of a cluster', () => {

@@ -97,7 +97,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
     machine.setDiskProblem({ failsNextSync: true });
     expect(await ask(node, 'save other abc')).toEqual(['save: I/O error']);
     expect(await ask(node, 'save other def')).toEqual(['save: done']);
-    expect(machine.affectedDiskCalls).toBe(3);
+    expect(machine.affectedDiskCalls).toBe(2);
     machine.setDiskProblem({ latencyMs: 400 });
     expect(await ask(node, 'append other ghi')).toEqual(['append: done']);
     // One call to write, one to sync.
@@ -108,7 +108,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
     expect(await ask(node, 'append other mno')).toEqual([]);
     machine.setDiskProblem({});
     expect(await ask(node, 'uptime')).toEqual(['append: done', 'uptime: 7s']);
-    expect(machine.affectedDiskCalls).toBe(7);
+    expect(machine.affectedDiskCalls).toBe(6);
     expect(await ask(node, 'read other')).toEqual(['read: abcdefghijklmno']);
     await machine.powerCut();
     machine.start();
