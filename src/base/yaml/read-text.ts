@@ -1,11 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { UsageError } from '../errors.ts';
+import { FILE_MIB_MAX } from './limits.ts';
 
 /**
  * Reads a text file as editors save it: in UTF-8, or in UTF-16 with a byte order mark. All lines end with `\n`.
  *
- * @throws UsageError if the file cannot be read, or has another encoding
+ * @throws UsageError if the file cannot be read, is too large, or has another encoding
  */
 export function readText(path: string): string {
   const bytes = readBytes(path);
@@ -33,7 +34,7 @@ function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16
 
 function readBytes(path: string): Uint8Array {
   try {
-    return readFileSync(path);
+    if (statSync(path).size <= FILE_MIB_MAX * 2 ** 20) return readFileSync(path);
   } catch (error) {
     const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
     if (isFolder) throw new UsageError(`${path} is a folder, not a file.`);
@@ -41,4 +42,7 @@ function readBytes(path: string): Uint8Array {
     if (code === 'ENOENT') throw new UsageError(`${path} does not exist.`);
     throw new UsageError(`${path} cannot be read: ${code}.`);
   }
+  throw new UsageError(
+    `${path} has more than ${FILE_MIB_MAX} MiB, which is the limit for settings and scenarios. Is it the right file?`,
+  );
 }

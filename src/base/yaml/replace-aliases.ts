@@ -1,12 +1,7 @@
 import type { Alias, ParsedNode, Scalar, YAMLMap } from 'yaml';
 import type { UsageError } from '../errors.ts';
 import { yaml } from './library.ts';
-
-/** How many values aliases may repeat. Otherwise, a few short lines could fill the memory. */
-const REPEATED_MAX = 100_000;
-/** More levels could exhaust the stack of functions that call themselves on each one. */
-const LEVELS_MAX = 100;
-export const TOO_DEEP: string = `there are more than ${LEVELS_MAX} levels of values.`;
+import { LEVELS_MAX, REPEATED_MAX, TOO_DEEP } from './limits.ts';
 
 /** A value without aliases. */
 interface Replaced {
@@ -90,7 +85,10 @@ export class AliasReplacer {
     this.#repeated += replaced.values;
     if (this.#repeated <= REPEATED_MAX) return replaced;
     const limit = REPEATED_MAX.toLocaleString('en');
-    throw this.#errorAt(range[0], `names such as *${name} repeat more than ${limit} values.`);
+    throw this.#errorAt(
+      range[0],
+      `names such as *${name} repeat more than ${limit} values, which is the limit. Use fewer of them.`,
+    );
   }
 }
 

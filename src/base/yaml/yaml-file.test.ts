@@ -77,8 +77,25 @@ describe('a YAML file is refused with the line', () => {
     ['merged text', 'a:\n  <<: text\n', ":2: '<<' needs a value that has keys"],
     ['deep lists', `a: 1\nb: ${'['.repeat(101)}${']'.repeat(101)}`, ':2: there are more than 100'],
     ['endless lists', `a: 1\nb: ${'['.repeat(9999)}`, ':2: there are more than 100 levels'],
+    ['deep lists that end', `${'- '.repeat(50_000)}x\n- y`, ':1: there are more than 100 levels'],
+    [
+      'a deep second document',
+      `a: 1\n---\n${'- '.repeat(50_000)}x\n- y`,
+      ':3: there are more than 100 levels',
+    ],
+    ['a long key', `${'k'.repeat(1025)}: 1`, ':1: a key has more than 1,024 characters'],
   ])('if it has %s', (_what, content, message) => {
     expect(errorOf(content)).toMatch(new RegExp(`^file.yaml${message}`));
+  });
+
+  it('if it is too large, or one level too deep', () => {
+    expect(errorOf(new Uint8Array(64 * 2 ** 20 + 1))).toContain(
+      'has more than 64 MiB, which is the limit',
+    );
+    expect(errorOf(`${'- '.repeat(99)}x`)).toBe('no error');
+    expect(errorOf(`${'- '.repeat(100)}x`)).toContain(
+      'more than 100 levels of values, which is the limit',
+    );
   });
 
   it('if it is in another encoding, which the message names', () => {

@@ -1,6 +1,7 @@
-import type { Document, LineCounter } from 'yaml';
+import type { CST, Document, LineCounter } from 'yaml';
 import { UsageError } from '../errors.ts';
 import { yaml } from './library.ts';
+import { LEVELS_MAX, TOO_DEEP } from './limits.ts';
 import { messageFor } from './problems.ts';
 import { readText } from './read-text.ts';
 import { AliasReplacer } from './replace-aliases.ts';
@@ -28,17 +29,15 @@ export class YamlFile {
   constructor(path: string, owner: 'splitbrain' | 'other' = 'splitbrain') {
     this.path = path;
     this.#source = readText(path);
-    const documents = yaml().parseAllDocuments(this.#source, {
+    const composer = new (yaml().Composer)({
       schema: 'core',
       merge: true,
       resolveKnownTags: false,
       stringKeys: true,
       uniqueKeys: false,
-      lineCounter: this.#lines,
-      prettyErrors: false,
       logLevel: 'silent',
     });
-    const [first, second] = documents.filter((each) => !isEmpty(each));
+    const [first, second] = [...composer.compose(this.#parse())].filter((each) => !isEmpty(each));
     const { errors = [], warnings = [] } = first ?? {};
     const [problem] = owner === 'other' ? errors : [...errors, ...warnings];
     if (problem !== undefined) throw this.#errorAt(problem.pos[0], messageFor(problem));
@@ -74,6 +73,20 @@ export class YamlFile {
   /** An error about the value at this path. If there is none, it names the line that should hold it. */
   error(path: readonly PropertyKey[], message: string): UsageError {
     return this.#errorAt(this.#offsetOf(path), message);
+  }
+
+  /** Runs the parser word by word, to refuse deep nesting before it overflows the stack. */
+  *#parse(): Generator<CST.Token> {
+    const { Lexer, Parser } = yaml();
+    const parser = new Parser(this.#lines.addNewLine);
+    this.#lines.addNewLine(0);
+    for (const word of new Lexer().lex(this.#source)) {
+      const { offset } = parser;
+      yield* parser.next(word);
+      // The document is on the parser's stack, too.
+      if (parser.stack.length > LEVELS_MAX + 1) throw this.#errorAt(offset, TOO_DEEP);
+    }
+    yield* parser.end();
   }
 
   #errorAt(offset: number, message: string): UsageError {
