@@ -24,7 +24,7 @@ import { describeOptions, introduce, listing, onlyHere, RESULTS_OPTION } from '.
 
 const NIGHT_CODES = [
   ['0', 'valid: every claim has its evidence'],
-  ['1', 'violation: a claim does not hold'],
+  ['1', 'violation: a claim does not hold, or the store did not recover from faults'],
   ['2', 'inconclusive: a claim lacks evidence'],
   ['3', 'error: a violation that splitbrain.yaml expects did not occur, or runs kept failing'],
   ['64', 'wrong arguments'],

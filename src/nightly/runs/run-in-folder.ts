@@ -71,5 +71,6 @@ export function resultOf(
 /** The part of a reason that runs with the same bug have in common. */
 function kindOf(reason: string): string {
   const [start = ''] = reason.split(/[:(;\n]/);
-  return start.trim().replaceAll(/\d+/g, '…');
+  const plural = start.replaceAll(/\b1 (read|write|key|round)\b/g, '$&s');
+  return plural.trim().replaceAll(/\d+/g, '…');
 }

@@ -148,6 +148,16 @@ describe('the verdict of a run', () => {
     expect(wrong.reasons[1]).toBe('no service: no leader');
   });
 
+  it('names the faults since a node last started, if it cannot start again', () => {
+    const faults = [fault('crash', true), fault('power-cut', false), fault('crash', null)].map(
+      (each, i) => ({ ...each, id: `f${i + 1}` }),
+    );
+    const failedRestarts = [{ node: 1, message: 'n1 exited' }];
+    expect(judge(facts({ faults, failedRestarts })).sentence).toBe(
+      'violation: failed restart: after faults f2 (power-cut), f3 (crash), n1 exited',
+    );
+  });
+
   it('lists a node that refused to start as a failed restart, after all that is worse', () => {
     const finding = { message: 'node 1: bad', events: [], atNs: null };
     const refusal = { ...finding, invariant: 'corrupted log', isAtStart: true };

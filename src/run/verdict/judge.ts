@@ -99,10 +99,14 @@ function violationsOf(facts: RunFacts): string[] {
   return [...found, ...outagesOf(facts)];
 }
 
+/** Names the faults that stopped each node since it was last seen to start again. */
 function describeFailedRestarts({ failedRestarts, faults }: RunFacts): string[] {
   return failedRestarts.map(({ node, message }) => {
-    const last = faults.findLast((fault) => takesDown(fault) && fault.nodes.includes(node));
-    return last === undefined ? message : `after the '${last.kind}' fault ${last.id}, ${message}`;
+    const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
+    const survived = hits.slice(0, -1).findLastIndex(({ hadEffect }) => hadEffect === true);
+    const names = hits.slice(survived + 1).map(({ id, kind }) => `${id} (${kind})`);
+    const noun = names.length === 1 ? 'fault' : 'faults';
+    return names.length === 0 ? message : `after ${noun} ${names.join(', ')}, ${message}`;
   });
 }
 

@@ -151,7 +151,7 @@ test('a failed restart makes the run a violation of its own kind', async () => {
   const plan = planRun({ seed: 1, system, faults: ['crash'], durationMs: 10_000, rate: 20 });
   const verdict = await simulate(plan);
   expect(verdict.sentence).toBe(
-    "violation: failed restart: after the 'crash' fault f1, n0 exited with code 2 while it was starting again. " +
+    'violation: failed restart: after fault f1 (crash), n0 exited with code 2 while it was starting again. ' +
       'Its log ends with:\nbad checksum',
   );
   expect(verdict.check?.verdict).toBe('valid');
