@@ -76,6 +76,8 @@ describe.skipIf(isSkipped)('power cuts', () => {
 
   test('are never seen by a process, even if the node is paused or restarted meanwhile', async () => {
     await cluster.pause(1);
+    await cluster.powerCut(1);
+    // Only a node that is down can be restarted.
     await Promise.all([cluster.powerCut(1), cluster.restart(1)]);
     await inNode('touch', '/data/alive');
     const { stdout, stderr } = await tryDocker(['logs', node]);
