@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check, type Model, paired, withInitialValues } from '../../../checker/index.ts';
+import { Checker, check, type Model, paired, withInitialValues } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { initialValueHint } from './initial-value-hint.ts';
 
@@ -23,4 +23,16 @@ test.each([
 test('no initial value is suggested where none helps', () => {
   expect(hintFor('register', '0 1 2 write 1 \n 0 3 4 read 9')).toBe('');
   expect(hintFor(withInitialValues('register', 'any'), '0 1 2 read 8 \n 0 3 4 read 9')).toBe('');
+});
+
+test('a stream suggests unknown values if the first answer of a key is wrong', () => {
+  const streamHint = (text: string) => {
+    const checker = new Checker('register');
+    for (const event of historyOf(text)) checker.push(event);
+    const result = checker.verdict();
+    if (result.violation === null) throw new Error('expected a violation');
+    return initialValueHint({ history: null, result }, result.violation).join();
+  };
+  expect(streamHint('0 1 2 read 9')).toContain('--initial-value any, without --stream');
+  expect(streamHint('0 1 2 write 1 \n 0 3 4 read 9')).toBe('');
 });
