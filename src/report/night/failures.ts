@@ -29,8 +29,8 @@ export function isTestError({ status, verdict }: FailureRow): boolean {
 
 function titleOf(failure: FailureRow): string {
   const { claim, what } = failure;
-  const isAboutClaim = !isTestError(failure) && findRecoveryProblem(what) === null;
-  return isAboutClaim ? `${claim}: ${what}` : `${what} while '${claim}' was tested`;
+  if (!isTestError(failure) && findRecoveryProblem(what) === null) return `${claim}: ${what}`;
+  return pageHeadline({ ...failure, sentence: `${what} while '${claim}' was tested` });
 }
 
 function statusBadge({ status, isNew, verdict, what }: FailureRow): Html {
