@@ -17,6 +17,7 @@ import type { Ending, InvariantsRecord, StoryLine, VerdictFile } from '../record
 import { leaderChanges } from '../watch.ts';
 import { checkEvents } from './check-events.ts';
 import { checkGuarantee } from './check-guarantee.ts';
+import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { countRounds } from './rounds.ts';
@@ -33,7 +34,11 @@ export function conclude(records: RunRecords): VerdictFile {
   const { run, history, observations } = records;
   const { config } = run;
   const ending = endingOf(records);
-  const faults = latestRecords(ofType(observations, 'fault').map(({ fault }) => fault));
+  const measured = latestRecords(ofType(observations, 'fault').map(({ fault }) => fault));
+  const { faults, failedRestarts } = explainFailedRestarts(
+    ofType(observations, 'failed restart'),
+    measured,
+  );
   const rounds = countRounds(ofType(observations, 'round'));
   const workload = workloadByName(config.workload);
   const { reads, impossibleErrors } = workload;
@@ -82,7 +87,7 @@ export function conclude(records: RunRecords): VerdictFile {
           electionTimeoutMs: config.electionTimeoutMs,
         }).map((problem) => withNodeNames(problem, config.system.nodeNames))
       : endlessOutage({ history, phases }, config.electionTimeoutMs),
-    failedRestarts: ofType(observations, 'failed restart'),
+    failedRestarts,
     evidence: config.system.evidence,
     check,
     stream: end?.stream ?? null,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { DiskFailure } from '../../systems/trace-check.ts';
+import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge, type RunFacts } from './judge.ts';
 
 const CHECK = {
@@ -152,10 +153,11 @@ describe('the verdict of a run', () => {
     const faults = [fault('crash', true), fault('power-cut', false), fault('crash', null)].map(
       (each, i) => ({ ...each, id: `f${i + 1}` }),
     );
-    const failedRestarts = [{ node: 1, message: 'n1 exited' }];
-    expect(judge(facts({ faults, failedRestarts })).sentence).toBe(
-      'violation: failed restart: after faults f2 (power-cut), f3 (crash), n1 exited',
-    );
+    const explained = explainFailedRestarts([{ node: 1, message: 'n1 exited' }], faults);
+    expect(judge(facts(explained))).toMatchObject({
+      sentence: 'violation: failed restart: after faults f2 (power-cut), f3 (crash), n1 exited',
+      effects: { 'power-cut': { effective: 1 } },
+    });
   });
 
   it('lists a node that refused to start as a failed restart, after all that is worse', () => {

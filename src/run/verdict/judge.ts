@@ -14,6 +14,7 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
+import { takesDown } from './failed-restarts.ts';
 import { disagreementsOf } from './stream-agreement.ts';
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
@@ -34,8 +35,8 @@ export interface RunFacts {
   readonly wrongAnswers: readonly string[];
   /** How the store failed to serve after the faults, in a sentence each. */
   readonly serviceProblems: readonly string[];
-  /** Nodes that did not start again after a fault. A message ends with the last lines of the node's log. */
-  readonly failedRestarts: readonly { readonly node: number; readonly message: string }[];
+  /** What each node did that could not start again after a fault, with the last lines of its log. */
+  readonly failedRestarts: readonly string[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
   readonly ending: Ending;
@@ -88,7 +89,7 @@ function violationsOf(facts: RunFacts): string[] {
   const found = (check?.counterexamples ?? []).map(
     ({ kind = 'not linearizable', explanation }) => `${kind}: ${explanation}`,
   );
-  const failedRestarts = describeFailedRestarts(facts);
+  const failedRestarts = [...facts.failedRestarts];
   for (const { invariant, message, atNs, isAtStart } of invariants?.findings ?? []) {
     const when = atNs === null ? '' : ` (${(atNs / 1e9).toFixed(3)} s into the run)`;
     (isAtStart ? failedRestarts : found).push(`${findingName(invariant)}: ${message}${when}`);
@@ -97,17 +98,6 @@ function violationsOf(facts: RunFacts): string[] {
   found.push(...wrongAnswers);
   found.push(...failedRestarts.map((problem) => `${FAILED_RESTART}: ${problem}`));
   return [...found, ...outagesOf(facts)];
-}
-
-/** Names the faults that stopped each node since it was last seen to start again. */
-function describeFailedRestarts({ failedRestarts, faults }: RunFacts): string[] {
-  return failedRestarts.map(({ node, message }) => {
-    const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
-    const survived = hits.slice(0, -1).findLastIndex(({ hadEffect }) => hadEffect === true);
-    const names = hits.slice(survived + 1).map(({ id, kind }) => `${id} (${kind})`);
-    const noun = names.length === 1 ? 'fault' : 'faults';
-    return names.length === 0 ? message : `after ${noun} ${names.join(', ')}, ${message}`;
-  });
 }
 
 /** A store must serve again after all faults have healed, unless the harness or a node's disk failed. */
@@ -147,10 +137,6 @@ function failuresOf(facts: RunFacts): string[] {
     );
   }
   return failures;
-}
-
-function takesDown({ kind, state }: FaultRecord): boolean {
-  return state === 'done' && typeOf({ kind }).restartsNodes !== undefined;
 }
 
 function doubtsOf(facts: RunFacts, effects: Effects): string[] {

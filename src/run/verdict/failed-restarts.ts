@@ -1,0 +1,41 @@
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { typeOf } from '../../nemesis/faults/list.ts';
+
+interface FailedRestart {
+  readonly node: number;
+  readonly message: string;
+}
+
+/**
+ * Puts the nodes that did not start again together with the faults that had stopped them. Such a fault had an effect,
+ * although its usual sign, a new process, never came.
+ */
+export function explainFailedRestarts(
+  restarts: readonly FailedRestart[],
+  measured: readonly FaultRecord[],
+): { readonly failedRestarts: readonly string[]; readonly faults: readonly FaultRecord[] } {
+  const causes = restarts.flatMap(({ node }) => findCauses(node, measured));
+  const evidence = 'a node went down and could not start again';
+  return {
+    failedRestarts: restarts.map(({ node, message }) => {
+      const names = findCauses(node, measured).map(({ id, kind }) => `${id} (${kind})`);
+      const noun = names.length === 1 ? 'fault' : 'faults';
+      return names.length === 0 ? message : `after ${noun} ${names.join(', ')}, ${message}`;
+    }),
+    faults: measured.map((fault) =>
+      fault === causes[0] && fault.hadEffect !== true
+        ? { ...fault, hadEffect: true, evidence }
+        : fault,
+    ),
+  };
+}
+
+/** The faults that stopped a node since it was last seen to start again. */
+function findCauses(node: number, faults: readonly FaultRecord[]): readonly FaultRecord[] {
+  const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
+  return hits.slice(hits.slice(0, -1).findLastIndex(({ hadEffect }) => hadEffect === true) + 1);
+}
+
+export function takesDown({ kind, state }: FaultRecord): boolean {
+  return state === 'done' && typeOf({ kind }).restartsNodes !== undefined;
+}
