@@ -1,5 +1,5 @@
 import { check } from '../../checker/check.ts';
-import { readOperations } from '../../checker/formats/operations-file.ts';
+import { readOperations } from '../../checker/formats/history-file.ts';
 import type { Paired } from '../../checker/history/pairing.ts';
 import { etcdFiles } from './cases.ts';
 

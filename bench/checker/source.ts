@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readOperations } from '../../checker/formats/operations-file.ts';
+import { readOperations } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { paired } from '../../checker/history/operations.ts';
 import type { Paired } from '../../checker/history/pairing.ts';

@@ -40,7 +40,7 @@ test.each([
   const whole = await readHistoryFile(file);
   const stream = new EventStream(file);
   expect(await allOf(stream)).toEqual(whole.events);
-  expect(stream).toMatchObject({ format: whole.format, truncated: false });
+  expect(stream.facts).toMatchObject({ format: whole.format, truncated: false });
   const some = [0, 1, 2, whole.events.length - 1];
   expect(some.map((event) => stream.lineOf(event))).toEqual(some.map(whole.lineOf));
 });
@@ -60,7 +60,7 @@ test('an incomplete last line can be dropped, and the reader can stop early', as
   const file = await fileOf(`${JSONL}{"ind`);
   const stream = new EventStream(file, { allowTruncated: true });
   expect(await allOf(stream)).toHaveLength(1);
-  expect(stream.truncated).toBe(true);
+  expect(stream.facts.truncated).toBe(true);
   for await (const batch of new EventStream(file, { format: 'jsonl' }).batches()) {
     expect(batch).toHaveLength(1);
     break;

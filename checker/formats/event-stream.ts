@@ -1,32 +1,39 @@
 import type { HistoryEvent } from '../history/event.ts';
-import { CutOffError } from './bytes/chunks.ts';
+import { CutOffError, type PipeCopy } from './bytes/chunks.ts';
 import { type Line, linesOf, readPieces, textOf } from './bytes/lines.ts';
-import { FileFormatError } from './file-format-error.ts';
-import { locateErrors, type Place } from './locate-errors.ts';
-import type { ValueOptions } from './log/log-reader.ts';
+import { FileFormatError, locateErrors, type Place } from './file-format-error.ts';
+import type { Doubt } from './reading/doubts.ts';
+import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
-import { type Fields, NO_FIELDS, parseFields } from './reading/reading.ts';
-import { createReader, detectAfterText, detectFormat, type FormatName } from './records/format.ts';
+import { Interpreter } from './reading/interpreter.ts';
+import type { ReadingNotes } from './reading/notes.ts';
+import { NO_READING, parseFields, type Reading } from './reading/reading.ts';
+import { createRecords, detectFormat, type FormatName, isOfJepsen } from './records/format.ts';
+import { Cells } from './records/log/cell.ts';
+import { MAX_LINES_BEFORE } from './records/log/log-records.ts';
 import { isBeforeTable } from './records/log/table.ts';
-import type { Reader } from './records/records.ts';
+import type { Records } from './records/records.ts';
 import { unreadForm } from './records/unread-forms.ts';
-import type { ClockStart } from './values/event-times.ts';
+import type { ClockStart, EventTimes } from './values/event-times.ts';
 
 /** In characters. */
 const BEGINNING = 64_000;
-/** A log may begin with so many lines about other things. */
-const MOST_OTHERS = 100;
+/** So many other records for one event show that the events are elsewhere. */
+const MAX_SKIPPED = 1_000;
 
 /** Options for reading a history file. */
 export interface HistoryFileOptions {
   /** Default: detected from the beginning of the file. */
   readonly format?: FormatName;
   /**
-   * Where the records of a log or a table have the fields of events, as `f=op,value=args.new`; and what their words
-   * mean, as `write=SET`. Other records are skipped.
+   * Where the records of a file have the fields of events, as `f=op,value=args.new`; and what their words mean, as
+   * `write=SET`. Other records are skipped.
    */
   readonly fields?: string;
-  /** The name of the model that will check the history. In a table for a `counter`, `5.0` is the number 5. */
+  /**
+   * The name of the model that will check the history. It decides whether an unused field matters. In a table for a
+   * `counter`, `5.0` is the number 5.
+   */
   readonly model?: string;
   /** Whether values are `[key value]` tuples of `jepsen.independent`. Default: detected. */
   readonly independent?: boolean;
@@ -34,7 +41,7 @@ export interface HistoryFileOptions {
   readonly allowTruncated?: boolean;
 }
 
-/** Options for a file that may belong to a history with others. */
+/** Options for a file that may belong to a history with others, or that is read again. */
 export interface EventStreamOptions extends HistoryFileOptions {
   /** Files that may belong to the same history. They help to tell the unit of times. */
   readonly others?: readonly ClockStart[];
@@ -42,101 +49,101 @@ export interface EventStreamOptions extends HistoryFileOptions {
   readonly continuedBy?: readonly string[];
   /** Whether some columns of a table have the number 5 as `5.0`, as the stream said after reading it once. */
   readonly hasFloats?: boolean;
+  /** Keeps the bytes of a pipe, or has them already. */
+  readonly copy?: PipeCopy;
+  /** Is called before each piece of the file is parsed, and may throw. */
+  readonly beforeParse?: (file: string, bytes: number) => void;
+}
+
+/** What is known of a file when all of it was read. */
+export interface FileFacts {
+  readonly file: string;
+  readonly format: FormatName;
+  /** Whether an incomplete last event was dropped. */
+  readonly truncated: boolean;
+  /** Whether values were `[key value]` tuples of `jepsen.independent`, which were split. */
+  readonly independent: boolean;
+  /** How many records of a log are no events. */
+  readonly skipped: number;
+  /** The fields that were named, but that no record has. */
+  readonly missing: readonly string[];
+  /** Whether one column of a table has the number 5 as `5.0`, and another as `5`. Then read it again and say so. */
+  readonly hasFloats: boolean;
+  readonly notes: ReadingNotes;
+  readonly doubts: readonly Doubt[];
 }
 
 /**
- * Reads a history from a file or standard input without keeping it in memory: `batches` yields the
- * events as they are read. If an event can span several lines, the line number of each event is
- * kept.
+ * Reads a history from a file or standard input without keeping it in memory. Its bytes become lines, its format makes
+ * records of these, and one reading makes events of the records.
  */
 export class EventStream {
   /** Null until it is detected. */
-  format: FormatName | null;
-  /** Whether an incomplete last event was dropped; known at the end. */
-  truncated = false;
-  readonly #independent: IndependentKeys;
+  format: FormatName | null = null;
+  #truncated = false;
   readonly #file: string;
-  /** Whether the caller has chosen the format. Then a file of another form is refused in its words. */
-  readonly #isChosen: boolean;
-  readonly #allowTruncated: boolean;
-  readonly #others: readonly ClockStart[] | undefined;
   readonly #files: readonly string[];
+  readonly #options: EventStreamOptions;
+  readonly #reading: Reading;
+  readonly #cells: Cells;
+  readonly #list: EventList;
+  readonly #independent: IndependentKeys;
+  /** These two are those of JSON Lines until the format is known. */
+  #records: Records;
+  #interpreter: Interpreter;
   /** How many lines come before each file. */
   readonly #linesBefore: number[] = [];
-  readonly #fields: Fields;
-  readonly #values: ValueOptions;
-  #reader: Reader | null = null;
   /** The lines at the beginning, until the format is known. */
   readonly #firstLines: Line[] = [];
   /** The first lines, which show what the file is if it has no events. */
   #beginning = '';
   #linesRead = 0;
-  #count = 0;
 
   constructor(file: string, options: EventStreamOptions = {}) {
+    const { format, fields } = options;
     this.#file = file;
-    this.#allowTruncated = options.allowTruncated ?? false;
-    this.#independent = new IndependentKeys(options.independent);
-    this.#others = options.others;
     this.#files = [file, ...(options.continuedBy ?? [])];
-    this.#fields = options.fields === undefined ? NO_FIELDS : parseFields(options.fields);
-    this.#values = options;
-    this.format = options.fields === undefined ? (options.format ?? null) : 'log';
-    this.#isChosen = this.format !== null;
-    if (this.format !== null) this.#createReader(this.format);
+    this.#options = options;
+    this.#reading = fields === undefined ? NO_READING : parseFields(fields);
+    this.#cells = new Cells(this.#reading, options.model, options.hasFloats);
+    this.#list = new EventList(file, options.others);
+    this.#independent = new IndependentKeys(options.independent);
+    this.#records = createRecords('jsonl', file, this.#reading);
+    this.#interpreter = new Interpreter(this.#list, this.#reading, 'jsonl');
+    if (format !== undefined)
+      this.#begin(fields === undefined || isOfJepsen(format) ? format : 'log');
   }
 
-  /** Whether values were `[key value]` tuples, which were split; known at the end. */
-  get independent(): boolean {
-    return this.#independent.isOn === true;
+  /** In which unit and from which moment the times of the file count; known with the first events. */
+  get times(): EventTimes {
+    return this.#list.times;
   }
 
-  /** The nanoseconds that were subtracted from all times; known at the end. */
-  get origin(): bigint {
-    return this.#reader?.times?.origin ?? 0n;
-  }
-
-  /** When the file begins, if its clock is known; known at the end. */
-  get clockStart(): ClockStart | null {
-    return this.#reader?.times?.clockStart ?? null;
-  }
-
-  /** Whether its times are dates without a time zone; known at the end. */
-  get isLocal(): boolean {
-    return this.#reader?.times?.isLocal ?? false;
-  }
-
-  /** Whether its operations name no client; known at the end. */
+  /** Whether its operations name no client. */
   get isUnnamed(): boolean {
-    return this.#reader?.isUnnamed ?? false;
+    return this.#interpreter.isUnnamed === true;
   }
 
-  /** The unit of the times, if it was told from the size of the numbers; known at the end. */
-  get timeUnit(): string | null {
-    return this.#reader?.times?.detected ?? null;
-  }
-
-  /** How many records of a log are no events; known at the end. */
-  get skipped(): number {
-    return this.#reader?.skipped ?? 0;
-  }
-
-  /** The fields that were named, but that no record has; known at the end. */
-  get missing(): readonly string[] {
-    return this.#reader?.missing ?? [];
-  }
-
-  /**
-   * Whether some columns of a table have the number 5 as `5.0`, and others as `5`. Then read it again and say so, or they
-   * differ. Known at the end.
-   */
-  get hasFloats(): boolean {
-    return this.#reader?.hasFloats ?? false;
+  /** Ask for them at the end. */
+  get facts(): FileFacts {
+    const interpreter = this.#interpreter;
+    return {
+      ...{ file: this.#file, format: this.format ?? 'jsonl', truncated: this.#truncated },
+      independent: this.#independent.isOn === true,
+      skipped: interpreter.skipped,
+      missing: [...interpreter.finder.missing],
+      hasFloats: this.#cells.hasFloats,
+      notes: interpreter.notes(this.#cells.remarks),
+      // Tuples have the keys already.
+      doubts: interpreter
+        .doubts()
+        .filter(({ role }) => role !== 'key' || this.#independent.isOn !== true),
+    };
   }
 
   /** The line on which an event begins, from 1. Events count from 0. If there are several files, it is that of all. */
   lineOf(event: number): number {
-    return this.#reader?.lines?.[event] ?? event + 1;
+    return this.#list.lineOf(event);
   }
 
   placeOf(event: number): Place {
@@ -149,7 +156,7 @@ export class EventStream {
   }
 
   /**
-   * Reads the file. Call it only once.
+   * Reads the file, and yields the events as they are read. Call it only once.
    *
    * @throws FileFormatError if the file cannot be read or holds no events, if something in it is
    *   not an event, or if its last event is incomplete
@@ -158,48 +165,53 @@ export class EventStream {
     try {
       yield* this.#allBatches();
     } catch (error) {
-      if (error instanceof FileFormatError) error.beginning = this.#beginning;
-      const isOther = this.#count === 0 && !this.#isChosen;
+      if (!(error instanceof FileFormatError)) throw error;
+      error.beginning = this.#beginning;
+      // If the caller has chosen the format, a file of another form is refused in its words.
+      const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
+      const isOther = this.#list.count === 0 && !isChosen && !/ at most\b/.test(error.problem);
       const form = isOther ? unreadForm(this.#beginning) : null;
-      if (form === null) throw this.#located(error);
-      throw new FileFormatError(this.#file, 1, form, { cause: error });
+      if (form !== null) throw new FileFormatError(this.#file, 1, form, { cause: error });
+      if (this.#files.length === 1 || error.line === null) throw error;
+      const { file, line } = this.#placeOfLine(error.line);
+      throw new FileFormatError(file, line, error.problem, { cause: error });
     }
-  }
-
-  /** Names the file in which a line is, if there are several. */
-  #located(error: unknown): unknown {
-    const isJoined = this.#files.length > 1 && error instanceof FileFormatError;
-    if (!isJoined || error.line === null) return error;
-    const { file, line } = this.#placeOfLine(error.line);
-    return new FileFormatError(file, line, error.problem, { cause: error });
   }
 
   async *#allBatches(): AsyncGenerator<HistoryEvent[]> {
-    let isCutOff = false;
+    const { allowTruncated = false } = this.#options;
     try {
       yield* this.#readPieces();
     } catch (error) {
-      if (!this.#allowTruncated || !(error instanceof CutOffError)) throw error;
-      isCutOff = true;
+      if (!allowTruncated || !(error instanceof CutOffError)) throw error;
+      this.#truncated = true;
     }
-    this.format ??= this.#formatOfFirst;
-    const reader = this.#reader ?? this.#createReader(this.format);
-    const cut = reader.end();
-    if (cut !== null && !this.#allowTruncated) {
+    if (this.format === null) this.#detect(true);
+    const cut = this.#records.end();
+    if (cut !== null && !allowTruncated) {
       const hint = `the file seems to be cut off; --allow-truncated leaves this ${cut.what} out`;
       throw new FileFormatError(this.#file, cut.line, `${cut.problem}; ${hint}`);
     }
-    this.truncated = cut !== null || isCutOff;
+    this.#truncated ||= cut !== null;
+    this.#list.end();
+    const [{ count }, { skipped }] = [this.#list, this.#interpreter];
+    if (count === 0 || skipped > MAX_SKIPPED * count) {
+      const what =
+        count === 0 ? 'no events' : `only ${count} events among ${skipped} other records`;
+      throw new FileFormatError(
+        this.#file,
+        null,
+        `holds ${what}; expected ${this.#records.expected}`,
+      );
+    }
     yield await this.#takeEvents();
     yield await this.#locateErrors(() => this.#independent.end());
-    if (this.#count > 0) return;
-    const problem = `holds no events; expected ${reader.expected}`;
-    throw new FileFormatError(this.#file, null, problem);
   }
 
   async *#readPieces(): AsyncGenerator<HistoryEvent[]> {
     const begin = () => void this.#linesBefore.push(this.#linesRead);
-    for await (const piece of readPieces(this.#files, begin)) {
+    for await (const piece of readPieces(this.#files, begin, this.#options.copy)) {
+      this.#options.beforeParse?.(this.#file, piece.bytes.length);
       const text = textOf(piece, this.#file, this.#linesRead);
       this.#beginning ||= text.slice(0, BEGINNING).trimStart();
       try {
@@ -214,44 +226,78 @@ export class EventStream {
   }
 
   #read(text: string, ended: boolean): void {
-    const added = ended ? (this.#reader?.addAll?.(text, this.#linesRead) ?? 0) : 0;
-    this.#linesRead += added;
-    if (added > 0) return;
+    const objects = ended && this.format !== null ? this.#records.addAll?.(text) : null;
+    if (objects) {
+      try {
+        for (const object of objects) this.#interpreter.addObject(object, ++this.#linesRead);
+      } catch (error) {
+        throw this.#atLine(error, this.#linesRead);
+      }
+      return;
+    }
     for (const line of linesOf(text, ended, this.#linesRead)) {
       this.#linesRead += 1;
-      if (this.#reader !== null) this.#reader.add(line);
-      else if (line.text.trim() !== '') this.#detectReader(line);
+      if (this.format !== null) this.#addLine(line);
+      else if (line.text.trim() !== '' && !isBeforeTable(line.text)) {
+        this.#firstLines.push(line);
+        this.#detect(this.#firstLines.length > MAX_LINES_BEFORE);
+      }
     }
   }
 
-  /** Holds the line back if the format is not clear yet. */
-  #detectReader(line: Line): void {
-    if (isBeforeTable(line.text)) return;
-    this.#firstLines.push(line);
+  #addLine(line: Line): void {
+    let at = line.number;
+    try {
+      for (const record of this.#records.add(line)) {
+        at = record.line;
+        this.#interpreter.add(record);
+      }
+    } catch (error) {
+      throw this.#atLine(error, at);
+    }
+  }
+
+  #atLine(error: unknown, line: number): unknown {
+    return error instanceof SyntaxError
+      ? new FileFormatError(this.#file, line, error.message)
+      : error;
+  }
+
+  /** @param isLast whether to decide now */
+  #detect(isLast: boolean): void {
     const lines = this.#firstLines.map(({ text }) => text);
-    this.format = detectAfterText(lines);
-    if (this.format === null && lines.length > MOST_OTHERS) this.format = this.#formatOfFirst;
-    if (this.format !== null) this.#createReader(this.format);
+    const format = detectFormat(lines, isLast, this.#options.fields !== undefined);
+    if (format !== null) this.#begin(format);
   }
 
-  get #formatOfFirst(): FormatName {
-    return detectFormat(this.#firstLines.map(({ text }) => text).join('\n')) ?? 'jsonl';
-  }
-
-  #createReader(format: FormatName): Reader {
-    const reader = createReader(format, this.#file, this.#others, this.#fields, this.#values);
-    this.#reader = reader;
-    for (const line of this.#firstLines.splice(0)) reader.add(line);
-    return reader;
+  #begin(format: FormatName): void {
+    this.format = format;
+    this.#records = createRecords(format, this.#file, this.#reading, this.#cells);
+    this.#interpreter = new Interpreter(this.#list, this.#reading, format, this.#options.model);
+    for (const line of this.#firstLines.splice(0)) this.#addLine(line);
   }
 
   #takeEvents(): Promise<HistoryEvent[]> {
-    const events = this.#reader?.events.splice(0) ?? [];
-    this.#count += events.length;
-    return this.#locateErrors(() => this.#independent.take(events));
+    return this.#locateErrors(() => this.#independent.take(this.#list.events.splice(0)));
   }
 
   #locateErrors(work: () => HistoryEvent[]): Promise<HistoryEvent[]> {
     return locateErrors((event) => ({ file: this.#file, line: this.lineOf(event) }), work);
   }
+}
+
+/**
+ * Refuses a history if a field was named that none of its files has: its name is probably misspelled, and without its
+ * values the verdict would be wrong.
+ *
+ * @throws FileFormatError if there is such a field
+ */
+export function refuseMissing([first, ...others]: readonly FileFacts[]): void {
+  const name = first?.missing.find((one) => others.every(({ missing }) => missing.includes(one)));
+  if (first === undefined || name === undefined) return;
+  throw new FileFormatError(
+    first.file,
+    null,
+    `no event has the place that --fields names for ${name}`,
+  );
 }

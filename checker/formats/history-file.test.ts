@@ -106,7 +106,7 @@ test.each<[string, string, string, number]>([
 );
 
 test.each<[string, string, string]>([
-  ['an unknown type', CALL.replace(':invoke', ':begin'), 'history:1: expected type to be "invoke"'],
+  ['an unknown type', CALL.replace(':invoke', ':green'), 'history:1: expected type to be "invoke"'],
   ['a missing process', CALL.replace(':process 0,', ''), 'history:1: expected process to be'],
   ['a list as the process', CALL.replace('0,', '[0],'), 'history:1: expected process to be'],
   ['a number between maps', `${CALL}\n42\n`, 'history:2: expected the map of an operation, got 42'],
@@ -126,7 +126,7 @@ test.each<[string, string, string]>([
     `${LOG}INFO  jepsen.util - 0\n`,
     'history:2: expected an operation, got INFO  jepsen.util - 0',
   ],
-  ['an unknown type in a log', LOG.replace(':invoke', ':done'), 'history:1: expected type to be'],
+  ['an unknown type in a log', LOG.replace(':invoke', ':green'), 'history:1: expected type to be'],
   [
     'a keyword that equals a string',
     '{:process 0 :type :invoke :f :write :value ":x"}\n{:process 0 :type :ok :f :write :value :x}',

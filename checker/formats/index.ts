@@ -2,6 +2,10 @@
 
 export type { HistoryFileOptions } from './event-stream.ts';
 export { FileFormatError } from './file-format-error.ts';
-export { type HistoryFile, readHistoryFile } from './history-file.ts';
-export { type OperationsFile, readOperations } from './operations-file.ts';
+export {
+  type HistoryFile,
+  type OperationsFile,
+  readHistoryFile,
+  readOperations,
+} from './history-file.ts';
 export { type FormatName, formatNames } from './records/format.ts';

@@ -1,8 +1,8 @@
 import { merged } from '../history/merged.ts';
 import type { Paired } from '../history/pairing.ts';
-import { FileFormatError } from './file-format-error.ts';
-import type { Place } from './locate-errors.ts';
-import type { FilePart } from './operations-file.ts';
+import { FileFormatError, type Place } from './file-format-error.ts';
+
+import type { FilePart } from './file-part.ts';
 
 /** A history that was recorded in several files. */
 export interface MergedFiles {
@@ -60,9 +60,9 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
 
 /** Dates without a time zone are often in UTC. If they are not, they are hours away from the times of other files. */
 function checkZones(files: readonly FilePart[]): void {
-  const local = files.find(({ isLocal }) => isLocal);
+  const local = files.find(({ times }) => times.isLocal);
   if (local === undefined) return;
-  const other = files.find(({ isLocal, origin }) => {
+  const other = files.find(({ times: { isLocal }, origin }) => {
     const distance = origin - local.origin;
     return !isLocal && (distance > LEAST_ZONE || -distance > LEAST_ZONE);
   });

@@ -5,8 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { check } from '../check.ts';
 import { toOperations } from '../history/operations.ts';
 import { syntheticHistory } from '../testing/histories/synthetic.ts';
-import { readHistoryFile } from './history-file.ts';
-import { readOperations } from './operations-file.ts';
+import { readHistoryFile, readOperations } from './history-file.ts';
 
 let folder = '';
 beforeAll(async () => {

@@ -2,14 +2,19 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { normalizeEvent } from './jsonl/jsonl-event.ts';
-import { parseExactJson } from './values/exact-json.ts';
+import { interpret } from './testing/interpret.ts';
 
 const text = readFileSync(new URL('history.schema.json', import.meta.url), 'utf8');
 const schema = z.fromJSONSchema(JSON.parse(text));
 
-/** Whether the reader accepts a line. It changes what it is given. */
-const isRead = (line: string) => normalizeEvent(parseExactJson(line), 0) === null;
+/** Whether the reader accepts a line. */
+function isRead(line: string): boolean {
+  try {
+    return interpret(line, 'jsonl').length === 1;
+  } catch {
+    return false;
+  }
+}
 const isInSchema = (line: string) => schema.safeParse(JSON.parse(line)).success;
 
 const EVENT = { process: 0, type: 'invoke', f: 'write' };
@@ -30,9 +35,9 @@ test.each<[string, object]>([
 });
 
 test.each<[string, unknown]>([
-  ['a list', [EVENT]],
+  ['a list of numbers', [1]],
   ['a missing process', { ...EVENT, process: undefined }],
-  ['an unknown type', { ...EVENT, type: 'done' }],
+  ['an unknown type', { ...EVENT, type: 'green' }],
   ['an f without a name', { ...EVENT, f: '' }],
   ['a negative time', { ...EVENT, time: -1 }],
   ['a time that is no date', { ...EVENT, time: 'noon' }],

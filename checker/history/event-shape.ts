@@ -3,6 +3,7 @@ import { isPlainObject } from './json.ts';
 
 /** Deeper values are refused, because they could overflow the stack. */
 export const MAX_DEPTH = 500;
+export const TOO_DEEP: string = `expected value to be nested ${MAX_DEPTH} deep at most`;
 
 /**
  * Says what is wrong with the shape of an event and what was expected, or returns null. `EventOrder` checks
@@ -53,7 +54,7 @@ function valueProblem(value: unknown, depth = 0): string | null {
   }
   if (typeof value === 'bigint') return wrong('value', value, 'JSON; use a number or a string');
   if (typeof value !== 'object' || value === null) return null;
-  if (depth === MAX_DEPTH) return `expected value to be nested ${MAX_DEPTH} deep at most`;
+  if (depth === MAX_DEPTH) return TOO_DEEP;
   if (isPairOfSmall(value)) return null;
   const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
   if (parts.length === 0 && !Array.isArray(value) && !isPlainObject(value)) {

@@ -35,7 +35,7 @@ export function callText({ f, input }: Operation): string {
  * @param value what it saw, if that is shown in another way
  */
 export function readText({ output, error }: Operation, value: string = valueText(output)): string {
-  return error === undefined ? `read ${value}` : `got the error ${valueText(error)}`;
+  return error === undefined ? `read ${value}` : `got the error ${errorText(error)}`;
 }
 
 /**
@@ -49,4 +49,13 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   const most = different(9);
   const digits = [3, 6].find((few) => different(few) === most) ?? 9;
   return (at) => `${seconds(at, digits)} s`;
+}
+
+/** An error that is a list or an object is JSON already. */
+function errorText(error: string): string {
+  try {
+    return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);
+  } catch {
+    return valueText(error);
+  }
 }

@@ -57,8 +57,8 @@ const READS: readonly string[] = ['read', 'get', 'contains'];
 /** The outcome of an operation that has returned, if only its error says what happened. */
 export function outcomeAfter(f: string, error: string | undefined): Outcome {
   if (error === undefined || error === '') return 'ok';
-  if (error.toLowerCase() === 'mismatch') return f === 'cas' ? 'mismatch' : 'fail';
   const finding = findingIn(error);
+  if (finding === 'other value') return f === 'cas' ? 'mismatch' : 'fail';
   if (finding === 'maybe') return 'info';
   // A status of HTTP may come from a proxy, whatever the server did.
   const isCertain = finding !== null && !/^\d+$/.test(error);

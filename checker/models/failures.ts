@@ -32,6 +32,13 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   ['key-does-not-exist', 'not found'],
   // In HTTP.
   ['404', 'not found'],
+  ['mismatch', 'other value'],
+  // In HTTP, and as S3, DynamoDB, Azure and Maelstrom call it.
+  ['412', 'other value'],
+  ['precondition-failed', 'other value'],
+  ['412-precondition-failed', 'other value'],
+  ['conditional-check-failed', 'other value'],
+  ['condition-not-met', 'other value'],
   ['errversion', 'other version'],
   ['version-mismatch', 'other version'],
   ['wrong-version', 'other version'],
@@ -73,13 +80,18 @@ function findingInAnswer({ f, input, output }: Operation): Finding | null {
 
 /** What an error says about the object; null if it says nothing. */
 export function findingIn(error: string): Finding | null {
-  // Jepsen often writes a list of a keyword and details: `[:not-found "x"]`.
-  // gRPC writes `rpc error: code = NotFound desc = …`.
-  const [, word = error] = /^\[":?([^"]+)"/.exec(error) ?? /\bcode = (\w+)/.exec(error) ?? [];
-  const letters = lettersOf(word);
+  const letters = lettersOf(headOfError(error));
   // Languages add what it is: `ErrKeyNotFound`, `KeyNotFoundException`.
   const bare = letters.replace(/^err(?:or)?|(?:error|exception)$/g, '');
   return BY_LETTERS.get(letters) ?? BY_LETTERS.get(bare) ?? null;
+}
+
+/** The word that says what an error is, without its details. */
+export function headOfError(error: string): string {
+  // Jepsen often writes a list of a keyword and details: `[:not-found "x"]`.
+  // gRPC writes `rpc error: code = NotFound desc = …`.
+  const match = /^\[":?([^"]+)"|^\[:([^\s\]]+)|\bcode = (\w+)/.exec(error);
+  return match?.[1] ?? match?.[2] ?? match?.[3] ?? error;
 }
 
 function lettersOf(text: string): string {

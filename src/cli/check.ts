@@ -8,6 +8,7 @@ import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { checkFile, type FileResult, failureOf } from './check/check-file.ts';
 import { type CheckFilesOptions, checkFiles, filesOf } from './check/check-files.ts';
+import { watchHeap } from './check/heap.ts';
 import { jsonOf } from './check/json.ts';
 import { modelNames, parseInitialValues } from './check/model-for.ts';
 import { linesOf } from './check/show.ts';
@@ -81,7 +82,7 @@ const OPTIONS = {
     requiresArg: true,
     defaultDescription: 'the usual names',
     describe:
-      'Where a log or table has the fields of events, and what its words mean: f=op,value=args.new,write=SET',
+      'Where a file has the fields of events, and what its words mean: f=op,value=args.new,write=SET,mismatch=412',
   },
   independent: {
     type: 'boolean',
@@ -147,7 +148,7 @@ const SINGLE = [
 const CHECK_CODES = [
   ['0', 'valid'],
   ['1', 'violation: a history is not linearizable, or has an anomaly'],
-  ['2', 'inconclusive: time or memory ran out, or no operation was answered'],
+  ['2', 'inconclusive: time or memory ran out, or the history proves nothing'],
   ['3', 'error: the checker failed'],
   ['64', 'wrong arguments, or a malformed file'],
 ] as const;
@@ -272,21 +273,19 @@ function optionsOf(args: CheckArguments): CheckFilesOptions {
       : { consistency: oneOf('--consistency', consistency, LEVELS) }),
     ...parseInitialValues(args['initial-value'], args['initial-values']),
     ...(format === undefined ? {} : { format: oneOf('--format', format, formatNames) }),
-    ...(fields === undefined ? {} : { fields: checkedFields(fields, format) }),
+    ...(fields === undefined ? {} : { fields: checkedFields(fields) }),
     ...(independent === undefined ? {} : { independent }),
     ...(merge === undefined ? {} : { merge }),
     timeLimitMs: parseDurationMs(args['time-limit'], '--time-limit'),
     memoryLimitBytes: memoryLimitOf(args['memory-limit']),
     allowTruncated: args['allow-truncated'],
     stream: args.stream,
+    beforeParse: watchHeap(),
   };
 }
 
-/** @throws UsageError if this does not name fields, or if the format has no others */
-function checkedFields(fields: string, format: string | undefined): string {
-  if (format === 'edn' || format === 'jepsen-log') {
-    throw new UsageError(`--fields is for logs and tables; leave out --format ${format}`);
-  }
+/** @throws UsageError if this does not name fields */
+function checkedFields(fields: string): string {
   try {
     parseFields(fields);
     return fields;

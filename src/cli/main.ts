@@ -1,7 +1,7 @@
 import yargs, { type Argv } from 'yargs';
 import { Parser } from 'yargs/helpers';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
-import { FileFormatError } from '../../checker/formats/jsonl/jsonl.ts';
+import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { HistoryError } from '../../checker/index.ts';
 import { forReader } from '../base/command-line.ts';
 import { HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';

@@ -10,6 +10,7 @@ import { listRuns } from '../run/records/list.ts';
 import { concludeFolder } from '../run/records/run-records.ts';
 import { checkFiles } from './check/check-files.ts';
 import { isFolder } from './check/files/find-history.ts';
+import { watchHeap } from './check/heap.ts';
 import { writePage } from './check/write-page.ts';
 import { printLine } from './terminal/print.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
@@ -65,7 +66,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
  */
 export async function reportHistory(path: string): Promise<string> {
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 1024 ** 3 };
-  const options = { ...limits, allowTruncated: true, stream: false };
+  const options = { ...limits, allowTruncated: true, stream: false, beforeParse: watchHeap() };
   const [first, ...more] = await checkFiles([path], options);
   if (first === undefined || more.some(({ result }) => result !== first.result)) {
     throw new UsageError(`${path} has several histories; name one of them`);

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readHistory } from '../../checker/formats/jsonl/jsonl.ts';
+import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';

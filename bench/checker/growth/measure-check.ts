@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { check } from '../../../checker/check.ts';
-import { readOperations } from '../../../checker/formats/operations-file.ts';
+import { readOperations } from '../../../checker/formats/history-file.ts';
 import type { CheckVerdict } from '../../../checker/result.ts';
 import { shapes } from './shapes.ts';
 

@@ -99,3 +99,41 @@ test.each<[string, (content: Buffer) => Uint8Array]>([
   expect(events.length).toBeGreaterThan(20_000);
   expect(events.map(({ value }) => value)).toEqual(events.map((_, value) => value));
 });
+
+/** `zstd --check` of the two bytes `a\n`. */
+const CHECKED = Buffer.from('28b52ffd0458110000610a55c8cc1e', 'hex');
+const SKIPPABLE = Buffer.from('502a4d180100000000', 'hex');
+
+test('zeros after gzip and skippable frames of zstd are no content', async () => {
+  expect(await textOf(Buffer.concat([gzipSync(LINE), Buffer.alloc(200_000)]))).toBe(LINE);
+  expect(await textOf(Buffer.concat([SKIPPABLE, CHECKED, SKIPPABLE, zstdOf(BYTES)]))).toBe(
+    `a\n${LINE}`,
+  );
+});
+
+function withOtherByte(packed: Uint8Array, text: string): Buffer {
+  const changed = Buffer.from(packed);
+  changed.write('b', changed.indexOf(text));
+  return changed;
+}
+
+test.each<[string, Uint8Array]>([
+  ['gzip', withOtherByte(gzipSync(LINE, { level: 0 }), 'write')],
+  ['gzip', Buffer.concat([gzipSync(LINE), Buffer.alloc(100_000), gzipSync(LINE)])],
+  ['zip', withOtherByte(zipSync({ history: BYTES }, { level: 0 }), 'write')],
+  ['zstd', withOtherByte(CHECKED, 'a\n')],
+])('a damaged %s file is refused', async (packing, content) => {
+  await expect(textOf(content)).rejects.toThrow(`the ${packing} file is damaged`);
+});
+
+test('zstd is unpacked one block at a time, and a huge window is refused', async () => {
+  // Each block repeats one byte 131,072 times.
+  const frame = (window: string) =>
+    Buffer.from(`28b52ffd00${window}${'02001061'.repeat(60_000)}`, 'hex');
+  const before = process.memoryUsage().arrayBuffers;
+  for await (const _ of readChunks(fileOf(frame('38')))) {
+    expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(2 ** 26);
+    break;
+  }
+  await expect(textOf(frame('a0'))).rejects.toThrow('larger than 128 MiB');
+});

@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import type { Readable } from 'node:stream';
+import { Readable } from 'node:stream';
 import { FileFormatError } from '../file-format-error.ts';
 import { refuseKnown } from './refuse-known.ts';
 import { STANDARD_INPUT } from './standard-input.ts';
@@ -15,18 +15,21 @@ const MOST_UNPACKED = 2;
 /** A packed file ends too early. Everything before its end has been read. */
 export class CutOffError extends FileFormatError {}
 
+/** The bytes of a pipe, which are kept so that it can be read again. */
+export interface PipeCopy {
+  readonly chunks: Buffer[];
+  isComplete: boolean;
+}
+
 /**
  * Reads a file or standard input in large chunks of UTF-8. Unpacks it, and converts UTF-16 and UTF-32, whatever its name is.
  *
  * @throws FileFormatError if the file cannot be read, or cannot be unpacked here
  */
-export async function* readChunks(file: string): AsyncGenerator<Buffer> {
-  const source: Readable =
-    file === STANDARD_INPUT
-      ? process.stdin
-      : createReadStream(file, { highWaterMark: CHUNK_BYTES });
+export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator<Buffer> {
+  const source = copy?.isComplete ? Readable.from(copy.chunks) : open(file);
   try {
-    yield* textIn(source, file, MOST_UNPACKED);
+    yield* textIn(copy?.isComplete === false ? copyTo(copy, source) : source, file, MOST_UNPACKED);
   } catch (cause) {
     if (cause instanceof CutOff) {
       const problem = `the ${cause.packing} file is cut off; --allow-truncated reads what there is`;
@@ -38,6 +41,19 @@ export async function* readChunks(file: string): AsyncGenerator<Buffer> {
     // The caller may stop early, and an open standard input would keep the process alive.
     source.destroy();
   }
+}
+
+function open(file: string): Readable {
+  if (file === STANDARD_INPUT) return process.stdin;
+  return createReadStream(file, { highWaterMark: CHUNK_BYTES });
+}
+
+async function* copyTo(copy: PipeCopy, chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  for await (const chunk of chunks) {
+    copy.chunks.push(chunk);
+    yield chunk;
+  }
+  copy.isComplete = true;
 }
 
 async function* textIn(

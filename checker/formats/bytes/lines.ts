@@ -1,6 +1,6 @@
 import { constants } from 'node:buffer';
 import { FileFormatError } from '../file-format-error.ts';
-import { readChunks } from './chunks.ts';
+import { type PipeCopy, readChunks } from './chunks.ts';
 import { pipedThrough } from './standard-input.ts';
 
 const NEWLINE = 0x0a;
@@ -31,13 +31,14 @@ export interface Piece {
  */
 export async function* readPieces(
   files: readonly string[],
-  begin: () => void,
+  begin?: () => void,
+  copy?: PipeCopy,
 ): AsyncGenerator<Piece> {
   let rest: Buffer[] = [];
   let restBytes = 0;
   for (const file of files) {
-    begin();
-    for await (const chunk of readChunks(file)) {
+    begin?.();
+    for await (const chunk of withNewlines(readChunks(file, copy))) {
       const end = chunk.lastIndexOf(NEWLINE);
       if (end < 0) {
         rest.push(chunk);
@@ -45,6 +46,7 @@ export async function* readPieces(
         if (restBytes > constants.MAX_STRING_LENGTH) throw tooLong(file);
         continue;
       }
+      if (restBytes + end > constants.MAX_STRING_LENGTH) throw tooLong(file);
       const whole = chunk.subarray(0, end);
       yield { bytes: rest.length === 0 ? whole : Buffer.concat([...rest, whole]), ended: true };
       rest = end + 1 < chunk.length ? [chunk.subarray(end + 1)] : [];
@@ -55,9 +57,34 @@ export async function* readPieces(
   if (bytes.length > 0) yield { bytes, ended: false };
 }
 
+/** If the first line ends with a lone carriage return, as Excel for Mac writes it, all of these become newlines. */
+async function* withNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let hasReturns: boolean | null = null;
+  /** A return at the end of a chunk, which may be half of a line end. */
+  let held = '';
+  for await (const chunk of chunks) {
+    if (hasReturns === false) {
+      yield chunk;
+      continue;
+    }
+    const text: string = held + chunk.toString('latin1');
+    held = text.endsWith('\r') ? '\r' : '';
+    const end = /\r?\r?\n|\r(?=[^\r])/.exec(text)?.[0];
+    if (end !== undefined) hasReturns ??= !end.endsWith('\n');
+    if (hasReturns === false) held = '';
+    const whole = text.slice(0, text.length - held.length);
+    yield Buffer.from(hasReturns ? whole.replaceAll(/\r\n?/g, '\n') : whole, 'latin1');
+  }
+  if (held !== '') yield Buffer.of(NEWLINE);
+}
+
 function tooLong(file: string): FileFormatError {
   const fix = `write one object per line: ${pipedThrough("jq -c '.[]'", file)}`;
-  return new FileFormatError(file, null, `has a line of more than 512 MiB; ${fix}`);
+  return new FileFormatError(
+    file,
+    null,
+    `has a line of more than 512 MiB, which is the limit; ${fix}`,
+  );
 }
 
 /**
@@ -90,6 +117,16 @@ function decode({ bytes, ended }: Piece, file: string, before: number): string {
 export function linesOf(text: string, ended: boolean, before: number): Line[] {
   if (!ended) return [{ text, number: before + 1, ended }];
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));
+}
+
+/** The lines of a file, one after another. */
+export async function* readLines(file: string): AsyncGenerator<Line> {
+  let before = 0;
+  for await (const piece of readPieces([file])) {
+    const lines = linesOf(textOf(piece, file, before), piece.ended, before);
+    before += lines.length;
+    yield* lines;
+  }
 }
 
 /** The first line that is not UTF-8, from 0. */

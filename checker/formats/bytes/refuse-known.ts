@@ -1,26 +1,13 @@
 import { pipedThrough, unpackedWith, withFile } from './standard-input.ts';
 
-/** A kind of file in which histories are sometimes stored, and which is not read here. */
-interface Known {
-  readonly what: string;
-  /** Its first bytes, as Latin-1. */
-  readonly magic: string;
-  /** Where these bytes are. Default: 0. */
-  readonly at?: number;
-  /** Writes the content to standard output. */
-  readonly unpack: string;
-}
-
-const KNOWN: readonly Known[] = [
-  { what: 'compressed with xz', magic: '\xfd7zXZ\0', unpack: 'xz -dc' },
-  { what: 'compressed with lzma', magic: ']\0\0', unpack: 'xz -dc' },
-  { what: 'compressed with bzip2', magic: 'BZh', unpack: 'bzip2 -dc' },
-  { what: 'compressed with lz4', magic: '\x04"M\x18', unpack: 'lz4 -dc' },
-  { what: 'a 7z archive', magic: "7z\xbc\xaf'\x1c", unpack: '7z x -so' },
-];
-const TAR = { magic: 'ustar', at: 257 };
-const JEPSEN = { magic: 'JEPSEN' };
-const SQLITE = { magic: 'SQLite format 3' };
+/** Kinds of files that are not read here: what they are, how they begin as Latin-1, and what unpacks them. */
+const COMPRESSED = [
+  ['compressed with xz', '\xfd7zXZ\0', 'xz -dc'],
+  ['compressed with lzma', ']\0\0', 'xz -dc'],
+  ['compressed with bzip2', 'BZh', 'bzip2 -dc'],
+  ['compressed with lz4', '\x04"M\x18', 'lz4 -dc'],
+  ['a 7z archive', "7z\xbc\xaf'\x1c", '7z x -so'],
+] as const;
 
 /**
  * Refuses files that need another program, with its command.
@@ -28,21 +15,17 @@ const SQLITE = { magic: 'SQLite format 3' };
  * @throws Error if it is such a file
  */
 export function refuseKnown(beginning: Buffer, file: string): void {
-  if (file.endsWith('.fressian') || isKind(beginning, JEPSEN)) {
+  const text = beginning.toString('latin1', 0, 512);
+  if (file.endsWith('.fressian') || text.startsWith('JEPSEN')) {
     throw new Error('it is a Jepsen binary file; use history.edn from the same folder');
   }
-  if (isKind(beginning, SQLITE)) {
+  if (text.startsWith('SQLite format 3')) {
     const command = withFile('sqlite3 -json', file);
     throw new Error(`it is a database of SQLite; write its table as JSON: ${command} 'SELECT …'`);
   }
-  if (isKind(beginning, TAR)) {
+  if (text.startsWith('ustar', 257)) {
     throw new Error(`it is a tar archive; unpack it: ${unpackedWith('tar -C unpacked -xf', file)}`);
   }
-  const known = KNOWN.find((one) => isKind(beginning, one));
-  if (known === undefined) return;
-  throw new Error(`it is ${known.what}; unpack it: ${pipedThrough(known.unpack, file)}`);
-}
-
-function isKind(beginning: Buffer, { magic, at = 0 }: Pick<Known, 'magic' | 'at'>): boolean {
-  return beginning.toString('latin1', at, at + magic.length) === magic;
+  const [what, , program] = COMPRESSED.find(([, magic]) => text.startsWith(magic)) ?? [];
+  if (program) throw new Error(`it is ${what}; unpack it: ${pipedThrough(program, file)}`);
 }

@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
-import type { RecordedEvent } from '../../history/event.ts';
 import type { TimedOperation } from '../../history/timed-operation.ts';
-import { eventsIn } from '../jsonl/operation-record.ts';
-import { Clients } from './clients.ts';
+import { interpret, interpretObjects } from '../testing/interpret.ts';
 
 const WRITE = { process: 0, f: 'write', input: 7, callAt: 10, returnAt: 20 };
 const read = (output: unknown, callAt: number, more: object = {}) => {
@@ -12,15 +10,12 @@ const read = (output: unknown, callAt: number, more: object = {}) => {
 };
 
 /** The verdict of a file with these objects, or what is wrong with one of them. */
-function verdictOf(records: readonly object[], model = 'cas-register'): string {
-  const clients = new Clients();
-  const events: RecordedEvent[] = [];
-  for (const record of records) {
-    const some = eventsIn(structuredClone(record), events.length, clients);
-    if (typeof some === 'string') return some;
-    events.push(...(some as RecordedEvent[]));
+function verdictOf(records: readonly object[], model = 'cas-register', fields?: string): string {
+  try {
+    return check(interpretObjects(records, fields), model).verdict;
+  } catch (error) {
+    return (error as Error).message;
   }
-  return check(events, model).verdict;
 }
 
 test.each<object>([
@@ -105,8 +100,8 @@ test.each<[object, string]>([
   [{ result: 'ConnReset' }, 'if it is an error, pass --fields error=result'],
   [{ result: 7 }, 'got 7; write what was answered as output'],
   [{ ok: 'yes' }, 'expected ok to be true or false, got yes'],
-  [{ outcome: 'done' }, 'expected outcome to be "ok"'],
-  [{ outcome: 200 }, 'got 200; if it is an error or a code, name its place error= in --fields'],
+  [{ outcome: 'green' }, 'expected outcome to be "ok"'],
+  [{ outcome: 7 }, 'got 7; say in --fields what it means, as in ok=7 or info=7'],
   [{ status: 'ok', returnAt: null }, 'expected returnAt to be set, because it is ok'],
   [{ ok: true, error: 'timeout' }, 'expected one outcome, got ok and an error, timeout'],
   [{ type: 'fail', status: 'info' }, 'expected one outcome, got fail and status, info'],
@@ -128,8 +123,11 @@ test('any record is read or refused', () => {
   const value = fc.oneof(words, fc.jsonValue({ maxDepth: 2 }));
   fc.assert(
     fc.property(fc.array(fc.dictionary(fc.constantFrom(...names), value)), (records) => {
-      const clients = new Clients();
-      for (const record of records) eventsIn(record, 0, clients);
+      try {
+        interpretObjects(records);
+      } catch (error) {
+        expect((error as Error).message).toMatch(/^history:\d+: /);
+      }
     }),
     { seed: 20_261_224, numRuns: 2_000 },
   );
@@ -139,7 +137,7 @@ test('the client of a lock keeps its name, because it matters who releases it', 
   const acquire = { process: 0, f: 'acquire', callAt: 0, returnAt: 10 };
   const release = { process: 0, f: 'release', callAt: 20, returnAt: 30 };
   const doubtful = [{ ...acquire, error: 'timeout' }, release];
-  expect(() => verdictOf(doubtful, 'lock')).toThrow('process 0 is used again');
+  expect(verdictOf(doubtful, 'lock')).toContain('process 0 is used again');
 });
 
 test('a list of operations is understood like a file, as far as it has such fields', () => {
@@ -197,4 +195,55 @@ test.each<object>([
   ];
   expect(verdictOf([...begin, ...saw(null), ...saw(7)])).toBe('valid');
   expect(verdictOf([...begin, ...saw(7), ...saw(null)])).toBe('violation');
+});
+
+test('an operation is a call and a return', () => {
+  const about = { process: 0, f: 'write', key: 'x', recorder: 0 };
+  expect(interpretObjects([{ ...WRITE, key: 'x' }])).toEqual([
+    { ...about, index: 0, type: 'invoke', value: 7, time: 10 },
+    { ...about, index: 1, type: 'ok', time: 20 },
+  ]);
+  const lost = interpretObjects([WRITE, { ...WRITE, key: null, returnAt: null, process: null }]);
+  expect(lost.slice(2)).toMatchObject([{ process: 2 }, { process: 2, type: 'info', time: 10 }]);
+});
+
+test.each<unknown>([[], 'NA', '-', 'N/A', [null], 'no error', '200 OK'])(
+  'the error %j is none',
+  (error) => {
+    expect(verdictOf([{ ...WRITE, error }, read(null, 30)])).toBe('violation');
+  },
+);
+
+test.each<object>([
+  { status: 412 },
+  { error: 412 },
+  { error: '412 Precondition Failed' },
+  { code: 'PreconditionFailed' },
+  { error: 'ConditionalCheckFailedException' },
+  { error: 'ConditionNotMet' },
+])('after %j, a condition has failed', (ending) => {
+  const cas = (from: number) => ({ ...read(undefined, 30, ending), f: 'cas', input: [from, 9] });
+  expect(verdictOf([WRITE, cas(8), read(7, 40)])).toBe('valid');
+  expect(verdictOf([WRITE, cas(8), read(9, 40)])).toBe('violation');
+  expect(verdictOf([WRITE, cas(7)])).toBe('violation');
+  expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
+  expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
+});
+
+test('--fields gives any word any meaning, also in EDN', () => {
+  const cas = { ...read(undefined, 30, { status: 409 }), f: 'cas', input: [7, 9] };
+  expect(verdictOf([WRITE, cas], 'cas-register', 'mismatch=409')).toBe('violation');
+  expect(verdictOf([WRITE, cas, read(9, 40)], 'cas-register', 'info=409')).toBe('valid');
+  const gone = read(undefined, 30, { error: 'gone for good' });
+  expect(verdictOf([WRITE, gone], 'register', 'f=f')).toBe('valid');
+  expect(verdictOf([WRITE, gone], 'register', 'not-found=gone*')).toBe('violation');
+  const busy = { ...WRITE, error: 'busy' };
+  expect(verdictOf([busy, read(7, 30)], 'register', 'fail=busy')).toBe('violation');
+  const edn = `{:process 0 :type :invoke :f :swap :value [nil 1]}
+    {:process 0 :type :fail :f :swap :value [nil 1] :error [:stale "try again"]}`;
+  const verdict = (fields: string) => check(interpret(edn, 'edn', fields), 'cas-register').verdict;
+  expect([verdict('cas=swap'), verdict('cas=swap,mismatch=:stale')]).toEqual([
+    'inconclusive',
+    'violation',
+  ]);
 });

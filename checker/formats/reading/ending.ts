@@ -1,203 +1,160 @@
+import type { Json } from '../../history/event.ts';
+import { TOO_DEEP } from '../../history/event-shape.ts';
+import { jsonKey } from '../../history/json.ts';
 import type { Outcome } from '../../history/operation.ts';
-import { findingIn } from '../../models/failures.ts';
-import { textOf } from '../jsonl/jsonl-event.ts';
-import { lastName } from '../unread/harmless.ts';
+import { outcomeAfter } from '../../history/timed-operation.ts';
+import { findingIn, headOfError } from '../../models/failures.ts';
+import type { Statement } from './fields.ts';
+import { isObject, lastName, type Members, type Reading } from './reading.ts';
+import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
 
-/** How an operation ended, as far as its record says so. */
+/** How an operation ended. Without an outcome, its error decides. */
 export interface Ending {
   readonly outcome: Outcome | undefined;
   readonly error: string | undefined;
 }
 
-type Kind = 'outcome' | 'word' | 'status' | 'flag' | 'answer' | 'error';
-
-/** If one of these is `true` or a text, something went wrong. */
-const ERRORS = [
-  ...['error', 'err', 'Error', 'Err', 'errorMessage', 'error_message', 'errorCode', 'error_code'],
-  ...['exception', 'failure', 'failed', 'timedOut', 'timed_out'],
-];
-/** The members of a record that say how its operation ended. */
-const MEMBERS: ReadonlyMap<string, Kind> = new Map<string, Kind>([
-  ['outcome', 'outcome'],
-  ['type', 'word'],
-  ['status', 'status'],
-  ['result', 'status'],
-  ['statusCode', 'status'],
-  ['status_code', 'status'],
-  ['httpStatus', 'status'],
-  ['http_status', 'status'],
-  ['code', 'status'],
-  ['ok', 'flag'],
-  ['success', 'flag'],
-  ...ERRORS.map((name) => [name, 'error'] as const),
-]);
-const OF_LOCKS = /^(?:acquire|lock|release|unlock)$/i;
-const OUTCOMES: readonly Outcome[] = ['ok', 'fail', 'info', 'mismatch'];
-const SUCCESS = /^(?:okay|success|successful|succeeded|done|completed?|finished)$/;
-/** After these, nobody knows whether the operation happened. */
-const UNCLEAR =
-  /^(?:err|error|fail|failed|failure|exception|time-?out|timed-?out|unknown|indeterminate|maybe|crash|crashed|cancell?ed|abort|aborted|interrupted|disconnected|unavailable)$/;
-/** What gRPC calls the errors after which nobody knows either, without hyphens. */
-const GRPC =
-  /^(?:deadlineexceeded|invalidargument|permissiondenied|resourceexhausted|failedprecondition|outofrange|unimplemented|internal|dataloss|unauthenticated)$/;
-/** Other texts that are errors, as far as one can see. */
-const LIKE_ERROR =
-  /err(?:or)?(?![a-z])|exception|fail|time-?d?-?out|exceeded|refused|reset|denied|unavailable|cancel|abort|closed|lost|exhausted|invalid|unreachable|interrupted|conflict/i;
-/** What flags with other names say that an operation succeeded, if they are `true`. */
-const SUCCESS_FLAG = /^(?:ok|success|successful|succeeded|acked|acknowledged|committed)$/;
-/** Flags that are the answer itself: whether a lock was acquired, or a value swapped or found. */
-const ANSWER_FLAG =
-  /^(?:acquired|granted|obtained|won|swapped|exchanged|matched|replaced|updated|changed|modified|applied|found)$/;
-/** How programs write that there was no error. HTTP has 200 to 299. */
-const NO_ERROR = /^(?:|0|2\d\d|false|ok|success|none|nil|<nil>|null|undefined)$/i;
-
 /**
- * How an operation ended, from all members of its record that say so. If there is only an error, the outcome
- * depends on it: see `outcomeAfter`.
+ * How an operation ended, from all fields of its record that say so.
  *
- * @param skipped a member that was understood already
- * @returns what cannot be interpreted, if it is a text
+ * @throws SyntaxError if one of them cannot be interpreted, or if they contradict each other
  */
-export function endingOf(record: object, skipped?: string): Ending | string {
+export function readEnding(f: string, statements: readonly Statement[], reading: Reading): Ending {
+  const told = tellEnding(f, statements, reading);
+  if (told !== null) return told;
   let outcome: Outcome | undefined;
   let error: string | undefined;
   let status: string | undefined;
   let denied: Ending | undefined;
-  const { f } = record as { readonly f?: unknown };
-  for (const name in record) {
-    const value: unknown = (record as Readonly<Record<string, unknown>>)[name];
-    if (value === null || value === undefined || name === skipped) continue;
-    const kind = kindOf(name, value);
-    if (kind === undefined) continue;
-    const isAnswer = kind === 'answer' || (kind === 'flag' && OF_LOCKS.test(String(f)));
-    if (typeof value === 'boolean' && (isAnswer || kind === 'outcome')) {
-      if (!value) denied ??= deniedBy(lastName(name), String(f));
-      continue;
+  for (const statement of statements) {
+    const { name, kind, value } = statement;
+    if (findMeaning(statement, reading) === 'ok' || PLACEHOLDERS.has(value)) continue;
+    const isAnswer =
+      kind === 'answer' || kind === 'outcome' || (kind === 'flag' && LOCKS.includes(f));
+    if (typeof value === 'boolean' && isAnswer) {
+      if (!value) denied ??= deny(name, f);
+    } else if (kind === 'error') error ??= errorIn(value === true ? name : value);
+    else if (kind === 'status' && isObject(value)) error ??= errorInSpan(value);
+    else {
+      const said = classify(statement);
+      if (said === 'unclear') status ??= value === false ? `${name}=false` : toText(value);
+      else if (outcome !== undefined && outcome !== said) throw contradiction(outcome, name, value);
+      else outcome = said;
     }
-    if (kind === 'error') {
-      error ??= errorIn(value === true ? name : value);
-      continue;
-    }
-    if (kind === 'status' && typeof value === 'object') {
-      error ??= errorInSpan(value);
-      continue;
-    }
-    const said = saidBy(value, kind);
-    if (said === null) return refusalOf(name, kind, value);
-    if (said === 'unclear') status ??= shown(value);
-    else if (outcome !== undefined && outcome !== said) return contradiction(outcome, name, value);
-    else outcome = said;
   }
   error ??= status;
   // That the request succeeded does not say that its answer was yes.
   if (denied !== undefined && error === undefined && (outcome ?? 'ok') === 'ok') return denied;
-  if (outcome === 'ok' && error !== undefined) return contradiction(outcome, 'an error', error);
+  if (outcome === 'ok' && error !== undefined) throw contradiction(outcome, 'an error', error);
   return { outcome, error };
 }
 
-/**
- * What a member says about the end of an operation, by its name.
- *
- * @returns undefined if it says nothing
- */
-export function kindOf(name: string, value: unknown): Kind | undefined {
-  const own = lastName(name);
-  const known = own === 'type' && own !== name ? undefined : MEMBERS.get(own);
-  return known ?? (typeof value === 'boolean' ? kindOfFlag(own) : undefined);
+/** The ending if `--fields` says that a word of the record means a failure. That counts more than all other fields. */
+export function tellEnding(
+  f: string,
+  statements: readonly Statement[],
+  reading: Reading,
+): Ending | null {
+  for (const statement of statements) {
+    const meaning = findMeaning(statement, reading) ?? 'ok';
+    if (meaning === 'ok' || meaning === 'invoke') continue;
+    if (meaning !== 'fail' && meaning !== 'info')
+      return { outcome: outcomeAfter(f, meaning), error: meaning };
+    // The word must not say more than the user has allowed it to.
+    const text = toText(statement.value);
+    return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
+  }
+  return null;
+}
+
+function findMeaning(
+  { name, value }: Statement,
+  { outcomes, places }: Reading,
+): string | undefined {
+  if (outcomes.size === 0) return undefined;
+  const text = toText(value);
+  const exact = outcomes.get(text) ?? outcomes.get(headOfError(text));
+  // A pattern such as `ok=*` is meant for one field.
+  const isNamed = name === (places.get('outcome') ?? places.get('error') ?? 'error');
+  if (exact !== undefined || !isNamed) return exact;
+  return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
+}
+
+function matches(text: string, pattern: string): boolean {
+  const [first = '', ...parts] = pattern.split('*');
+  const last = parts.pop() ?? '';
+  let at = text.startsWith(first) ? first.length : -1;
+  for (const part of parts) {
+    const found = at < 0 ? -1 : text.indexOf(part, at);
+    at = found < 0 ? -1 : found + part.length;
+  }
+  return at >= 0 && text.slice(at).endsWith(last);
 }
 
 /** What it means that an answer such as `acquired` or `found` is `false`. */
-function deniedBy(name: string, f: string): Ending {
-  if (OF_LOCKS.test(f)) return { outcome: 'fail', error: undefined };
-  if (/found/i.test(name)) {
-    return { outcome: undefined, error: /^(?:dequeue|drain)$/i.test(f) ? 'empty' : 'not-found' };
+function deny(name: string, f: string): Ending {
+  if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
+  if (/found/i.test(lastName(name))) {
+    return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
   }
   // A command that was not applied may also have lost its leader.
-  const isMismatch = /^cas$/i.test(f) && !/applied/i.test(name);
-  return isMismatch
-    ? { outcome: 'mismatch', error: undefined }
-    : { outcome: undefined, error: 'false' };
+  if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
+  return { outcome: undefined, error: `${name}=false` };
 }
 
 /** The text of an error; undefined if the value says that there was none. */
 export function errorIn(value: unknown): string | undefined {
-  const text = value === null || value === undefined ? '' : shown(value);
-  return NO_ERROR.test(text) ? undefined : text;
+  const text = value === null || value === undefined ? '' : toText(value);
+  return isNoError(text) ? undefined : text;
 }
 
 /** The error in the status of a span: `{"code":2,"message":"timeout"}`. */
-function errorInSpan(status: object): string | undefined {
-  const { code, status_code, message, description } = status as Readonly<Record<string, unknown>>;
-  const hasFailed = /^(?:2|(?:STATUS_CODE_)?ERROR)$/.test(String(code ?? status_code));
+function errorInSpan({ code, status_code, message, description }: Members): string | undefined {
+  const hasFailed = /^(?:2|(?:STATUS_CODE_)?ERROR)$/.test(toText(code ?? status_code ?? ''));
   return errorIn(message ?? description) ?? (hasFailed ? 'error' : undefined);
 }
 
-/** What a flag such as `timeout`, `isUnknown` or `acked` is about. A `timeout` of 5000 is a setting. */
-function kindOfFlag(name: string): Kind | undefined {
-  const word = name
-    .replace(/^(?:is|has|was)(?=[A-Z_])_?/, '')
-    .replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, '-')
-    .toLowerCase();
-  if (UNCLEAR.test(word)) return 'error';
-  if (ANSWER_FLAG.test(word)) return 'answer';
-  return SUCCESS_FLAG.test(word) ? 'flag' : undefined;
-}
-
-/** What a word says about an operation; null if it is not known. */
-export function wordOf(value: unknown, isStatus: boolean): Outcome | 'unclear' | null {
-  if (isStatus && typeof value === 'number') {
+/** What a status or a flag says; null if it is not known. */
+export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
+  if (typeof value === 'number') {
     if (value >= 200 && value < 300) return 'ok';
-    // In HTTP, nothing was found, or the server failed.
-    return value === 404 || (value >= 500 && value < 600) ? 'unclear' : null;
+    return findingIn(String(value)) !== null || (value >= 500 && value < 600) ? 'unclear' : null;
   }
-  if (typeof value !== 'string') return null;
-  const word = value
-    .trim()
-    .toLowerCase()
-    .replaceAll(/[\s_]+/g, '-');
+  const word = classifyWord(value);
   // As a status, `fail` is often written after a timeout too.
-  const outcome = OUTCOMES.find((one) => one === word);
-  if (outcome !== undefined && !(isStatus && word === 'fail')) return outcome;
-  if (SUCCESS.test(word)) return 'ok';
-  if (isStatus && GRPC.test(word.replaceAll('-', ''))) return 'unclear';
-  return UNCLEAR.test(word) || findingIn(value) !== null ? 'unclear' : null;
+  return word === 'fail' ? 'unclear' : word === 'invoke' || word === 'return' ? null : word;
 }
 
-/** Whether a value seems to say what went wrong, such as `ConnectionReset`. */
-export function looksLikeError(value: unknown): boolean {
-  if (typeof value !== 'string') return false;
-  return LIKE_ERROR.test(value) || wordOf(value, true) === 'unclear';
-}
-
-function saidBy(value: unknown, kind: Kind): Outcome | 'unclear' | null {
-  if (kind === 'outcome') return OUTCOMES.find((one) => one === value) ?? null;
-  if (kind !== 'flag') return wordOf(value, kind === 'status');
-  return typeof value === 'boolean' ? (value ? 'ok' : 'unclear') : null;
-}
-
-function refusalOf(name: string, kind: Kind, value: unknown): string {
+function classify({ name, kind, value }: Statement): Outcome | 'unclear' {
+  if (kind === 'flag' && typeof value === 'boolean') return value ? 'ok' : 'unclear';
+  const said = kind === 'outcome' && value === 'fail' ? value : classifyStatus(value);
+  if (said !== null && kind !== 'flag') return said;
+  const text = toText(value);
   const expected = kind === 'flag' ? 'true or false' : '"ok", "fail", "info" or "mismatch"';
-  const place = name.replace(/^\./, '');
-  return `expected ${place} to be ${expected}, got ${shown(value)}; ${fixOf(place, kind, value)}`;
-}
-
-function fixOf(place: string, kind: Kind, value: unknown): string {
-  if (lastName(place) === 'result' && !looksLikeError(value)) {
-    return `write what was answered as output, or pass --fields output=${place}`;
+  let fix = `if it is an error, pass --fields error=${name}; if it does not matter, ignore=${name}`;
+  if (kind === 'flag') fix = `if it means something else, pass --fields ignore=${name}`;
+  else if (kind === 'outcome')
+    fix = `say in --fields what it means, as in ok=${text} or info=${text}`;
+  else if (/^result$/i.test(lastName(name)) && findErrorWord(text) === undefined) {
+    fix = `write what was answered as output, or pass --fields output=${name}`;
   }
-  if (kind === 'flag') return `if it means something else, pass --fields ignore=${place}`;
-  // Its place may have another name.
-  if (kind === 'outcome') {
-    return 'if it is an error or a code, name its place error= in --fields, not outcome=';
+  throw new SyntaxError(`expected ${name} to be ${expected}, got ${text}; ${fix}`);
+}
+
+function contradiction(outcome: Outcome, name: string, value: unknown): SyntaxError {
+  const got = `${outcome} and ${name}, ${toText(value)}`;
+  return new SyntaxError(`expected one outcome, got ${got}; leave out what is wrong`);
+}
+
+/**
+ * The text of a key or an error. Objects with equal members have equal texts.
+ *
+ * @throws SyntaxError if it is nested too deeply
+ */
+export function toText(value: unknown): string {
+  try {
+    return typeof value === 'string' ? value : String(jsonKey((value ?? null) as Json));
+  } catch (cause) {
+    throw new SyntaxError(TOO_DEEP, { cause });
   }
-  return `if it is an error, pass --fields error=${place}; if it does not matter, ignore=${place}`;
-}
-
-function contradiction(outcome: Outcome, name: string, value: unknown): string {
-  return `expected one outcome, got ${outcome} and ${name}, ${shown(value)}; leave out what is wrong`;
-}
-
-function shown(value: unknown): string {
-  const text = textOf(value);
-  return typeof text === 'string' ? text : 'a value that is nested too deeply';
 }

@@ -69,7 +69,8 @@ export class IndependentKeys {
 
   #split(event: HistoryEvent): HistoryEvent {
     this.#count += 1;
-    const { process, type, value } = event;
+    const { process, type } = event;
+    const value = asTuple(event);
     if (process === 'nemesis') return event;
     const key = isTuple(value) ? nameOf(value[0]) : undefined;
     const invokedKey = type === 'invoke' ? key : this.#keys.get(process);
@@ -86,7 +87,8 @@ export class IndependentKeys {
 }
 
 /** Whether this event shows that values are tuples, or that they are not; null if both are possible. */
-function detect({ process, type, f, key, value }: HistoryEvent): boolean | null {
+function detect(event: HistoryEvent): boolean | null {
+  const [{ process, type, f, key }, value] = [event, asTuple(event)];
   if (process === 'nemesis') return null;
   if (key !== undefined) return false;
   if (type !== 'invoke') return type === 'ok' && !isTuple(value) ? false : null;
@@ -95,6 +97,12 @@ function detect({ process, type, f, key, value }: HistoryEvent): boolean | null 
   if (f === TXN && areSteps(value[1])) return true;
   if (f === 'cas') return isTuple(value[1]) ? null : false;
   return WITHOUT_ARGUMENT.has(f) && value[1] === null ? true : null;
+}
+
+/** The value of an event. Some tests write a cas as `[key from to]`, which is `[key [from to]]`. */
+function asTuple({ f, value }: HistoryEvent): Json | undefined {
+  const isTriple = f === 'cas' && isList(value) && value.length === 3;
+  return isTriple ? [value[0] ?? null, value.slice(1)] : value;
 }
 
 function isTuple(value: Json | undefined): value is Tuple {

@@ -7,7 +7,7 @@ import { check } from '../../check.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
-import { readOperations } from '../operations-file.ts';
+import { readOperations } from '../history-file.ts';
 
 type Line = Readonly<Record<string, unknown>>;
 
@@ -20,7 +20,7 @@ async function verdictOf(text: string, model: string, fields?: string): Promise<
   const file = join(folder, 'history');
   writeFileSync(file, text);
   try {
-    const { history } = await readOperations(file, fields === undefined ? {} : { fields });
+    const { history } = await readOperations(file, { model, ...(fields && { fields }) });
     return check(history, model).verdict;
   } catch (error) {
     return (error as Error).message.replace(`${file}:`, '');
@@ -179,10 +179,10 @@ test('a flag that says what a cas or a get found is an answer', async () => {
   expect(await verdictOf(jsonl(missing), 'kv')).toBe('violation');
 });
 
-test('a member with an unknown name is refused with its value, its line and the ways out', async () => {
+test('a member that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
   expect(await verdictOf(text, 'lock')).toBe(
-    '2: expected to know what ours means: it is true in line 2, but not everywhere; add to --fields outcome=ours if it says whether the operation worked, or ignore=ours if it does not matter',
+    ' the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields outcome=ours if so, or --fields ignore=ours if not',
   );
   expect(await verdictOf(text, 'lock', 'outcome=ours')).toBe('valid');
   expect(await verdictOf(text, 'lock', 'ignore=ours')).toBe('violation');
@@ -197,9 +197,9 @@ test('a member that may hold errors is named as such first', async () => {
     operation('read', 5, { output: 1, rpc: 'Success' }),
   ];
   const text = jsonl([write, late, read]);
-  expect(await verdictOf(text, 'register')).toContain(
-    'add to --fields error=rpc if it says what went wrong, ',
-  );
+  const fields = 'outcome=rpc,info=*Reset*,ok=*';
+  expect(await verdictOf(text, 'register')).toContain(`pass --fields '${fields}' if so`);
+  expect(await verdictOf(text, 'register', fields)).toBe('valid');
   expect(await verdictOf(text, 'register', 'error=rpc')).toBe('valid');
 });
 
@@ -228,14 +228,14 @@ test.each([
 test('a cas with three values is refused', async () => {
   const text = jsonl([operation('cas', 3, { expected: 1, new: 2, input: 5 })]);
   expect(await verdictOf(text, 'cas-register')).toContain(
-    'expected the input of a cas to be [from, to], got expected and new in fields of their own; write [1,2] as input',
+    'expected the value of a cas to be [from, to], got 5',
   );
 });
 
 test('a field of an operation may be its argument or its answer', async () => {
   const adds = [1, 2].map((amount) => operation('add', 2 * amount, { amount }));
   expect(await verdictOf(jsonl(adds), 'counter')).toContain(
-    'add to --fields input=amount if it is the argument, output=amount if it is the answer',
+    '(not used: amount); if amount is the argument, add input=amount to --fields',
   );
 });
 
@@ -263,7 +263,7 @@ test('an answer may stand beside the argument', async () => {
 });
 
 test('what loggers, tracers and clients add says nothing about the object', async () => {
-  const lines = [WROTE, READ].map((one, at) => ({
+  const lines = [WROTE, READ, operation('read', 12, { output: 1 })].map((one, at) => ({
     ...one,
     ...{
       level: 'info',

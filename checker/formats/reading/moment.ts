@@ -1,91 +1,109 @@
-import {
-  hasZone,
-  nanosecondsOf,
-  type TimeUnit,
-  timeOf,
-  unitSince1970,
-} from '../values/time-units.ts';
-import { findPlace, type Members } from './reading.ts';
+import { hasZone, nanosecondsOf, timeOf, unitSince1970 } from '../values/time-units.ts';
+import { findPlace, type Members, splitPlace, type Unit } from './reading.ts';
 
 /** What a name says about the unit of its number: `start_ms`, `startMs` or `Start (ms)`. */
-const UNIT_IN_NAME =
-  /(?:[_ (]|(?<=[a-z])(?=[MUN]))(ms|[uµμ]s|ns|millis|micros|nanos)\)?(?=$|\s*[+:-])/i;
+const UNIT_IN_NAME = /[_ (]([mnuµμ]?s|millis|micros|nanos?|secs?|seconds)\)?$/;
 const NUMBER = /^\d+(?:\.\d+)?$/;
-const NANOSECONDS: Readonly<Record<string, number>> = {
-  ...{ m: 1e6, u: 1e3, n: 1 },
-  ...{ millis: 1e6, micros: 1e3, nanos: 1 },
-};
-
 /** A duration, with its unit if it names one: `5.2ms`. */
-const DURATION = /^(\d+(?:\.\d+)?)(ns|[uµμ]s|ms|s)?$/;
+const DURATION = /^(\d+(?:\.\d+)?(?:e-\d+)?)(ns|[uµμ]s|ms|s)?$/;
+/** A date with a time, as loggers write it. Go's has slashes. */
+const DATE =
+  /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
+
+/** A time and a duration were added as if they had the same unit, although only one of them, or none, names it. */
+export interface AssumedUnit {
+  readonly time: string;
+  readonly duration: string;
+  /** That of the duration, if the time may be seconds instead. */
+  readonly doubted: Unit | undefined;
+}
+
+/** The last date in text, which is the time of the record behind it; undefined if there is none. */
+export function findDate(text: string): string | undefined {
+  const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
+  return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
+}
+
+/** The unit that a name ends with. */
+export function unitInName(name: string): Unit | undefined {
+  const word = UNIT_IN_NAME.exec(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase())?.[1];
+  return word === undefined ? undefined : toUnit(word);
+}
+
+function toUnit(word: string): Unit {
+  if (/^(?:[uµμ]|mic)/.test(word)) return 'us';
+  return word.startsWith('m') ? 'ms' : word.startsWith('n') ? 'ns' : 's';
+}
 
 /**
- * When an operation was called or returned, if the record has only one of both and how long it took: `start+took`, or
- * `time-took:ms` if these have different units.
+ * Makes a function that finds a time in a record: at one place; or as a sum such as `start+took`, or `time-took:ms`.
+ * Times since the start of the test become nanoseconds if their unit is known. Times since 1970 stay as they are.
  *
- * @param expression what `--fields` says
- * @returns undefined if it is the name of one place; null if the record has no such members
- * @throws SyntaxError if they are not a time and a duration
+ * @param unit that of times whose name has none
+ * @returns a function that throws a SyntaxError if it finds no time and duration that can be added
  */
-export function momentAt(record: Members, expression: string): unknown {
-  if (!/[+-]/.test(expression) || findPlace(record, expression) !== null) return undefined;
-  const [, places = '', unit] = /^(.*?)(?::(ns|us|ms|s))?$/.exec(expression) ?? [];
-  // Names may have hyphens themselves.
-  for (const { index, 0: sign } of places.matchAll(/[+-]/g)) {
-    const [time, duration] = [places.slice(0, index), places.slice(index + 1)].map((place) => {
-      return findPlace(record, place.trim())?.value ?? null;
-    });
-    if (time === null || duration === null) continue;
-    const moment = add(String(time), String(duration), sign === '+' ? 1n : -1n, unit);
-    if (moment !== null) return moment;
-    const problem = `expected ${places.replace(sign, ' and ')} to be numbers in one unit`;
-    const fix = unit === undefined ? `; else name that of the duration, as in ${places}:ms` : '';
-    throw new SyntaxError(`${problem}, got ${time} and ${duration}${fix}`);
-  }
-  return null;
+export function timeFinder(
+  expression: string,
+  unit: Unit | undefined,
+  assume: (assumed: AssumedUnit) => void,
+): (record: Members) => unknown {
+  const [, ...places] = splitPlace(expression);
+  const units = new Map([expression, ...places].map((place) => [place, unitInName(place)]));
+  const given = /:(ns|us|ms|s)$/.exec(expression)?.[1];
+  const signs = expression.match(/[+-]/g) ?? [];
+  return (record) => {
+    const found = findPlace(record, expression);
+    if (found !== undefined) return inNanoseconds(found.value, units.get(expression) ?? unit);
+    for (const [at, sign] of signs.entries()) {
+      const [start = '', length = ''] = places.slice(2 * at);
+      const [time, duration] = [start, length].map(
+        (place) => findPlace(record, place)?.value ?? null,
+      );
+      if (time === null || duration === null) continue;
+      const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
+      const [text, timeUnit] = [String(time), units.get(start) ?? unit];
+      let own = stated === undefined ? units.get(length) : toUnit(stated);
+      // 1,500,000,000 may be a moment in 2017, but beside nanoseconds it is 1.5 s after the start.
+      if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
+      const since1970 = epochUnit(text, timeUnit);
+      const factor = sign === '+' ? 1n : -1n;
+      const known = since1970 ?? timeUnit;
+      if (number !== undefined && own !== undefined && known !== undefined) {
+        const ns = nanosecondsOf(text, known) + factor * nanosecondsOf(number, own);
+        if (since1970 === null) return Number(ns);
+        return timeOf(ns, since1970) + (since1970 === 'iso' && hasZone(text) ? 'Z' : '');
+      }
+      if (number === undefined || stated !== undefined || since1970 === 'iso') {
+        const fix =
+          own === undefined
+            ? `that of the duration, as in ${expression}:ms`
+            : `that of ${start}, as in unit=ms`;
+        const problem = `expected ${start} and ${length} to be numbers in one unit, got ${time} and ${duration}`;
+        throw new SyntaxError(`${problem}; else name ${fix}`);
+      }
+      assume({
+        time: start,
+        duration: length,
+        doubted: text.includes('.') && own !== 's' ? own : undefined,
+      });
+      // The places of nanoseconds keep every digit, whatever the unit is.
+      const sum = nanosecondsOf(text, 's') + factor * nanosecondsOf(number, 's');
+      const exact = timeOf(sum, 's').replace(/\.?0*$/, '');
+      return inNanoseconds(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
+    }
+    return signs.length === 0 ? undefined : null;
+  };
 }
 
-/**
- * A time since the start of the test in nanoseconds, if the name of its place says in which unit it is. Times since 1970 show
- * their unit themselves.
- */
-export function inNanoseconds(time: unknown, place: string): unknown {
-  const [, unit] = UNIT_IN_NAME.exec(place) ?? [];
-  const isNumber = typeof time === 'number' || (typeof time === 'string' && NUMBER.test(time));
-  if (unit === undefined || !isNumber || unitSince1970(time) !== null) return time;
-  const name = unit.toLowerCase().replace(/^[µμ]/, 'u');
-  return Math.round(Number(time) * (NANOSECONDS[name] ?? NANOSECONDS[name.charAt(0)] ?? 1));
+/** The unit in which a time counts from 1970. A name such as `start_us` shows that 1,500,000,000 is not such a time. */
+function epochUnit(time: string | number, named: Unit | undefined) {
+  const unit = unitSince1970(time);
+  return unit === 's' && (named ?? 's') !== 's' ? null : unit;
 }
 
-/** The places in what `--fields` says for a field: one, or two with a sign between them. */
-export function placesIn(expression: string): string[] {
-  const places = expression.replace(/:(?:ns|us|ms|s)$/, '');
-  const pairs = [...places.matchAll(/[+-]/g)].flatMap(({ index }) => {
-    return [places.slice(0, index).trim(), places.slice(index + 1).trim()];
-  });
-  return [expression, ...pairs];
-}
-
-/** @returns null if the units are not known */
-function add(
-  time: string,
-  duration: string,
-  sign: 1n | -1n,
-  given: string | undefined,
-): string | number | null {
-  const [, number, own] = DURATION.exec(duration) ?? [];
-  if (number === undefined) return null;
-  const unit = (own?.replace(/^[µμ]/, 'u') ?? given) as TimeUnit | undefined;
-  const since1970 = unitSince1970(time);
-  if (unit !== undefined && since1970 !== null) {
-    const ns = nanosecondsOf(time, since1970) + sign * nanosecondsOf(number, unit);
-    return timeOf(ns, since1970) + (since1970 === 'iso' && hasZone(time) ? 'Z' : '');
-  }
-  if (unit !== undefined) return null;
-  if (/^\d+$/.test(time) && /^\d+$/.test(number)) {
-    const sum = BigInt(time) + sign * BigInt(number);
-    return sum > Number.MAX_SAFE_INTEGER ? String(sum) : Number(sum);
-  }
-  const sum = Number(time) + Number(sign) * Number(number);
-  return Number.isFinite(sum) ? sum : null;
+function inNanoseconds(time: unknown, unit: Unit | undefined): unknown {
+  const isNumber =
+    typeof time === 'number' ? time >= 0 : typeof time === 'string' && NUMBER.test(time);
+  if (unit === undefined || !isNumber || epochUnit(time as number, unit) !== null) return time;
+  return Number(nanosecondsOf(time as number, unit));
 }

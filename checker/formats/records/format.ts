@@ -1,11 +1,13 @@
-import { hasEvent, isLog } from '../log/is-log.ts';
-import { LogReader, type ValueOptions } from '../log/log-reader.ts';
-import { type Fields, NO_FIELDS } from '../reading/reading.ts';
-import type { ClockStart } from '../values/event-times.ts';
-import { EdnReader } from './jepsen/edn-reader.ts';
-import { isJepsenLine, isJepsenOperation, JepsenLogReader } from './jepsen/jepsen-log.ts';
-import { JsonlReader } from './json/jsonl-reader.ts';
-import type { Reader } from './records.ts';
+import { TOO_DEEP } from '../../history/event-shape.ts';
+import type { Reading } from '../reading/reading.ts';
+import { EdnRecords } from './jepsen/edn-records.ts';
+import { isJepsenLine, isJepsenOperation, JepsenLogRecords } from './jepsen/jepsen-log.ts';
+import { JsonRecords } from './json/json-records.ts';
+import type { Cells } from './log/cell.ts';
+import { LogRecords, listedIn } from './log/log-records.ts';
+import { headerIn } from './log/table.ts';
+import { hasTypedValues } from './log/typed-values.ts';
+import type { Records } from './records.ts';
 import { END_OF_OBJECT } from './unread-forms.ts';
 
 /**
@@ -22,58 +24,78 @@ export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log';
 /** Every format by its name. */
 export const formatNames: readonly FormatName[] = ['jsonl', 'edn', 'jepsen-log', 'log'];
 
-/**
- * Detects the format from the first lines of a file.
- *
- * @returns null if they are blank or hold only opening brackets, as both JSON and EDN may begin
- */
-export function detectFormat(lines: string): FormatName | null {
-  const text = lines.replace(/^\uFEFF/, '').trimStart();
-  if (isLog(text)) return 'log';
-  const inside = text.replace(/^[[({\s]+/, '');
-  if (inside === '') return null;
-  if (inside !== text) return /^["'}]/.test(inside) ? 'jsonl' : 'edn';
-  if (/^[;#]/.test(text)) return 'edn';
-  return isJepsenLine(text) ? 'jepsen-log' : 'jsonl';
-}
-
+/** JSON that is read as it is. */
+const JSON_LINE = /^[[{\s]*(?:[[{]\s*"|$)/;
+/** How an object begins that JavaScript or Python printed. */
+const PRINTED = /^[[{\s]*\{\s*(?:'[^']*'\s*:|\w+: )/;
+/** A comment, a tag, or a map with a keyword. Ruby has `{:f=>`. */
+const SURELY_EDN = /^\s*(?:;|#[\w.]+\s*\{|#_|[[(\s]*\{\s*:[\w./?-]+(?![\w./?-]|\s*=>))/;
 /** Text that is no beginning of JSON, EDN or a comment. */
-const TEXT = /^\s*[^\s[({;#"'\uFEFF]/;
+const TEXT = /^\s*[^\s[({;#'\uFEFF]/;
 
-/**
- * Like `detectFormat`, for a log that may begin with lines about other things.
- *
- * @param lines the first ones that are not blank
- * @returns null if there has been nothing else so far
- */
-export function detectAfterText(lines: readonly string[]): FormatName | null {
-  const [first = '', last = ''] = [lines[0], lines.at(-1)];
-  if (!TEXT.test(first) || END_OF_OBJECT.test(first)) return detectFormat(lines.join('\n'));
-  if (isJepsenOperation(last)) return 'jepsen-log';
-  const isEvent = lines.length === 1 ? detectFormat(first) === 'log' : hasEvent(last);
-  return isEvent ? 'log' : null;
+/** Whether this is a format of Jepsen. Their fields have fixed names, and the order of their lines counts. */
+export function isOfJepsen(format: FormatName | undefined): boolean {
+  return format === 'edn' || format === 'jepsen-log';
 }
 
 /**
- * @param others files that may belong to the same history
- * @param fields where a log has the fields of events
- * @param values what is known of those in a table
+ * Detects the format from the first lines of a file. A log or a table may begin with lines about other things.
+ *
+ * @param lines those that are not blank
+ * @param isLast whether to decide now, because no more lines will be looked at
+ * @param hasFields whether the user has named fields. Then all that is not Jepsen's is a log.
+ * @returns null if the next line may tell
  */
-export function createReader(
+export function detectFormat(
+  lines: readonly string[],
+  isLast: boolean,
+  hasFields: boolean,
+): FormatName | null {
+  const [first = '', last = ''] = [lines[0], lines.at(-1)];
+  const other = hasFields ? 'log' : 'jsonl';
+  if (TEXT.test(first) && !END_OF_OBJECT.test(first)) {
+    if (isJepsenOperation(last)) return 'jepsen-log';
+    if (isLog(last, hasFields || lines.length > 1)) return 'log';
+    if (!isLast) return null;
+    return isJepsenLine(first) && !hasFields ? 'jepsen-log' : other;
+  }
+  const text = lines.join('\n').trimStart();
+  const inside = text.replace(/^[[({\s]+/, '');
+  if (inside === '') return isLast ? other : null;
+  if (hasFields) return SURELY_EDN.test(text) ? 'edn' : 'log';
+  if (isLog(text, false)) return 'log';
+  if (inside !== text) return /^["'}]/.test(inside) ? 'jsonl' : 'edn';
+  return /^[;#]/.test(text) ? 'edn' : 'jsonl';
+}
+
+/** Whether a line has an event behind other text, in logfmt or as a program printed it; or the names of columns. */
+function isLog(text: string, countsJson: boolean): boolean {
+  if (PRINTED.test(text) || hasEventFields(headerIn(text)?.columns ?? [])) return true;
+  if (!countsJson && JSON_LINE.test(text) && !hasTypedValues(text)) return false;
+  try {
+    const object =
+      new LogRecords(() => false).add({ text, number: 1, ended: true })[0]?.object ?? {};
+    return [object, ...listedIn(object)].some((one) => hasEventFields(Object.keys(one)));
+  } catch (error) {
+    if (error instanceof SyntaxError) return error.message === TOO_DEEP;
+    throw error;
+  }
+}
+
+function hasEventFields(names: readonly string[]): boolean {
+  return [/^f$/i, /^(?:type|callAt)$/i].every((field) => names.some((name) => field.test(name)));
+}
+
+export function createRecords(
   format: FormatName,
   file: string,
-  others?: readonly ClockStart[],
-  fields: Fields = NO_FIELDS,
-  values?: ValueOptions,
-): Reader {
-  switch (format) {
-    case 'jsonl':
-      return new JsonlReader(file, others);
-    case 'edn':
-      return new EdnReader(file);
-    case 'jepsen-log':
-      return new JepsenLogReader(file);
-    case 'log':
-      return new LogReader(file, fields, others, values);
-  }
+  reading: Reading,
+  cells?: Cells,
+): Records {
+  if (format === 'jsonl') return new JsonRecords(file);
+  if (format === 'edn') return new EdnRecords(file);
+  if (format === 'jepsen-log') return new JepsenLogRecords();
+  const places = ['f', 'type', 'callAt'].map((field) => reading.places.get(field) ?? field);
+  const isF = (column: string) => column === places[0] || (places[0] === 'f' && column === 'F');
+  return new LogRecords(({ columns }) => columns.some(isF), cells, places);
 }

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { check } from '../../check.ts';
 import type { CheckVerdict } from '../../result.ts';
 import type { HistoryFileOptions } from '../event-stream.ts';
-import { type OperationsFile, readPart } from '../operations-file.ts';
+import { type FilePart, readPart } from '../file-part.ts';
 
 /** What a log says, and whether it is linearizable. */
-interface Read extends Pick<OperationsFile, 'format'> {
+interface Read extends Pick<FilePart, 'format'> {
   readonly verdict: CheckVerdict;
   readonly skipped: number;
   readonly missing: readonly string[];

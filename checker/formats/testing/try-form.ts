@@ -8,7 +8,7 @@ import { toOperations } from '../../history/operations.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 import { drawHistory } from '../../testing/histories/random-history.ts';
 import { FileFormatError } from '../file-format-error.ts';
-import { readOperations } from '../operations-file.ts';
+import { readOperations } from '../history-file.ts';
 
 type Line = Readonly<Record<string, unknown>>;
 

@@ -77,3 +77,10 @@ function nanosecondsOfDate(text: string): bigint | null {
 function partsOf(date: string): readonly (string | undefined)[] {
   return DATE.exec(date.replace(BEHIND_ZONE, '')) ?? [];
 }
+
+/** A number that orders like a time; null if the value is none. */
+export function toTime(value: unknown): number | null {
+  if (typeof value === 'number') return value >= 0 ? value : null;
+  if (typeof value !== 'string' || !/^\d/.test(value) || !isTimeText(value)) return null;
+  return unitSince1970(value) === 'iso' ? Number(nanosecondsOf(value, 'iso')) : Number(value);
+}

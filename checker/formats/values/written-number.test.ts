@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseWrittenJson, writtenNumber } from './written-number.ts';
+import { parseWrittenJson, writtenNumber } from './exact-json.ts';
 
 test('text is a number only if the number is written like this', () => {
   for (const number of [0, 7, -7, 1.5, -0.25, 9_007_199_254_740_991]) {

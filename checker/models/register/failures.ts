@@ -18,7 +18,8 @@ export function interpretFailures(
   return (operation) => {
     const finding = findingOf(operation);
     if (finding === 'not found') return { f: read, input: null, outcome: 'ok', output: null };
-    if (finding === 'other value' && hasCas) return { outcome: 'mismatch', output: undefined };
+    const isCas = hasCas && operation.f === 'cas';
+    if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
     if (finding !== 'exists' || !hasCas || isRead(operation.f)) return operation;
     return { f: 'cas', input: [null, newValue(operation)], outcome: 'mismatch', output: undefined };
   };

@@ -46,7 +46,8 @@ export function interpretVersions(operation: Operation): Meaning {
   const finding = findingOf(operation);
   if (finding === 'not found') return { f: 'get', input: null, outcome: 'ok', output: null };
   if (operation.f !== 'put') return operation;
-  if (finding === 'other version') return { outcome: 'mismatch', output: undefined };
+  const isOther = finding === 'other version' || finding === 'other value';
+  if (isOther) return { outcome: 'mismatch', output: undefined };
   return finding === 'maybe' ? { outcome: 'info', output: undefined } : operation;
 }
 

@@ -1,30 +1,30 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { STANDARD_INPUT, withFile } from '../../../checker/formats/bytes/standard-input.ts';
-import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
-import { locateErrors } from '../../../checker/formats/locate-errors.ts';
-import { refuseMissing } from '../../../checker/formats/log/missing.ts';
+import { refuseMissing } from '../../../checker/formats/event-stream.ts';
+import { FileFormatError, locateErrors } from '../../../checker/formats/file-format-error.ts';
+import { type FilePart, readPart } from '../../../checker/formats/file-part.ts';
 import { mergeFiles } from '../../../checker/formats/merge-files.ts';
-import { type FilePart, readPart } from '../../../checker/formats/operations-file.ts';
+import { settleDoubts, withUnused } from '../../../checker/formats/reading/doubts.ts';
+import { mergeNotes, type ReadingNotes } from '../../../checker/formats/reading/notes.ts';
 import type { FormatName } from '../../../checker/formats/records/format.ts';
 import type { Paired } from '../../../checker/history/pairing.ts';
-import { outcomeNumber } from '../../../checker/history/table/outcomes.ts';
 import type { CheckResult, StreamResult } from '../../../checker/index.ts';
+import { isOfTransactions } from '../../../checker/transactions/result.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { checkHistory } from './check-history.ts';
+import { type Evidence, findEvidence } from './evidence.ts';
 import { findHistory } from './files/find-history.ts';
 import { olderLogs } from './files/rotated.ts';
 import { hasModelOptions, type ModelOptions, modelFor } from './model-for.ts';
 import { streamFile } from './stream-file.ts';
 import { timeUnitOf } from './time-unit.ts';
 
-const ANSWERED: ReadonlySet<number> = new Set([outcomeNumber('ok'), outcomeNumber('mismatch')]);
-
 const SORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
-const SORTED_LOCALLY = `${SORTED}; dates without a time zone also fall when daylight saving time ends: write them in UTC`;
+const SORTED_LOCALLY = `${SORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
 
 export interface CheckFileOptions extends ModelOptions {
   readonly format?: FormatName;
@@ -37,6 +37,8 @@ export interface CheckFileOptions extends ModelOptions {
   readonly independent?: boolean;
   /** Whether to check the file while it is read, without keeping all of it in memory. */
   readonly stream: boolean;
+  /** Is called before each piece of a file is parsed, and may throw. */
+  readonly beforeParse?: (file: string, bytes: number) => void;
 }
 
 /** The result for a history that could be read. */
@@ -53,8 +55,9 @@ export interface Checked {
   readonly skipped: number;
   /** The unit of the times, if it has to be shown: `milliseconds since 1970`. */
   readonly timeUnit: string | null;
-  /** How many operations were answered. If none was, the history proves nothing. */
-  readonly answered: number;
+  /** What was guessed or left out. */
+  readonly notes: ReadingNotes;
+  readonly evidence: Evidence;
   /** The time to read the file. `result` has the time to check it. */
   readonly readMs: number;
   /** Where the operation of a violation was called, `FILE:LINE`, if the history has several files. */
@@ -98,7 +101,7 @@ export async function checkFile(path: string, options: CheckFileOptions): Promis
     throw withOlderLogs(error, file);
   });
   const result = withVerdict(file, await checkParts([part], options));
-  if (!part.isSorted) return { ...result, reading: part.isLocal ? SORTED_LOCALLY : SORTED };
+  if (!part.isSorted) return { ...result, reading: part.times.isLocal ? SORTED_LOCALLY : SORTED };
   const reading = result.verdict === 'violation' ? olderPartsOf(file) : null;
   return reading === null ? result : { ...result, reading };
 }
@@ -126,17 +129,19 @@ function isRun(path: string): boolean {
   return existsSync(join(path, RUN_FILES.observations));
 }
 
-/** A history without any answered operation is never valid. */
+/** A history is never valid without any answered operation, or if its clock never moved. */
 export function withVerdict(file: string, checked: Checked): FileResult & Checked {
   const { verdict } = checked.result;
-  const provesNothing = verdict === 'valid' && checked.answered === 0;
+  const { answers, order } = checked.evidence;
+  const provesNothing = verdict === 'valid' && (answers === 0 || order === 'one time');
   return { file, verdict: provesNothing ? 'inconclusive' : verdict, ...checked };
 }
 
 /**
  * Checks the history in one or several files.
  *
- * @throws FileFormatError if the files do not fit together, or an operation does not fit the model
+ * @throws FileFormatError if the files do not fit together, an operation does not fit the model, or the verdict
+ *   depends on a field that is not used
  */
 export async function checkParts(
   parts: readonly FilePart[],
@@ -144,12 +149,30 @@ export async function checkParts(
 ): Promise<Checked> {
   const [first, ...more] = parts;
   if (first === undefined) throw new Error('internal error: a history without files');
-  refuseMissing(parts);
-  const { history, placeOf } = more.length === 0 ? first : mergeFiles(parts);
-  const result = await locateErrors(placeOf, () => checkHistory(history, first.file, options));
-  const { outcomes, length } = history.table;
+  const doubts = parts.flatMap((part) => part.doubts);
+  const notes = mergeNotes(parts.map((part) => part.notes));
+  const { history, placeOf, result } = await checkReading(parts, first, options).catch(
+    (error: unknown) => {
+      throw error instanceof FileFormatError ? withUnused(error, notes.unused, doubts) : error;
+    },
+  );
+  const judge = async (fields: string) => {
+    const again: FilePart[] = [];
+    for (const part of parts) again.push(await part.readAgain(fields));
+    return (await checkReading(again, again[0] ?? first, options)).result.verdict;
+  };
+  const { file } = first;
+  const others = await settleDoubts({
+    file,
+    verdict: result.verdict,
+    fields: options.fields,
+    doubts,
+    judge,
+  });
+  const needsOrder = !isOfTransactions(result) || result.consistency === 'strict-serializable';
+  const { length } = history.table;
   const wrong = result.counterexample?.violatingOperation;
-  const detected = parts.find(({ timeUnit }) => timeUnit !== null)?.timeUnit ?? null;
+  const detected = parts.find(({ times }) => times.detected !== null)?.times.detected ?? null;
   // Times since 1970 were told apart from those since the start.
   const isSinceStart = history.clock === 'time' && parts.every(({ origin }) => origin === 0n);
   const lastNs = isSinceStart ? (history.table.callsAt[length - 1] ?? 0) : null;
@@ -161,11 +184,23 @@ export async function checkParts(
     independent: parts.some(({ independent }) => independent),
     skipped: parts.reduce((sum, { skipped }) => sum + skipped, 0),
     timeUnit: timeUnitOf(detected, lastNs, result),
-    answered: outcomes.subarray(0, length).filter((outcome) => ANSWERED.has(outcome)).length,
+    notes: { ...notes, remarks: [...notes.remarks, ...others] },
+    evidence: findEvidence(history, result.model, options, needsOrder),
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
     ...(place !== null && more.length > 0 && { calledAt: `${place.file}:${place.line}` }),
     ...(place !== null && place.line !== (wrong ?? 0) + 1 && { calledInLine: place.line }),
   };
+}
+
+async function checkReading(
+  parts: readonly FilePart[],
+  first: FilePart,
+  options: CheckFileOptions,
+) {
+  refuseMissing(parts);
+  const { history, placeOf } = parts.length === 1 ? first : mergeFiles(parts);
+  const result = await locateErrors(placeOf, () => checkHistory(history, first.file, options));
+  return { history, placeOf, result };
 }
 
 /** The result for a file that could not be checked. */

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { STANDARD_INPUT, withFile } from '../../../checker/formats/bytes/standard-input.ts';
-import { type FilePart, readPart } from '../../../checker/formats/operations-file.ts';
+import { type FilePart, readPart } from '../../../checker/formats/file-part.ts';
 import { UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import {

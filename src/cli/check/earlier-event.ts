@@ -1,3 +1,4 @@
+import { Damaged } from '../../../checker/formats/bytes/unpack.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 
 /** How often to see whether a history is still being recorded. */
@@ -35,8 +36,9 @@ export async function hasEarlierEvent(last: HistoryEvent, later: Later): Promise
   try {
     if (later.next.some(isEarlier)) return true;
     for await (const events of later.rest) if (events.some(isEarlier)) return true;
-  } catch {
-    // After a violation, it does not matter if the rest is malformed.
+  } catch (error) {
+    // After a violation, it does not matter if the rest is malformed. But a wrong checksum is about the beginning too.
+    if (error instanceof Error && error.cause instanceof Damaged) throw error;
   } finally {
     clearInterval(timer);
   }

@@ -15,7 +15,7 @@ export function jsonOf(
     return { file: about.file, ...run, operationCount: run.check?.operations ?? 0 };
   }
   if (!('result' in about)) return about;
-  const { result, history, answered, timeUnit, skipped, ...rest } = about;
+  const { result, history, timeUnit, skipped, ...rest } = about;
   // Orders have as many entries as the history has operations.
   const { results, order, ...found } = { order: null, ...result };
   const times = timeUnit === null ? {} : { timeUnit };

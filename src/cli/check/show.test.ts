@@ -17,6 +17,9 @@ function resultOf(operations: number, partitions: number): FileResult {
     truncated: false,
     timeUnit: null,
     readMs: 1,
+    skipped: 0,
+    notes: { fields: [], unused: [], remarks: [], timeouts: {} },
+    evidence: { answers: operations, writtenValues: 1, acquisitions: 0, order: 'some' },
   };
   return { ...file, result } as unknown as FileResult;
 }

@@ -1,12 +1,14 @@
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import { isOfJepsen } from '../../../checker/formats/records/format.ts';
 import type { CheckResult, StreamResult } from '../../../checker/index.ts';
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
 import { consistencyFacts } from '../../explain/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
-import type { FileResult } from './check-file.ts';
+import type { Checked, FileResult } from './check-file.ts';
 import { initialValueHint } from './initial-value-hint.ts';
+import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
 
 /** The output for a single file. */
 export function linesOf(one: FileResult): string[] {
@@ -20,6 +22,7 @@ export function linesOf(one: FileResult): string[] {
     : `${plural(operations, 'operation')} on ${plural(partitions, 'object')}, model ${model}`;
   return [
     `${one.verdict}: ${nameOf(one)}${cut}`,
+    ...indent(describeEvidence(one)),
     ...detailsOf(one),
     ...readingOf(one),
     `  ${checked}, ${milliseconds} ms`,
@@ -31,8 +34,6 @@ const MOST_FILES = 2;
 export const CUT = 'its last line was incomplete and is ignored';
 /** For a violation between several files. */
 const CLOCKS = 'this may be a false alarm if the clocks of the clients differ';
-const TUPLES =
-  'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
 /** `client-1.jsonl, client-2.jsonl, … (12 files)`. */
 export function nameOf({ file, files }: FileResult): string {
   return files === undefined ? file : namesOf(files);
@@ -72,6 +73,7 @@ export function detailsOf(one: FileResult): string[] {
       lines.push(`  this operation was called at ${event}, counted from 0`);
     }
     lines.push(...otherViolations(one.result), ...modelHint(one.result, violation.explanation));
+    lines.push(...knossosHint(one, violation.violatingOperation));
     lines.push(...initialValueHint(one, violation));
     const culprits = 'minimal' in violation && !violation.minimal ? violation.culprits.length : 0;
     if (culprits > 1) {
@@ -79,16 +81,17 @@ export function detailsOf(one: FileResult): string[] {
     }
   }
   if (operations === 0) lines.push('  it has no operation that can be checked');
-  else if (violation === null && one.answered === 0)
+  else if (violation === null && one.evidence.answers === 0)
     lines.push('  none of its operations was answered, so it proves nothing');
   else if (exhausted !== null) {
     lines.push(`  ${exhausted}`);
     if ('violation' in one.result && one.file !== STANDARD_INPUT) lines.push(NOT_STREAMED);
   }
-  if (one.independent) lines.push(`  ${TUPLES}`);
-  if (one.skipped > 0) lines.push(`  ${plural(one.skipped, 'other record')} skipped`);
-  if (one.timeUnit !== null) lines.push(`  times are read as ${one.timeUnit}`);
-  return lines;
+  return [...lines, ...indent([...describeWeakness(one), ...describeReading(one)])];
+}
+
+function indent(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`);
 }
 
 function transactionLines(result: TransactionResult, hasSeveralClocks: boolean): string[] {
@@ -124,4 +127,13 @@ function modelHint({ model }: CheckResult | StreamResult, explanation: string): 
   const isLikely =
     model === 'kv' && / read "|ok "/.test(explanation) && explanation.includes('append("');
   return isLikely ? ['  kv appends to lists; for strings use --model porcupine-kv'] : [];
+}
+
+/** A history of Jepsen that Knossos passes may be a violation here, and its user should learn why. */
+function knossosHint({ format, history, result }: Checked, wrong: number): string[] {
+  if (!isOfJepsen(format) || !history || !result.model.endsWith('register')) return [];
+  const { f, output } = history.table.at(history.table.ids.indexOf(wrong));
+  if (f !== 'read' || output !== null) return [];
+  const why = 'Knossos lets a read of nil fit every state, and would accept this one';
+  return [`  ${why}; for its rules, pass --model knossos-cas-register`];
 }

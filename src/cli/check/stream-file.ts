@@ -1,9 +1,8 @@
-import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
-import { EventStream } from '../../../checker/formats/event-stream.ts';
-import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
-import { floatsAmong } from '../../../checker/formats/floats.ts';
-import { locateErrors } from '../../../checker/formats/locate-errors.ts';
-import { refuseMissing } from '../../../checker/formats/log/missing.ts';
+import { isRegularFile, STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import { EventStream, refuseMissing } from '../../../checker/formats/event-stream.ts';
+import { FileFormatError, locateErrors } from '../../../checker/formats/file-format-error.ts';
+import { readPart } from '../../../checker/formats/file-part.ts';
+import { settleDoubts } from '../../../checker/formats/reading/doubts.ts';
 import { isTransaction } from '../../../checker/history/steps.ts';
 import {
   Checker,
@@ -16,6 +15,7 @@ import {
 import { UsageError } from '../../base/errors.ts';
 import type { Checked, CheckFileOptions } from './check-file.ts';
 import { atOf, hasEarlierEvent } from './earlier-event.ts';
+import { EvidenceCounter, isAnswer } from './evidence.ts';
 import { RW_REGISTER } from './model-for.ts';
 import { timeUnitOf } from './time-unit.ts';
 
@@ -38,6 +38,34 @@ export async function streamFile(
 ): Promise<Checked> {
   if (options.consistency !== undefined || model === RW_REGISTER)
     throw new UsageError(NO_TRANSACTIONS);
+  const { doubts, ...checked } = await streamReading(file, model, options);
+  const { format, notes, result } = checked;
+  const again = async (fields: string) => {
+    const changed = { ...options, format, fields };
+    // A time may order the events in another way than the lines, and a stream cannot sort them.
+    const { verdict } = await streamReading(file, model, changed).then(
+      ({ result }) => result,
+      (error: unknown) => {
+        if (!(error instanceof UnsortedError)) throw error;
+        return readPart(file, changed).then((part) =>
+          locateErrors(part.placeOf, () => check(part.history, model, options)),
+        );
+      },
+    );
+    return verdict;
+  };
+  const judge = isRegularFile(file) ? again : null;
+  const others = await settleDoubts({
+    file,
+    verdict: result.verdict,
+    fields: options.fields,
+    doubts,
+    judge,
+  });
+  return { ...checked, notes: { ...notes, remarks: [...notes.remarks, ...others] } };
+}
+
+async function streamReading(file: string, model: string | Model, options: CheckFileOptions) {
   const startMs = performance.now();
   const stream = new EventStream(file, options);
   const placeOf = (event: number) => ({ file, line: stream.lineOf(event) });
@@ -46,14 +74,16 @@ export async function streamFile(
   const endInput = () => void process.stdin.push(null);
   if (file === STANDARD_INPUT) process.once('SIGINT', endInput);
   const batches = stream.batches();
-  let answered = 0;
+  const counter = new EvidenceCounter(typeof model === 'string' ? model : model.name, options);
   let lastNs: number | null = null;
   try {
     for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
       const events = next.value;
-      if (answered === 0 && events.some(({ f }) => isTransaction(f)))
+      if (counter.evidence.answers === 0 && events.some(({ f }) => isTransaction(f)))
         throw new UsageError(NO_TRANSACTIONS);
-      answered += events.filter(isAnswer).length;
+      for (const { f, key = null, type, value } of events.filter(isAnswered)) {
+        counter.add(f, key, type === 'ok', value, value);
+      }
       const place = await locateErrors(placeOf, () =>
         events.findIndex((event) => checker.push(event) === 'violation'),
       ).catch((error: unknown) => {
@@ -71,22 +101,28 @@ export async function streamFile(
     await batches.return(undefined);
     process.off('SIGINT', endInput);
   }
-  if (stream.hasFloats) throw floatsAmong(file, 'leave out --stream');
+  const { facts, times } = stream;
+  if (facts.hasFloats) {
+    const problem = 'has whole numbers like 5 in one column and like 5.0 in another';
+    throw new FileFormatError(
+      file,
+      null,
+      `${problem}; to read them as the same numbers, leave out --stream`,
+    );
+  }
   const found = await locateErrors(placeOf, () => checker.verdict());
-  refuseMissing([{ file, missing: stream.missing }]);
+  refuseMissing([facts]);
   const result = await withCounterexample(file, found, model, options);
   const readMs = performance.now() - startMs - found.durationMs;
+  const { format, truncated, independent, skipped, notes, doubts } = facts;
   return {
-    ...{ result, history: null },
-    format: stream.format ?? 'jsonl',
-    truncated: stream.truncated,
-    independent: stream.independent,
-    skipped: stream.skipped,
-    timeUnit: timeUnitOf(stream.timeUnit, stream.origin === 0n ? lastNs : null, result),
-    answered,
-    readMs,
+    ...{ result, history: null, format, truncated, independent, skipped, notes, doubts, readMs },
+    timeUnit: timeUnitOf(times.detected, times.origin === null ? lastNs : null, result),
+    evidence: counter.evidence,
   };
 }
+
+class UnsortedError extends FileFormatError {}
 
 /** @param lastNs when the event before them happened */
 function timesFall(events: readonly HistoryEvent[], lastNs: number): boolean {
@@ -96,12 +132,11 @@ function timesFall(events: readonly HistoryEvent[], lastNs: number): boolean {
 function unsorted(file: string, cause?: unknown): FileFormatError {
   const problem = 'its events are not in the order in which they happened, as in joined files';
   const fix = 'leave out --stream, which cannot sort them';
-  return new FileFormatError(file, null, `${problem}; ${fix}`, { cause });
+  return new UnsortedError(file, null, `${problem}; ${fix}`, { cause });
 }
 
-/** Whether the event is an answer: the operation happened, or it failed because the value did not match. */
-function isAnswer({ process, type, error }: HistoryEvent): boolean {
-  return process !== 'nemesis' && (type === 'ok' || (type === 'fail' && error === 'mismatch'));
+function isAnswered({ process, type, error }: HistoryEvent): boolean {
+  return process !== 'nemesis' && (type === 'ok' || (type === 'fail' && isAnswer(error)));
 }
 
 async function withCounterexample(

@@ -1,9 +1,12 @@
-import { statSync } from 'node:fs';
-import { firstEqualLine } from '../../../checker/formats/bytes/repeated-line.ts';
-import { pipedThrough, STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import { type Line, readLines } from '../../../checker/formats/bytes/lines.ts';
+import {
+  isRegularFile,
+  pipedThrough,
+  STANDARD_INPUT,
+} from '../../../checker/formats/bytes/standard-input.ts';
 import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
-import type { Guess } from '../../../checker/formats/reading/guess/guess.ts';
-import { guessFields, guessFieldsIn } from '../../../checker/formats/reading/guess/guess-fields.ts';
+import { DEPENDS } from '../../../checker/formats/reading/doubts.ts';
+import { type Guess, guessFields } from '../../../checker/formats/reading/guess.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import type { CheckFilesOptions } from './check-files.ts';
@@ -34,6 +37,8 @@ interface Refused {
 
 /** How the command ends that converts a file. It lacks the user's options. */
 const PIPED = 'npx splitbrain check -';
+/** Without times, different events may have equal texts. */
+const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s*[:=]\s*["']?\d/i;
 /** In milliseconds: whether the files can be read is known before any search. */
 const SHORT = 1_000;
 
@@ -46,24 +51,24 @@ const SHORT = 1_000;
 export async function suggestFields(refused: Refused, command: Command): Promise<string | null> {
   const { files, options } = command;
   if (options.fields !== undefined || (options.format ?? 'log') === 'edn') return null;
-  const canRepeat = files.every((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
+  if (refused.problem.includes(DEPENDS)) return null;
+  const canRepeat = files.every(isRegularFile);
   const guess = await guessOf(refused, canRepeat ? files : null, options.model);
   if (guess === null) return null;
-  const { fields, model, unclear, unused } = guess;
+  const { fields, model, unclear } = guess;
   // Only the model is wrong, and the problem names those that fit.
   if (fields === 'f=f' && model !== null) return null;
   const added: Added = model === null ? { fields } : { fields, model };
-  const rest = unused.length === 0 ? '' : ` (not used: ${unused.join(', ')})`;
   const say = `--fields ${fields}`;
   if (unclear.length > 0) {
-    return `to read its events, complete ${say} with ${unclear.join(', and with ')}${rest}`;
+    return `to read its events, complete ${say} with ${unclear.join(', and with ')}`;
   }
   if (!canRepeat) {
     const withModel = model === null ? '' : ` --model ${model}`;
-    return `its fields seem to have other names or places; add to this command: ${say}${withModel}${rest}`;
+    return `its fields seem to have other names or places; add to this command: ${say}${withModel}`;
   }
   const problem = await problemWith(added, command);
-  if (problem === null) return `to read its events, run${rest}: ${command.lineWith(added)}`;
+  if (problem === null) return `to read its events, run: ${command.lineWith(added)}`;
   const isUsual = fields === 'f=f';
   return isUsual || problem === refused.problem ? null : `with ${say} the problem is: ${problem}`;
 }
@@ -92,6 +97,24 @@ async function repeatedLineIn({ file, line, problem }: FileFormatError): Promise
   return `the line is the same as line ${first}; to leave out repeated lines, run: ${command}`;
 }
 
+/**
+ * Finds the first line with the text of another one, as in logs that were delivered twice.
+ *
+ * @param number the other line, from 1
+ * @returns null if there is none before it
+ */
+async function firstEqualLine(file: string, number: number): Promise<number | null> {
+  const line = await findLine(file, (one) => one.number === number);
+  if (line === null || !HAS_TIME.test(line.text)) return null;
+  const first = await findLine(file, ({ text }) => text === line.text);
+  return first === null || first.number === number ? null : first.number;
+}
+
+async function findLine(file: string, isIt: (line: Line) => boolean): Promise<Line | null> {
+  for await (const line of readLines(file)) if (isIt(line)) return line;
+  return null;
+}
+
 async function guessOf(
   { beginning }: Refused,
   files: readonly string[] | null,
@@ -99,7 +122,7 @@ async function guessOf(
 ): Promise<Guess | null> {
   try {
     if (files !== null) return await guessFields(files, model);
-    return beginning === undefined ? null : guessFieldsIn(beginning, model);
+    return beginning === undefined ? null : await guessFields(beginning, model);
   } catch (cause) {
     // The files are not even text, or malformed. The first error says so.
     if (cause instanceof FileFormatError || cause instanceof SyntaxError) return null;

@@ -5,6 +5,7 @@ import { isOfTransactions } from '../../../checker/transactions/result.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import { detailsOf, nameOf } from './show.ts';
+import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
 
 /** Beside the runs. A page has the name of its file, so a later check of the same file replaces it. */
 const FOLDER = join('results', 'checks');
@@ -63,8 +64,12 @@ async function pageFor(
   }
   // Loading this takes longer than checking a small history.
   const { renderReport } = await import('../../report/history/render-report.ts');
-  const remarks = [...(isOfTransactions(result) ? [] : detailsOf(one)), one.reading ?? ''].map(
-    (line) => line.trim(),
+  // The page explains an anomaly itself.
+  const details = isOfTransactions(result)
+    ? [...describeWeakness(one), ...describeReading(one)]
+    : detailsOf(one);
+  const remarks = [...describeEvidence(one), ...details, one.reading ?? ''].map((line) =>
+    line.trim(),
   );
   const isSaid = (line: string) => line === '' || line === result.counterexample?.explanation;
   return renderReport(history, result, {

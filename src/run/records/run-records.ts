@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { readHistory } from '../../../checker/formats/jsonl/jsonl.ts';
+import { readHistory } from '../../../checker/formats/history-file.ts';
 import { saveTraces } from '../../containers/docker/leftovers/collect.ts';
 import { bundledSystem, isBundledStore } from '../../systems/index.ts';
 import { conclude } from '../verdict/conclude.ts';

@@ -1,17 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../../../history/event.ts';
-import { EdnReader } from './edn-reader.ts';
+import { interpret } from '../../testing/interpret.ts';
 
-function read(text: string): HistoryEvent[] {
-  const reader = new EdnReader('history.edn');
-  for (const [index, line] of text.split('\n').entries()) {
-    reader.add({ text: line, number: index + 1, ended: true });
-  }
-  const cut = reader.end();
-  if (cut !== null) throw new Error(`history.edn:${cut.line}: ${cut.problem}`);
-  return reader.events;
-}
+const read = (text: string) => interpret(text, 'edn');
 
 const call = (value: string) => `{:process 0, :type :invoke, :f :write, :value ${value}}`;
 const valuesIn = (text: string) => read(text).map(({ value }) => value);
@@ -32,10 +23,10 @@ test.each<[string, string]>([
 });
 
 test.each([
-  [`${call('1')} #_`, 'history.edn:1: expected a form after #_'],
-  [`[${call('1')}\n#_]`, 'history.edn:2: expected a form after #_, got ]'],
-  [`#_{:a`, 'history.edn:1: expected } to close'],
-  [call('[1 #_]'), 'history.edn:1: expected a form, got ]'],
+  [`${call('1')} #_`, 'history:1: expected a form after #_'],
+  [`[${call('1')}\n#_]`, 'history:2: expected a form after #_, got ]'],
+  [`#_{:a`, 'history:1: expected } to close'],
+  [call('[1 #_]'), 'history:1: expected a form, got ]'],
 ])('%s is an error, because nothing is left out', (text, problem) => {
   expect(() => valuesIn(text)).toThrow(problem);
 });
@@ -110,7 +101,7 @@ test('nonsense is a SyntaxError or an error with its line', () => {
       try {
         read(all.join(''));
       } catch (error) {
-        expect((error as Error).message).toMatch(/^history\.edn:\d+: /);
+        expect((error as Error).message).toMatch(/^history:\d+: /);
       }
     }),
     { seed: 20_261_224, numRuns: 3_000 },

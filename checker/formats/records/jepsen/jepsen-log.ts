@@ -1,9 +1,7 @@
-import type { HistoryEvent, Json } from '../../../history/event.ts';
 import type { Line } from '../../bytes/lines.ts';
-import { FileFormatError } from '../../file-format-error.ts';
-import type { Cut, Reader } from '../records.ts';
-import { EdnKinds } from './edn-kinds.ts';
-import { jepsenEvent } from './jepsen-event.ts';
+import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
+import { EdnKinds } from './edn-atom.ts';
+import { toRecord } from './edn-records.ts';
 import { parseFirstEdn } from './parse-edn.ts';
 
 /** A log line up to its level: a date and a thread may come first. */
@@ -32,45 +30,25 @@ export function isJepsenOperation(text: string): boolean {
  * Reads the operations from a Jepsen log, or from a `history.txt`, which has the same lines without
  * date and thread.
  */
-export class JepsenLogReader implements Reader {
-  readonly events: HistoryEvent[] = [];
-  readonly lines: number[] = [];
+export class JepsenLogRecords implements Records {
   readonly expected =
     'lines like 0 :invoke :read nil, alone or logged by jepsen.util; or, also behind other text, {"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read';
-  readonly #file: string;
   readonly #kinds: EdnKinds = new EdnKinds();
   #isLog = false;
   /** Whether the last operation had an error, which may continue on the next lines. */
   #hadError = false;
   #cut: Cut | null = null;
 
-  constructor(file: string) {
-    this.#file = file;
-  }
-
-  add({ text, number, ended }: Line): void {
-    if (!ended) {
-      const problem =
-        'expected a newline at the end of the last line (add one if the line is complete)';
-      this.#cut = { what: 'line', line: number, problem };
-      return;
-    }
-    const operationText = this.#operationIn(text);
-    if (operationText === null) return;
+  add({ text, number, ended }: Line): FileRecord[] {
+    if (!ended) this.#cut = cutLine(number);
+    const operationText = ended ? this.#operationIn(text) : null;
+    if (operationText === null) return [];
     const operation = OPERATION.exec(operationText);
-    if (operation === null) {
-      const got = text.slice(0, 60);
-      throw new FileFormatError(this.#file, number, `expected an operation, got ${got}`);
-    }
-    try {
-      const event = eventOf(operation, this.lines.length, this.#kinds);
-      this.#hadError = event.error !== undefined;
-      this.events.push(event);
-    } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-      throw new FileFormatError(this.#file, number, error.message);
-    }
-    this.lines.push(number);
+    if (operation === null)
+      throw new SyntaxError(`expected an operation, got ${text.slice(0, 60)}`);
+    const object = parseOperation(operation, this.#kinds);
+    this.#hadError = 'error' in object;
+    return [{ object, line: number }];
   }
 
   end(): Cut | null {
@@ -90,23 +68,16 @@ export class JepsenLogReader implements Reader {
   }
 }
 
-function eventOf(
-  [, process = '', type = '', f = '', rest = '']: readonly string[],
-  position: number,
+function parseOperation(
+  [, client = '', type = '', f = '', rest = '']: readonly string[],
   kinds: EdnKinds,
-): HistoryEvent {
-  const about = {
-    ':process': /^\d/.test(process) ? Number(process) : process,
-    ':type': type,
-    ':f': f,
-  };
+): object {
+  const about = { process: /^\d/.test(client) ? Number(client) : client, type, f };
   // The nemesis logs objects that are not EDN; its values are not needed.
-  if (process === ':nemesis') return jepsenEvent(about, position);
+  if (client === ':nemesis') return toRecord(about);
   const { value, rest: error } = parseFirstEdn(rest === '' ? 'nil' : rest, kinds);
   // Old versions log the error in place of the value.
   const isReason = (type === 'info' || type === 'fail') && rest.startsWith(':');
-  const map: Readonly<Record<string, Json>> = isReason
-    ? { ...about, ':error': value }
-    : { ...about, ':value': value, ...(error === '' ? {} : { ':error': error }) };
-  return jepsenEvent(map, position);
+  if (isReason) return toRecord({ ...about, error: value });
+  return toRecord(error === '' ? { ...about, value } : { ...about, value, error });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../history/event.ts';
-import { EdnKinds } from './edn-kinds.ts';
+import { EdnKinds } from './edn-atom.ts';
 import { parseEdn } from './parse-edn.ts';
 
 test.each<[string, Json]>([

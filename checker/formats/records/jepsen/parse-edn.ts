@@ -1,9 +1,7 @@
 import type { Json } from '../../../history/event.ts';
 import { MAX_DEPTH } from '../../../history/event-shape.ts';
 import { nameOf } from '../../../history/json.ts';
-import { readAtom } from './edn-atom.ts';
-import { type EdnKind, EdnKinds } from './edn-kinds.ts';
-import { characterOf, unescapeEdn } from './edn-text.ts';
+import { characterOf, type EdnKind, EdnKinds, readAtom, unescapeEdn } from './edn-atom.ts';
 
 /** How many characters of the input an error shows. */
 const MOST_SHOWN = 20;

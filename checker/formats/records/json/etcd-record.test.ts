@@ -1,26 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../check.ts';
-import { eventsIn } from '../../jsonl/operation-record.ts';
-import { JsonlReader } from './jsonl-reader.ts';
-
-const WRITE = { process: 1, f: 'write', key: 'x', input: 7, callAt: 0, returnAt: 10 };
-
-test('an operation is a call and a return, with the times as they are written', () => {
-  const about = { process: 1, f: 'write', key: 'x', recorder: 0 };
-  expect(eventsIn({ ...WRITE, callAt: '2026-12-21T12:09:00Z' }, 0)).toEqual([
-    { ...about, type: 'invoke', value: 7, time: '2026-12-21T12:09:00Z' },
-    { ...about, type: 'ok', time: 10 },
-  ]);
-  const lost = eventsIn({ ...WRITE, key: null, returnAt: null, process: null }, 4);
-  expect(lost).toMatchObject([{ process: 4 }, { process: 4, type: 'info', time: 0 }]);
-});
-
-test.each<[string, object, string]>([
-  ['a value, which may be the input or the output', { value: 7 }, 'input and output, got value'],
-  ['another outcome', { outcome: 'done' }, 'expected outcome to be "ok", "fail"'],
-])('an operation with %s is refused', (_, changes, problem) => {
-  expect(eventsIn({ ...WRITE, ...changes }, 0)).toContain(problem);
-});
+import { interpretObjects } from '../../testing/interpret.ts';
 
 /** A request as etcd's tests record it. The next one begins 10 ns later. */
 const request = (place: number, Input: object, Output: object) => ({
@@ -84,12 +64,11 @@ test.each<[string, readonly object[], 'valid' | 'violation']>([
   ['reads a range of keys', [txn(0, [put('1')]), get(1, '2', { End: 'b' })], 'violation'],
   ['compacts', [txn(0, [put('1')]), request(1, { Type: 'compact' }, {}), get(2, '1')], 'valid'],
 ])("a client of etcd's tests that %s", (_, requests, verdict) => {
-  const reader = new JsonlReader('operations.json');
-  for (const [place, one] of requests.entries()) reader.addObject(one, place + 1);
-  reader.end();
-  expect(check(reader.events, 'cas-register').verdict).toBe(verdict);
+  expect(check(interpretObjects(requests), 'cas-register').verdict).toBe(verdict);
 });
 
 test('a request of etcd with another type is refused by name', () => {
-  expect(eventsIn(request(0, { Type: 'watch' }, {}), 0)).toContain('a request of the type watch');
+  expect(() => interpretObjects([request(0, { Type: 'watch' }, {})])).toThrow(
+    'a request of the type watch',
+  );
 });

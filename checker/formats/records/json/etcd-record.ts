@@ -13,26 +13,21 @@ interface EtcdRecord {
     readonly Range?: (Range & { readonly Revision?: number }) | null;
     readonly Txn?: { readonly OperationsOnSuccess?: Steps; readonly OperationsOnFailure?: Steps };
   };
+  /** After an `Error`, nobody knows whether the request was executed. After a `ClientError`, it was not. */
   readonly Output: {
-    /** Nobody knows whether the request was executed. */
     readonly Error?: string;
-    /** etcd refused the request. */
     readonly ClientError?: string;
     readonly Range?: Result | null;
-    readonly Txn?: {
-      readonly Failure?: boolean;
-      readonly Results?: readonly Result[] | null;
-    } | null;
+    readonly Txn?: { Failure?: boolean; Results?: readonly Result[] | null } | null;
   };
 }
 
+/** `End` is empty for a single key. */
+type Range = { readonly Start: string; readonly End?: string };
+type Result = { readonly KVs?: readonly { Key: string; Value?: Value }[] | null };
+/** Of a long value, only the hash is stored. */
+type Value = { readonly Value?: string; readonly Hash?: number };
 type Steps = readonly Step[] | null;
-
-interface Range {
-  readonly Start: string;
-  /** Empty for a single key. */
-  readonly End?: string;
-}
 
 /** One step of a transaction. */
 interface Step {
@@ -40,16 +35,6 @@ interface Step {
   readonly Range?: Range;
   readonly Put?: { readonly Key: string; readonly Value: Value; readonly LeaseID?: number };
   readonly Delete?: { readonly Key: string };
-}
-
-interface Result {
-  readonly KVs?: readonly { readonly Key: string; readonly Value?: Value }[] | null;
-}
-
-/** Of a long value, only the hash is stored. */
-interface Value {
-  readonly Value?: string;
-  readonly Hash?: number;
 }
 
 /** What was read or written, without the client and the times. */
@@ -86,16 +71,13 @@ export function operationsOfEtcd(record: EtcdRecord): TimedOperation[] | string 
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
   // The end of a lease deletes its keys, at any later time.
-  const expiries = leased.map((key) => {
-    return {
-      f: 'write',
-      key,
-      input: null,
-      callAt: Call,
-      process: `lease of ${ClientId} at ${Call}`,
-    };
-  });
-  return [...operations, ...expiries];
+  const expiry = {
+    f: 'write',
+    input: null,
+    callAt: Call,
+    process: `lease of ${ClientId} at ${Call}`,
+  };
+  return [...operations, ...leased.map((key) => ({ ...expiry, key }))];
 }
 
 /** The steps that were executed, with their results. */

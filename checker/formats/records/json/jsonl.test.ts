@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { check } from '../../../check.ts';
-import { readHistory } from '../../jsonl/jsonl.ts';
+import { readHistory } from '../../history-file.ts';
 
 const CALL = '{"index":0,"process":0,"type":"invoke","f":"write","key":"x","value":"é"}';
 const RETURN = '{"index":1,"process":0,"type":"ok","f":"write","key":"x"}';
@@ -106,7 +106,7 @@ test.each([
   ],
   ['a very deeply nested value', CALL.replace('"é"', deep(100_000)), 'nested 500 deep at most'],
   ['a very deeply nested list', deep(100_000), 'expected an event as a JSON object, got ['],
-  ['a very deeply nested key', CALL.replace('"x"', deep(100_000)), 'expected key to be a string'],
+  ['a very deeply nested key', CALL.replace('"x"', deep(100_000)), 'nested 500 deep at most'],
 ])('a line with %s is an error, even with allowTruncated', async (_, content, message) => {
   expect(await errorOf(`${content.trim()}\n${RETURN}\n`, true)).toContain(message);
 });

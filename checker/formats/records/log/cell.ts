@@ -1,8 +1,8 @@
-import type { Fields } from '../../reading/reading.ts';
-import { parseExactJson } from '../../values/exact-json.ts';
-import { parseWrittenJson, writtenNumber } from '../../values/written-number.ts';
+import { NO_READING, type Reading, splitPlace } from '../../reading/reading.ts';
+import { PLACEHOLDERS } from '../../reading/vocabulary.ts';
+import { parseExactJson, parseWrittenJson, writtenNumber } from '../../values/exact-json.ts';
 
-type Parse = (text: string) => unknown;
+type Parse = (text: string, hasDecimalCommas?: boolean) => unknown;
 
 /** What the values in a column look like. */
 interface Forms {
@@ -19,13 +19,19 @@ const MAYBE_JSON = /^(?:-?\d|[[{"]|null$)/;
 /** Python writes `True`, spreadsheets `TRUE`. */
 const BOOLEAN = /^(?:true|false)$/i;
 const FLOAT = /^(-?\d+)\.0$/;
+/** What spreadsheets write where a comma begins the fraction. */
+const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
+/** A large number of which a spreadsheet has saved only the first digits: `1.77245E+12`. */
+const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
 const VALUES = ['value', 'input', 'output'];
 /** Their values are only numbers, so `5.0` is 5. */
 const MODELS_OF_NUMBERS = ['counter', 'fenced-lock'];
 
-/** The value of a cell: JSON, if it is; nothing; or else text. */
-export function parseCell(text: string): unknown {
-  return parse(text, parseExactJson);
+/** The value of a cell that is not compared with others: JSON, if it is; nothing; or else text. */
+function parseCell(cell: string, hasDecimalCommas = false): unknown {
+  const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
+  if (PLACEHOLDERS.has(text)) return null;
+  return ROUNDED.test(text) ? text : parse(text, parseExactJson);
 }
 
 /**
@@ -33,7 +39,9 @@ export function parseCell(text: string): unknown {
  * text is not known, so no two texts become one number. All others, such as times, are numbers if they can be.
  */
 export class Cells {
-  readonly #places: Fields['places'];
+  /** What the user should know about how cells were read. */
+  readonly remarks: Set<string> = new Set();
+  readonly #places: Reading['places'];
   readonly #areNumbers: boolean;
   readonly #hasFloats: boolean;
   readonly #parsers: Map<string, Parse> = new Map();
@@ -43,10 +51,11 @@ export class Cells {
    * @param model that the values are for
    * @param hasFloats whether `5.0` is 5, because `hasFloats` said so
    */
-  constructor({ places }: Fields, model?: string, hasFloats = false) {
+  constructor({ places }: Reading = NO_READING, model?: string, hasFloats = false) {
     this.#places = places;
     this.#areNumbers = model !== undefined && MODELS_OF_NUMBERS.includes(model);
     this.#hasFloats = hasFloats;
+    if (hasFloats) this.remarks.add('values like 5.0 are read as 5');
   }
 
   /**
@@ -61,13 +70,13 @@ export class Cells {
     );
   }
 
-  read(text: string, column: string): unknown {
+  read(text: string, column: string, hasDecimalCommas = false): unknown {
     let parse = this.#parsers.get(column);
     if (parse === undefined) {
       parse = this.#parserFor(column);
       this.#parsers.set(column, parse);
     }
-    return parse(text);
+    return parse(text, hasDecimalCommas);
   }
 
   #parserFor(column: string): Parse {
@@ -87,16 +96,17 @@ export class Cells {
   #isAt(field: string, column: string): boolean {
     const place = this.#places.get(field);
     if (place === undefined) return column.toLowerCase() === field;
-    return place === column || place.startsWith(`${column}.`);
+    return splitPlace(place).includes(column) || place.startsWith(`${column}.`);
   }
 }
 
 function addForm(forms: Forms, value: unknown): void {
   if (typeof value === 'number') forms.hasWhole ||= Number.isInteger(value);
-  else if (Array.isArray(value)) for (const one of value) addForm(forms, one);
-  else if (typeof value === 'string') {
+  else if (Array.isArray(value)) {
+    for (const one of value.flat(2)) if (!Array.isArray(one)) addForm(forms, one);
+  } else if (typeof value === 'string') {
     if (FLOAT.test(value)) forms.hasFloats = true;
-    else forms.hasText = true;
+    else forms.hasText ||= !PLACEHOLDERS.has(value);
   }
 }
 

@@ -1,26 +1,18 @@
 import type { Line } from '../../bytes/lines.ts';
-import { NO_FIELDS } from '../../reading/reading.ts';
+import { lastName } from '../../reading/reading.ts';
 import { JsonObjects } from '../json/json-objects.ts';
-import type { Cut } from '../records.ts';
+import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
 import { Cells } from './cell.ts';
 import { findJson, type ObjectInText } from './json-in-text.ts';
 import { pairsIn } from './pairs.ts';
-import { beginningOfPrinted, findPrinted } from './printed-object.ts';
+import { beginningOfPrinted, findPrinted, isPrintedWith } from './printed-object.ts';
 import { type Header, headerIn, isBeforeTable, Table } from './table.ts';
-import { isTagged, withoutTag } from './tagged.ts';
+import { withoutTag } from './typed-values.ts';
 
-/** What a line of a log holds: an object that may be an event, or only text. */
-export interface LogRecord {
-  /** Null if it is only text. */
-  readonly object: object | null;
-  /** From 1. */
-  readonly line: number;
-  /** The text before the object; or all, if there is none. */
-  readonly text: string;
-  /** Text between the pairs of logfmt. It may belong to a value that has no quotes. */
-  readonly stray?: string;
-}
-
+/** A title, or other text before the first event, may have so many lines. */
+export const MAX_LINES_BEFORE = 100;
+/** How many objects may be around a list of records. */
+const MAX_WRAPPERS = 5;
 /** JSON that begins a line: an object, or a list of them. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
 /** An object that goes on in the next line. */
@@ -32,33 +24,45 @@ const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
  * Finds the records in the lines of a file: JSON in any layout, also behind other text; objects that a program
  * printed; logfmt; or the rows of a table.
  */
-export class LogRecords {
-  /** Null until it is known whether the file is a table, and if it is none. */
+export class LogRecords implements Records {
   #table: Table | null = null;
-  #isFirst = true;
+  /** How many more lines may be the header of a table. */
+  #headerLines = MAX_LINES_BEFORE;
   readonly #objects: JsonObjects = new JsonObjects();
   #cut: Cut | null = null;
   /** The text before the object that is not complete yet. */
   #before = '';
   readonly #isHeader: (header: Header) => boolean;
-
   readonly #cells: Cells;
+  readonly #places: readonly string[];
 
-  /** @param isHeader whether these columns can be those of events */
-  constructor(isHeader: (header: Header) => boolean, cells: Cells = new Cells(NO_FIELDS)) {
+  /**
+   * @param isHeader whether these columns can be those of events
+   * @param places those of `f`, `type` and `callAt`, if text with these names is to be refused
+   */
+  constructor(
+    isHeader: (header: Header) => boolean,
+    cells: Cells = new Cells(),
+    places: string[] = [],
+  ) {
     this.#isHeader = isHeader;
     this.#cells = cells;
+    this.#places = places;
   }
 
-  /** @throws SyntaxError if JSON of several lines, or a row, is malformed */
-  add(line: Line): LogRecord[] {
+  get expected(): string {
+    const [f, type, callAt] = this.#places;
+    return `records with ${f}, and ${type} or ${callAt}`;
+  }
+
+  add(line: Line): FileRecord[] {
     const { text, number, ended } = line;
     if (this.#table !== null) return this.#addRow(this.#table, line);
     if (this.#objects.openLine !== null) return this.#addJson(text, number);
     if (text.trim() === '') return [];
-    if (this.#isFirst && isBeforeTable(text)) return [];
-    if (this.#isFirst) {
-      this.#isFirst = false;
+    if (this.#headerLines > 0) {
+      if (isBeforeTable(text)) return [];
+      this.#headerLines -= 1;
       const header = headerIn(text);
       if (header !== null && this.#isHeader(header)) {
         this.#table = new Table(header, this.#cells);
@@ -68,37 +72,35 @@ export class LogRecords {
     return this.#addText(text.replaceAll(COLORS, ''), number, ended);
   }
 
-  /** Call it after the last line. */
   end(): Cut | null {
-    const line = this.#objects.openLine;
+    const line = this.#objects.openLine ?? this.#table?.openLine ?? null;
     if (this.#cut !== null || line === null) return this.#cut;
-    const problem = 'expected the end of the object or list that begins here';
-    return { what: 'event', line, problem };
+    const what = this.#table === null ? 'object or list' : 'quoted cell';
+    return { what: 'event', line, problem: `expected the end of the ${what} that begins here` };
   }
 
-  #addRow(table: Table, { text, number, ended }: Line): LogRecord[] {
-    if (text.trim() === '' && table.open === '') return [];
+  #addRow(table: Table, line: Line): FileRecord[] {
     try {
-      const object = table.add(text);
-      if (object !== null) return [{ object, line: number, text: '' }];
-      if (!ended) this.#cutOff(number);
+      const record = table.add(line);
+      return record === null ? [] : [record];
     } catch (error) {
-      if (ended) throw error;
-      this.#cutOff(number);
+      if (line.ended) throw error;
+      this.#cut = cutLine(line.number);
+      return [];
     }
-    return [];
   }
 
-  #addText(text: string, line: number, ended: boolean): LogRecord[] {
-    const records: LogRecord[] = [];
+  #addText(text: string, line: number, ended: boolean): FileRecord[] {
+    const records: FileRecord[] = [];
     let from = 0;
     for (let next = find(text, 0); next !== null; next = find(text, next.to)) {
       records.push({ object: next.object, line, text: text.slice(from, next.from) });
       from = next.to;
     }
     if (records.length > 0) {
+      this.#headerLines = 0;
       const rest = text.slice(from);
-      if (beginningOfPrinted(rest) !== null) records.push({ object: null, line, text: rest });
+      if (beginningOfPrinted(rest) !== null) records.push(this.#asText(rest, line));
       return records;
     }
     const open = JSON_BEGINNING.test(text) ? 0 : beginningOfPrinted(text);
@@ -108,32 +110,43 @@ export class LogRecords {
     }
     const pairs = open === null ? pairsIn(text, this.#cells) : null;
     if (!ended && (open !== null || pairs !== null)) {
-      this.#cutOff(line);
+      this.#cut = cutLine(line);
       return [];
     }
-    if (pairs === null) return [{ object: null, line, text }];
+    if (pairs === null) return [this.#asText(text, line)];
     const { members: object, from: begin, stray } = pairs;
     const record = { object, line, text: text.slice(0, begin) };
     return [stray === null ? record : { ...record, stray }];
   }
 
   /** Adds a line of an object or list that has several. */
-  #addJson(text: string, line: number): LogRecord[] {
+  #addJson(text: string, line: number): FileRecord[] {
     return this.#objects.add(text, line).map((one) => {
       const object = find(one.text, 0)?.object ?? null;
-      return { object, line: one.line, text: object === null ? one.text : this.#before };
+      return object ? { object, line: one.line, text: this.#before } : this.#asText(one.text, line);
     });
   }
 
-  #cutOff(line: number): void {
-    const problem =
-      'expected a newline at the end of the last line (add one if the line is complete)';
-    this.#cut = { what: 'line', line, problem };
+  /** @throws SyntaxError if text is what remains of an event, or one with a value that cannot be read */
+  #asText(text: string, line: number): FileRecord {
+    const [f = '', ...others] = this.#places.map(lastName);
+    const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));
+    const isNamed = f !== '' && (text.includes(`"${f}"`) || text.includes(`'${f}'`));
+    if (!isPrinted && !isNamed) return { object: null, line };
+    const fix = isPrinted ? '; print it as JSON, or without the values that are no JSON' : '';
+    throw new SyntaxError(`expected a whole event, got ${text.trim().slice(0, 60)}${fix}`);
   }
 }
 
 function find(text: string, from: number): ObjectInText | null {
   const found = findJson(text, from);
   if (found === null) return findPrinted(text, from);
-  return isTagged(text) ? { ...found, object: withoutTag(found.object) } : found;
+  return { ...found, object: withoutTag(found.object, text) };
+}
+
+/** The objects in the lists of an object, or of its members: a record may only wrap others. */
+export function listedIn(object: object, depth = 0): object[] {
+  const members = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
+  if (Array.isArray(object) || depth === MAX_WRAPPERS) return members;
+  return members.flatMap((member) => listedIn(member, depth + 1));
 }

@@ -1,3 +1,4 @@
+import { MAX_DEPTH, TOO_DEEP } from '../../../history/event-shape.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 import type { ObjectInText } from './json-in-text.ts';
 
@@ -26,7 +27,6 @@ const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ...['False', 'false'].map((word) => [word, false] as const),
 ]);
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0' };
-const MOST_NESTED = 100;
 
 /** Where such an object begins in text, complete or not. */
 export function beginningOfPrinted(text: string): number | null {
@@ -58,7 +58,7 @@ export function findPrinted(text: string, start: number): ObjectInText | null {
     if (typeof object !== 'object' || object === null) return null;
     return { object, from: found.index, to: parser.at };
   } catch (error) {
-    if (error instanceof SyntaxError) return null;
+    if (error instanceof SyntaxError && error.message !== TOO_DEEP) return null;
     throw error;
   }
 }
@@ -73,7 +73,8 @@ class Parser {
   }
 
   value(depth: number): unknown {
-    if (depth > MOST_NESTED) throw new SyntaxError('nested too deeply');
+    // The record itself adds one level.
+    if (depth > MAX_DEPTH + 1) throw new SyntaxError(TOO_DEEP);
     this.#take(SPACE);
     const next = this.#text.charAt(this.at);
     if (next === '{') return this.#braces(depth);
@@ -135,42 +136,31 @@ class Parser {
   }
 
   #members(end: string, depth: number): object {
-    const members: Record<string, unknown> = Object.create(null);
-    this.at += 1;
-    while (!this.#ends(end)) {
+    const members = this.#items(end, () => {
       NAME.lastIndex = this.at;
       const name = NAME.exec(this.#text);
       if (name === null) throw new SyntaxError('expected the name of a member');
       this.at = NAME.lastIndex;
-      members[name[1] ?? name[2] ?? name[3] ?? ''] = this.value(depth + 1);
-      this.#separate(end);
-    }
-    return { ...members };
+      return [[name[1] ?? name[2] ?? name[3] ?? '', this.value(depth + 1)] as const];
+    });
+    return Object.fromEntries(members);
   }
 
   #list(end: string, depth: number): unknown[] {
-    const values: unknown[] = [];
-    this.at += 1;
-    while (!this.#ends(end)) {
-      if (this.#take(UTC) !== null) continue;
-      values.push(this.value(depth + 1));
-      this.#separate(end);
+    return this.#items(end, () => (this.#take(UTC) === null ? [this.value(depth + 1)] : []));
+  }
+
+  /** Reads from an opening bracket to its end. */
+  #items<T>(end: string, read: () => T[]): T[] {
+    const items: T[] = [];
+    const peek = () => this.#take(SPACE) !== null && this.#text.charAt(this.at);
+    for (this.at += 1; peek() !== end; ) {
+      items.push(...read());
+      if (peek() === ',') this.at += 1;
+      else if (peek() !== end) throw new SyntaxError('expected a comma');
     }
-    return values;
-  }
-
-  #ends(end: string): boolean {
-    this.#take(SPACE);
-    if (this.#text.charAt(this.at) !== end) return false;
     this.at += 1;
-    return true;
-  }
-
-  #separate(end: string): void {
-    this.#take(SPACE);
-    const next = this.#text.charAt(this.at);
-    if (next === ',') this.at += 1;
-    else if (next !== end) throw new SyntaxError(`expected a comma, got ${next}`);
+    return items;
   }
 
   #take(token: RegExp): string | null {

@@ -1,13 +1,13 @@
+import type { Line } from '../../bytes/lines.ts';
+import type { FileRecord } from '../records.ts';
 import type { Cells } from './cell.ts';
 
 const DELIMITERS = [',', ';', '\t'];
 const FEWEST_COLUMNS = 3;
-/** In characters. */
-const LONGEST_ROW = 100_000;
+/** In characters, for a row of several lines. Without a limit, a missing quote would swallow the whole file. */
+const MAX_ROW_LENGTH = 100_000;
 /** Such as `Start (ms)`. */
 const COLUMN = /^[@_\p{L}\d][\p{L}\d_@ .()/%°-]*$/u;
-/** What spreadsheets write where a comma begins the fraction. */
-const DECIMAL_COMMA = /^\d+,\d+$/;
 
 /**
  * What programs write before a table: the type that PowerShell puts there, the delimiter for Excel, or a comment. In
@@ -26,12 +26,13 @@ export function isBeforeTable(line: string): boolean {
   return BEFORE_TABLE.test(line);
 }
 
-/** The names of the columns, if a line has nothing else. */
+/** The names of the columns, if a line has nothing else. Those of row numbers and of unused columns are empty. */
 export function headerIn(line: string): Header | null {
   for (const delimiter of DELIMITERS) {
-    const columns = cellsIn(line.trimEnd(), delimiter)?.map((cell) => cell.trim()) ?? [];
-    const areNames = columns.every((cell) => COLUMN.test(cell) && Number.isNaN(Number(cell)));
-    if (columns.length >= FEWEST_COLUMNS && areNames && new Set(columns).size === columns.length) {
+    const columns = cellsIn(line.replace(/\r$/, ''), delimiter)?.map((cell) => cell.trim()) ?? [];
+    const names = columns.filter((name) => name !== '');
+    const areNames = names.every((name) => COLUMN.test(name) && Number.isNaN(Number(name)));
+    if (names.length >= FEWEST_COLUMNS && areNames && new Set(names).size === names.length) {
       return { columns, delimiter };
     }
   }
@@ -40,62 +41,80 @@ export function headerIn(line: string): Header | null {
 
 /** Reads the rows of CSV or TSV. */
 export class Table {
-  /** The beginning of a row that goes on in the next line, inside of quotes; empty if there is none. */
-  open = '';
+  /** Where the row begins that goes on in the next line, inside of quotes; null if there is none. */
+  openLine: number | null = null;
+  #open = '';
   readonly #header: Header;
+  /** Up to the last column with a name. */
+  readonly #width: number;
   readonly #cells: Cells;
 
   constructor(header: Header, cells: Cells) {
     this.#header = header;
+    this.#width = header.columns.findLastIndex((name) => name !== '') + 1;
     this.#cells = cells;
   }
 
   /**
-   * @returns null if the row is not complete
+   * @returns null if the row is empty, repeats the header, or is not complete
    * @throws SyntaxError if it has more or fewer cells than the header
    */
-  add(line: string): object | null {
+  add({ text: added, number, ended }: Line): FileRecord | null {
     const { columns, delimiter } = this.#header;
-    const text = this.open + line;
-    const cells = cellsIn(text.replace(/\r$/, ''), delimiter);
-    this.open = cells === null ? `${text}\n` : '';
-    if (cells === null && text.length > LONGEST_ROW) throw new SyntaxError('expected a closing "');
-    if (cells === null) return null;
-    if (cells.length !== columns.length) {
+    const [text, line] = [this.#open + added, this.openLine ?? number];
+    const cells = cellsIn(text.replace(/\r$/, ''), delimiter, this.#cells);
+    [this.#open, this.openLine] = cells === null ? [`${text}\n`, line] : ['', null];
+    if (cells === null && text.length > MAX_ROW_LENGTH) {
+      const limit = 'a row of several lines may have 100,000 characters at most';
+      const fix = 'if no closing " is missing, write the history as JSON Lines';
+      throw new SyntaxError(`${limit}, and that of line ${line} has more; ${fix}`);
+    }
+    if (cells === null || cells.every((cell, at) => cell === '' || cell === columns[at]))
+      return null;
+    if (cells.length < this.#width || cells.slice(this.#width).some((cell) => cell !== '')) {
       const shown = text.slice(0, 60);
-      throw new SyntaxError(`expected ${columns.length} cells, as in the header, got ${shown}`);
+      throw new SyntaxError(`expected ${this.#width} cells, as in the header, got ${shown}`);
+    }
+    if (!ended && /[^"\r]$/.test(text) && cells.length === this.#width) {
+      this.#cells.remarks.add('the last line has no line break, so it may be cut off');
     }
     // Kibana writes a dash for a missing value.
     const isKibana = columns.includes('@timestamp');
-    const members = columns.map((column, place) => {
-      const cell = cells[place] ?? '';
-      if (isKibana && cell === '-') return [column, null];
-      if (delimiter === ';' && DECIMAL_COMMA.test(cell)) return [column, cell.replace(',', '.')];
-      return [column, this.#cells.read(cell, column)];
-    });
-    return Object.fromEntries(members);
+    const members: [string, unknown][] = [];
+    for (const [at, column] of columns.entries()) {
+      const cell = isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
+      const value = this.#cells.read(cell, column, delimiter === ';');
+      // Before all names, a column without one has the numbers of the rows.
+      if (column !== '') members.push([column, value]);
+      else if (at > 0 && cell !== '') members.push([`column ${at + 1}`, value]);
+    }
+    return { object: Object.fromEntries(members), line };
   }
 }
 
-/** @returns null if a quote is open at the end */
-function cellsIn(line: string, delimiter: string): string[] | null {
-  if (!line.includes('"')) return line.split(delimiter);
+/**
+ * Splits a row. Spaces around a cell do not count, unless they are inside of its quotes.
+ *
+ * @returns null if a quote is open at the end
+ */
+function cellsIn(line: string, delimiter: string, reader?: Cells): string[] | null {
   const cells: string[] = [];
-  let at = 0;
-  for (;;) {
-    let cell = '';
-    if (line.charAt(at) === '"') {
-      for (;;) {
+  for (let at = 0; ; ) {
+    let [cell, from] = ['', at];
+    while (line.charAt(from) === ' ') from += 1;
+    if (line.charAt(from) === '"') {
+      for (at = from; line.charAt(at) === '"'; ) {
         const end = line.indexOf('"', at + 1);
         if (end < 0) return null;
-        cell += line.slice(at + 1, end);
+        cell += line.slice(at === from ? at + 1 : at, end);
         at = end + 1;
-        if (line.charAt(at) !== '"') break;
-        cell += '"';
       }
     }
     const next = line.indexOf(delimiter, at);
-    cells.push(cell + line.slice(at, next < 0 ? undefined : next));
+    const rest = line.slice(at, next < 0 ? undefined : next);
+    const trimmed = cell === '' ? rest.trim() : rest.trimEnd();
+    if (trimmed.length < rest.length) reader?.remarks.add('spaces around cells do not count');
+    cells.push(cell + trimmed);
     if (next < 0) return cells;
     at = next + 1;
   }

@@ -4,7 +4,7 @@ import {
   type EventStreamOptions,
   type HistoryFileOptions,
 } from '../../../../checker/formats/event-stream.ts';
-import { type FilePart, readPart } from '../../../../checker/formats/operations-file.ts';
+import { type FilePart, readPart } from '../../../../checker/formats/file-part.ts';
 import type { ClockStart } from '../../../../checker/formats/values/event-times.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { CLIENT_FILE } from './find-history.ts';
@@ -141,9 +141,9 @@ async function beginningOf(
       const clients = stream.isUnnamed
         ? unnamedClients(intervalsOf(events))
         : events.map(({ process }) => process).filter((one) => one !== 'nemesis');
-      const startsAt = stream.origin + whole(first.time);
-      const endsAt = stream.origin + whole(last.time);
-      const { clockStart } = stream;
+      const startsAt = (stream.times.origin ?? 0n) + whole(first.time);
+      const endsAt = (stream.times.origin ?? 0n) + whole(last.time);
+      const { clockStart } = stream.times;
       return { log, startsAt, endsAt, processes: new Set(clients), clockStart };
     }
   } catch {

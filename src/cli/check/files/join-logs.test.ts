@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { readPart } from '../../../../checker/formats/operations-file.ts';
+import { readPart } from '../../../../checker/formats/file-part.ts';
 import { syntheticHistory } from '../../../../checker/testing/histories/synthetic.ts';
 import { joinLogs, logOf, possibleLog } from './join-logs.ts';
 

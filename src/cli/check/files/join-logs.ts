@@ -1,6 +1,6 @@
 import { EventStream, type HistoryFileOptions } from '../../../../checker/formats/event-stream.ts';
 import { FileFormatError } from '../../../../checker/formats/file-format-error.ts';
-import { type FilePart, readPart } from '../../../../checker/formats/operations-file.ts';
+import { type FilePart, readPart } from '../../../../checker/formats/file-part.ts';
 import type { FormatName } from '../../../../checker/formats/records/format.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { oldestFirst, rotatedFrom } from './rotated.ts';
@@ -109,7 +109,8 @@ async function beginningOf(file: string, options: HistoryFileOptions): Promise<B
       const [first] = events;
       if (first === undefined) continue;
       const { time } = first;
-      const startsAt = time === undefined ? null : stream.origin + BigInt(Math.floor(time));
+      const startsAt =
+        time === undefined ? null : (stream.times.origin ?? 0n) + BigInt(Math.floor(time));
       return { file, events, format: stream.format, isCut: false, startsAt };
     }
   } catch (error) {

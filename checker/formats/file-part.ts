@@ -1,59 +1,39 @@
 import type { HistoryEvent } from '../history/event.ts';
 import { type Paired, Pairing } from '../history/pairing.ts';
-import { EventStream, type EventStreamOptions, type HistoryFileOptions } from './event-stream.ts';
-import { withFloats } from './floats.ts';
-import type { ReadFile } from './history-file.ts';
-import { locateErrors, type Place } from './locate-errors.ts';
-import { refuseMissing } from './log/missing.ts';
+import { isRegularFile } from './bytes/standard-input.ts';
+import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
+import { locateErrors, type Place } from './file-format-error.ts';
+import type { EventTimes } from './values/event-times.ts';
 
-/** A history file and its operations. */
-export interface OperationsFile extends ReadFile {
-  /** Pass it to `check` instead of events. */
+/** The operations in a file that may be a part of a history. */
+export interface FilePart extends FileFacts {
   readonly history: Paired;
-}
-
-/** A file that may be a part of a history. */
-export interface FilePart extends OperationsFile {
-  readonly file: string;
   /** When its clock was at 0, in nanoseconds. */
   readonly origin: bigint;
-  /** The unit of its times, if it was told from the size of the numbers: `milliseconds since 1970`. */
-  readonly timeUnit: string | null;
-  /** Whether its times are dates without a time zone. */
-  readonly isLocal: boolean;
+  readonly times: EventTimes;
   /** Whether its operations name no client. */
   readonly isUnnamed: boolean;
-  /** How many records of a log are no events. */
-  readonly skipped: number;
-  /** The fields that were named, but that no record has. */
-  readonly missing: readonly string[];
   /** How many events it has. */
   readonly events: number;
   /** Whether the events are in the order of their times. */
   readonly isSorted: boolean;
+  readonly lineOf: (event: number) => number;
   readonly placeOf: (event: number) => Place;
   readonly readMs: number;
+  /** Reads the same file with other fields. */
+  readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/**
- * Like `readHistoryFile`, but pairs the events to operations while it reads, and does not keep
- * them. For a long history this saves most of the memory, and much of the time for garbage
- * collection. The events may be in another order than their times.
- *
- * @throws FileFormatError like `readHistoryFile`, and if events contradict each other
- */
-export async function readOperations(
-  file: string,
-  options: HistoryFileOptions = {},
-): Promise<OperationsFile> {
-  const part = await readPart(file, options);
-  refuseMissing([part]);
-  const { history, lineOf, format, truncated, independent } = part;
-  return { history, lineOf, format, truncated, independent };
+/** Options with which even a pipe can be read again. */
+export function withCopy(file: string, options: EventStreamOptions): EventStreamOptions {
+  const isNeeded =
+    options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);
+  return isNeeded ? { ...options, copy: { chunks: [], isComplete: false } } : options;
 }
 
-/** Like `readOperations`, with all that is needed to merge the file with others. */
-export async function readPart(file: string, options: EventStreamOptions = {}): Promise<FilePart> {
+/** Pairs the events of a file to operations while it reads them. Whoever checks these has to settle its doubts. */
+export async function readPart(file: string, given: EventStreamOptions = {}): Promise<FilePart> {
+  const options = withCopy(file, given);
   const startMs = performance.now();
   const stream = new EventStream(file, options);
   const batches = stream.batches();
@@ -79,15 +59,13 @@ export async function readPart(file: string, options: EventStreamOptions = {}): 
       await add(all);
     }
   }
-  if (stream.hasFloats) return readPart(file, withFloats(file, options));
+  const { facts, times, isUnnamed } = stream;
+  if (facts.hasFloats) return readPart(file, { ...options, hasFloats: true });
   const history = await locateErrors(placeOf, () => pairing.paired);
-  const { truncated, independent, origin, timeUnit, isLocal } = stream;
-  const { isUnnamed, skipped, missing } = stream;
   return {
-    ...{ file, history, lineOf, placeOf, truncated, independent, origin, timeUnit, isLocal },
-    ...{ isUnnamed, skipped, missing },
-    events: count,
-    format: stream.format ?? 'jsonl',
+    ...{ ...facts, history, lineOf, placeOf, isUnnamed, events: count },
+    ...{ origin: times.origin ?? 0n, times },
+    readAgain: (fields) => readPart(file, { ...options, format: facts.format, fields }),
     isSorted: !pairing.isUnsorted,
     readMs: performance.now() - startMs,
   };

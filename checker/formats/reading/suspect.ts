@@ -1,0 +1,181 @@
+import type { HistoryEvent } from '../../history/event.ts';
+import { areSteps } from '../../history/steps.ts';
+import { findingIn } from '../../models/failures.ts';
+import { toTime, unitSince1970 } from '../values/time-units.ts';
+import type { Doubt } from './doubts.ts';
+import { toText } from './ending.ts';
+import { ERRORS, isNoError, LOCKS, READS, WRITES } from './vocabulary.ts';
+
+/** What an unused field has in the whole file. */
+export class Column {
+  first: unknown;
+  varies = false;
+  /** Whether it is a number or a date wherever it appears; the last of these; and whether one is below the one before. */
+  areTimes = true;
+  last = 0;
+  falls = false;
+  /** In operations that count as `ok`: how many have it, its first few values, and what in them sounds like errors. */
+  answers = 0;
+  readonly words: Map<string, number> = new Map();
+  readonly errorWords: Set<string> = new Set();
+}
+
+/** One of the first operations, with the text of the field; that is empty if it has none. */
+interface Row {
+  readonly call: HistoryEvent;
+  readonly end: HistoryEvent | undefined;
+  readonly atCall: string;
+  readonly atEnd: string;
+  /** Whether the call and the completion are one record. */
+  readonly isWhole: boolean;
+}
+
+/** What the history has without its unused fields. */
+export interface HistoryFacts {
+  readonly answers: number;
+  readonly hasFailures: boolean;
+  readonly hasInputs: boolean;
+  readonly hasOutputs: boolean;
+  readonly isUnnamed: boolean;
+  readonly keyPlace: string;
+}
+
+/** More different words are no outcomes. */
+export const MAX_WORDS = 8;
+/** With fewer operations, it may be chance that a history is valid. */
+const CONVINCING = 20;
+
+/** What an unused field may be, by its contents. Its name never counts. */
+export function suspect(
+  name: string,
+  column: Column,
+  rows: readonly Row[],
+  history: HistoryFacts,
+): Doubt[] {
+  const as = (role: string, what: string) => ({
+    role,
+    fields: `${role}=${name}`,
+    claim: `${name} ${what}`,
+  });
+  const writes = rows.filter(({ call }) => WRITES.includes(call.f));
+  const isArgument = writes.length > 0 && writes.every(({ atCall }) => atCall !== '');
+  const isOwner = rows.every(({ call, atCall }) => LOCKS.includes(call.f) && atCall !== '');
+  return [
+    ...(column.varies ? suspectKey(as('key', 'is the key'), rows, history.keyPlace) : []),
+    ...(column.falls && isLikeTime(rows) ? [as('time', 'is the time')] : []),
+    ...(!history.hasInputs && isArgument ? [as('input', 'is the argument')] : []),
+    ...(!history.hasOutputs && isLikeAnswer(rows, writes) ? [as('output', 'is the answer')] : []),
+    ...(history.isUnnamed && isOwner ? [as('process', 'names the client')] : []),
+    ...suspectOutcome(as('outcome', 'says how an operation ended'), column, rows, history),
+  ];
+}
+
+/** A key is in each call, stays the same until the completion, and reads find the values that were written under it. */
+function suspectKey(doubt: Doubt, rows: readonly Row[], keyPlace: string): Doubt[] {
+  const isSteady = ({ atCall, atEnd }: Row) => atCall !== '' && (atEnd || atCall) === atCall;
+  if (!rows.every(isSteady) || rows.some(({ call }) => areSteps(call.value))) return [];
+  const { size } = new Set(rows.map(({ atCall }) => atCall));
+  const crossings = countCrossings(rows);
+  if (rows[0]?.call.key !== undefined) {
+    const claim = doubt.claim.replace(/the key$/, 'a part of the key');
+    const part: Doubt = {
+      ...doubt,
+      claim,
+      fields: `${doubt.fields}+${keyPlace}`,
+      only: 'violation',
+    };
+    if (crossings > 0 || size === rows.length) return [];
+    return [rows.length < CONVINCING ? { ...part, otherwise: undefined } : part];
+  }
+  // A long history of several keys in turn is hardly valid on one object. Nor has each operation a key of its own.
+  const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
+  const isLong = rows.length >= CONVINCING && turns >= CONVINCING / 2;
+  const isUnlikely = isLong || crossings > 3 || (size === rows.length && size > 2);
+  return [isUnlikely ? { ...doubt, only: 'violation' } : doubt];
+}
+
+/** How many reads show a value that was written, but only where the field has another text. */
+function countCrossings(rows: readonly Row[]): number {
+  const writers = new Map<string, Set<string>>();
+  for (const { call, atCall } of rows.filter(({ call }) => WRITES.includes(call.f))) {
+    const { f, key = '', value = null } = call;
+    const written = toText([key, f === 'cas' && Array.isArray(value) ? value.at(-1) : value]);
+    writers.set(written, (writers.get(written) ?? new Set<string>()).add(atCall));
+  }
+  const reads = rows.filter(({ call, end }) => READS.includes(call.f) && end?.type === 'ok');
+  return reads.filter(({ call: { key = '' }, end, atCall }) => {
+    return writers.get(toText([key, end?.value ?? null]))?.has(atCall) === false;
+  }).length;
+}
+
+/** A time is in each event, and never falls in a client. A client that numbers its events has no clock. */
+function isLikeTime(rows: readonly Row[]): boolean {
+  const last = new Map<unknown, number>();
+  let [takesTime, isCounter] = [false, true];
+  for (const { call, end, atCall, atEnd } of rows) {
+    const [callAt, before] = [toTime(atCall) ?? -1, last.get(call.process) ?? 0];
+    const returnAt = end === undefined ? callAt : (toTime(atEnd) ?? -1);
+    if (call.time !== undefined || callAt < before || returnAt < callAt) return false;
+    isCounter &&= callAt - before <= 1 && returnAt - callAt <= 1;
+    takesTime ||= returnAt > callAt || unitSince1970(atCall) !== null;
+    last.set(call.process, returnAt);
+  }
+  return takesTime && !isCounter;
+}
+
+/** An answer comes with the completion of a read, and either only there or with a value that was written. */
+function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
+  const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
+  const isOnlyInReads = writes.every(({ atEnd }) => atEnd === '');
+  return rows.some(({ call, atCall, atEnd, isWhole }) => {
+    const isNew = atEnd !== '' && (isWhole || atCall === '');
+    return READS.includes(call.f) && isNew && (isOnlyInReads || written.has(atEnd));
+  });
+}
+
+/** An outcome is not known at the call, and is a flag, a code, one of a few words, or text that sounds like an error. */
+function suspectOutcome(
+  doubt: Doubt,
+  column: Column,
+  rows: readonly Row[],
+  history: HistoryFacts,
+): Doubt[] {
+  const { words, errorWords, answers } = column;
+  const ended = rows.filter(({ end, atEnd }) => end?.type === 'ok' && atEnd !== '');
+  const isOfCall =
+    ended.length > 0 && ended.every((row) => !row.isWhole && row.atCall === row.atEnd);
+  const isSparse = answers < history.answers;
+  const all = [...words.keys()];
+  const isConstant = all.length === 1 && !isSparse && !all.some(findingIn);
+  if (answers === 0 || isOfCall || isConstant) return [];
+  const failing = (...bad: string[]) => withFailures(doubt, bad);
+  if (all.every((word) => word === 'true' || word === 'false')) return [doubt, failing('true')];
+  const known = words.size > MAX_WORDS ? [] : all.filter((word) => findingIn(word) !== null);
+  const sounding = [...errorWords].map((word) => `*${word}*`);
+  if (known.length + sounding.length > 0) return [failing(...known, ...sounding)];
+  const good = all.filter((word) => isNoError(word) || /^(?:yes|y|t)$/i.test(word));
+  const bad = all.filter((word) => !good.includes(word));
+  const areWords = bad.length > 0 && bad.every((word) => /^(?:\D+|[45]\d\d)$/.test(word));
+  if (areWords && good.length === 0 && isSparse) return [failing('*')];
+  const isRowNumber = column.areTimes && !column.falls && words.size === answers && words.has('0');
+  if (words.size === 1 || words.size > MAX_WORDS || isRowNumber) return [];
+  if (all.every((word) => word === '0' || word === '1')) return [failing('0'), failing('1')];
+  // Zero is the code of success only if it is common.
+  const areCodes = words.has('0') ? 2 * (words.get('0') ?? 0) >= answers : areWords;
+  if (good.length > 0) return areCodes && bad.length > 0 ? [failing(...bad)] : [];
+  // Nothing tells which of several words means success, unless each only repeats the operation's name.
+  const count = (text: (row: Row) => string) => new Set(ended.map(text)).size;
+  const followsName = count(({ call, atEnd }) => call.f + atEnd) === count(({ call }) => call.f);
+  return areWords && !followsName && !history.hasFailures ? all.map((word) => failing(word)) : [];
+}
+
+/** The reading in which these words are errors, and all others mean success. */
+function withFailures(doubt: Doubt, bad: readonly string[]): Doubt {
+  const meanings = bad.map((word) => {
+    const finding = findingIn(word);
+    return `${finding === null ? 'info' : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
+  });
+  const fields = [doubt.fields, ...meanings, ...(bad.includes('*') ? [] : ['ok=*'])].join(',');
+  // Operations in doubt explain more, so they cannot make a valid history a violation.
+  return { ...doubt, fields, ...(!bad.some(findingIn) && { only: 'violation' }) };
+}

@@ -1,0 +1,64 @@
+import type { Json } from '../../../history/event.ts';
+import { nameOf } from '../../../history/json.ts';
+import { areSteps, TXN } from '../../../history/steps.ts';
+import type { Line } from '../../bytes/lines.ts';
+import { FileFormatError } from '../../file-format-error.ts';
+import type { Cut, FileRecord, Records } from '../records.ts';
+import { EdnKinds } from './edn-atom.ts';
+import { EdnMapSplitter } from './edn-maps.ts';
+import { parseEdn } from './parse-edn.ts';
+
+const GOT_JSON = 'expected one JSON object per line, without an enclosing list';
+
+/** Finds the maps in the EDN of Jepsen and Knossos. */
+export class EdnRecords implements Records {
+  readonly expected = 'maps like {:process 0, :type :invoke, :f :read, :value nil}';
+  readonly #file: string;
+  readonly #splitter: EdnMapSplitter = new EdnMapSplitter();
+  readonly #kinds: EdnKinds = new EdnKinds();
+
+  constructor(file: string) {
+    this.#file = file;
+  }
+
+  add({ text, number }: Line): FileRecord[] {
+    return this.#splitter.add(text, number).map((map) => {
+      try {
+        return { object: toRecord(parseEdn(map.text, this.#kinds)), line: map.line };
+      } catch (error) {
+        if (!(error instanceof SyntaxError)) throw error;
+        const isJson = /^\{\s*"\w+"\s*:/.test(map.text);
+        throw new FileFormatError(this.#file, map.line, isJson ? GOT_JSON : error.message);
+      }
+    });
+  }
+
+  end(): Cut | null {
+    const { open } = this.#splitter;
+    return open === null ? null : { what: 'event', ...open };
+  }
+}
+
+/** Takes the colon from the names in Jepsen's map of an operation, and from all keywords that are not compared. */
+export function toRecord(map: Json): object {
+  const record: Record<string, Json | undefined> = {};
+  for (const [keyword, value] of Object.entries(map as Readonly<Record<string, Json>>)) {
+    const name = stripColon(keyword);
+    const isWord = typeof value === 'string' && name !== 'value' && name !== 'key';
+    if (name !== '__proto__') record[name] = isWord ? stripColon(value) : value;
+  }
+  const { process, f, key = null, value } = record;
+  if (process === undefined && record['valid?'] !== undefined) {
+    throw new SyntaxError('this is a Jepsen results file; use history.edn from the same folder');
+  }
+  // Elle's own examples have no :process if one transaction follows the other.
+  if (process === undefined && (f === TXN || areSteps(value))) record.process = 0;
+  // A composed nemesis has operations like [:clock :start].
+  if (Array.isArray(f)) record.f = nameOf(f);
+  if (key !== null) record.key = nameOf(key);
+  return record;
+}
+
+function stripColon(word: string): string {
+  return word.startsWith(':') ? word.slice(1) : word;
+}

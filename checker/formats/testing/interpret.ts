@@ -1,0 +1,36 @@
+import type { HistoryEvent } from '../../history/event.ts';
+import { EventList } from '../reading/event-list.ts';
+import { Interpreter } from '../reading/interpreter.ts';
+import { NO_READING, parseFields } from '../reading/reading.ts';
+import { createRecords, type FormatName } from '../records/format.ts';
+
+/**
+ * The events in a text, without a file.
+ *
+ * @throws Error with the line, if the text is refused
+ */
+export function interpret(text: string, format: FormatName, fields?: string): HistoryEvent[] {
+  const reading = fields === undefined ? NO_READING : parseFields(fields);
+  const list = new EventList('history');
+  const interpreter = new Interpreter(list, reading, format);
+  const records = createRecords(format, 'history', reading);
+  for (const [index, line] of text.split('\n').entries()) {
+    try {
+      for (const record of records.add({ text: line, number: index + 1, ended: true }))
+        interpreter.add(record);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      throw new Error(`history:${index + 1}: ${error.message}`);
+    }
+  }
+  const cut = records.end();
+  if (cut !== null) throw new Error(`history:${cut.line}: ${cut.problem}`);
+  list.end();
+  return list.events;
+}
+
+/** The events of a file with these objects as JSON Lines. */
+export function interpretObjects(objects: readonly unknown[], fields?: string): HistoryEvent[] {
+  const text = objects.map((object) => JSON.stringify(object)).join('\n');
+  return interpret(text, fields === undefined ? 'jsonl' : 'log', fields);
+}

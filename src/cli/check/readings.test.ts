@@ -1,0 +1,366 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { check, type HistoryEvent, toOperations } from '../../../checker/index.ts';
+import { Chance } from '../../../checker/testing/histories/chance.ts';
+import { randomRun, smallPlan } from '../../../checker/testing/histories/random-run.ts';
+import { folder, OPTIONS, removeFiles } from '../testing/history-files.ts';
+import { type CheckFileOptions, checkFile, failureOf } from './check-file.ts';
+import { jsonOf } from './json.ts';
+import { linesOf } from './show.ts';
+
+afterAll(removeFiles);
+
+type Row = Record<string, unknown>;
+
+async function checkText(text: string, options: Partial<CheckFileOptions> = {}) {
+  const file = join(folder, 'reading');
+  writeFileSync(file, text);
+  const result = await checkFile(file, { ...OPTIONS, ...options }).catch((error) =>
+    failureOf(file, error),
+  );
+  return { verdict: result.verdict, output: linesOf(result).join('\n'), json: jsonOf(result) };
+}
+
+const jsonl = (rows: readonly Row[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');
+
+function tsv(rows: readonly Row[]): string {
+  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const cell = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+  const lines = rows.map((row) => names.map((name) => cell(row[name] ?? '')).join('\t'));
+  return [names.join('\t'), ...lines, ''].join('\n');
+}
+
+const SEED = 20_261_226;
+const SEEDS = Number(process.env.SPLITBRAIN_READINGS ?? 400);
+/** Names that sound harmless, and one that nobody knows. */
+const NAMES = [
+  'id',
+  'uuid',
+  'host',
+  'msg',
+  'level',
+  'seq',
+  'version',
+  'tag',
+  'at_ns',
+  'label',
+  'qzx',
+];
+const NOISE: readonly ((chance: Chance, row: Row, at: number) => unknown)[] = [
+  (_, { process }) => `n${Number(process) % 3}`,
+  (chance) => `t${chance.int(1e9)}`,
+  (chance) => 10 + chance.int(900),
+  (_, __, at) => at,
+  (chance) => chance.percent(50),
+  () => 'eu',
+];
+
+/** One to three keys with a history each, in nanoseconds. No two events have the same time. */
+function drawEvents(chance: Chance): HistoryEvent[] {
+  const all = ['a', 'b', 'c'].slice(0, 1 + chance.int(3)).flatMap((key, at) => {
+    const events = randomRun(
+      { ...smallPlan('cas-register', chance, 6), timed: false, merged: false },
+      chance,
+    );
+    let time = chance.int(5);
+    return events.map((event) => {
+      time += 1 + chance.int(3);
+      return {
+        ...event,
+        key,
+        process: 100 * at + Number(event.process),
+        time: (3 * time + at) * 1e6,
+      };
+    });
+  });
+  return all.sort((a, b) => a.time - b.time).map((event, index) => ({ ...event, index }));
+}
+
+function toRows(events: readonly HistoryEvent[], asOperations: boolean): Row[] {
+  if (!asOperations) {
+    return events.map(({ process, type, f, key, value = null, time, error }) => {
+      // A call that returned with an error is in doubt.
+      const ending = type === 'info' ? { type: 'ok', error: 'timed out' } : { type, error };
+      return { process, f, key, value, time, ...ending };
+    });
+  }
+  return toOperations(events).operations.map((operation) => {
+    const { process, f, key, input, output, callAt, outcome } = operation;
+    const error = { info: 'timed out', mismatch: 'mismatch' }[outcome as string] ?? operation.error;
+    const returnAt = outcome === 'info' ? callAt + 1 : operation.returnAt;
+    const row = { process, f, key, input, output, callAt, returnAt, error };
+    return outcome === 'fail' ? { ...row, outcome } : row;
+  });
+}
+
+test(`with fields renamed, added, rounded and reordered, a history keeps its verdict, or the message names the field (from seed ${SEED})`, async () => {
+  let [kept, refused] = [0, 0];
+  for (let seed = SEED; seed < SEED + SEEDS; seed++) {
+    const chance = new Chance(seed);
+    const events = drawEvents(chance);
+    const expected = check(events, 'cas-register').verdict;
+    if (expected === 'inconclusive') continue;
+    let rows = toRows(events, chance.percent(50));
+    const names = NAMES.map((name) => [chance.int(1e6), name] as const)
+      .sort()
+      .map(([, name]) => name);
+    const changed: string[] = [];
+    if (chance.percent(30)) rows.sort((a, b) => Number(a.process) - Number(b.process));
+    const isRounded = chance.percent(25);
+    for (const row of isRounded ? rows : []) {
+      for (const name of ['time', 'callAt', 'returnAt'].filter((one) => one in row)) {
+        row[name] = Math.floor(Number(row[name]) / 1e7) * 1e7;
+      }
+    }
+    for (const field of ['key', 'time', 'error'].filter(() => !isRounded && chance.percent(35))) {
+      const name = names.pop() ?? '';
+      rows = rows.map(({ [field]: value, ...row }) => ({ ...row, [name]: value }));
+      changed.push(name);
+    }
+    for (const name of names.slice(0, chance.int(3))) {
+      const noise = chance.pick(NOISE);
+      rows = rows.map((row, at) => ({ [name]: noise(chance, row, at), ...row }));
+      changed.push(name);
+    }
+    const text = chance.pick([jsonl, tsv])(rows);
+    const { verdict, output } = await checkText(text);
+    const isNamed =
+      verdict === 'refused' &&
+      changed.some((name) => new RegExp(`(ignore=|not used: .*)${name}`).test(output));
+    const isCoarse = isRounded && /same time|by the times/.test(output);
+    if (verdict === expected) kept += 1;
+    else if (isNamed) refused += 1;
+    else expect(isCoarse, `seed ${seed}, expected ${expected}:\n${output}\n${text}`).toBe(true);
+  }
+  expect(kept).toBeGreaterThan(SEEDS / 2);
+  expect(refused).toBeGreaterThan(SEEDS / 40);
+});
+
+const pair = (
+  process: number,
+  f: string,
+  value: unknown,
+  call: Row = {},
+  end: Row = call,
+): Row[] => [
+  { process, type: 'invoke', f, value: f === 'read' ? null : value, ...call },
+  { process, type: 'ok', f, value, ...end },
+];
+const HEADER = 'process,f,key,input,output,callAt,returnAt';
+const STALE = ['0,write,x,1,,1,2', '1,write,x,2,,3,4', '2,read,x,,1,5,6'];
+const csv = (...lines: readonly string[]) => `${lines.join('\n')}\n`;
+
+test('one line says what was guessed and what was left out, and a clean file has none', async () => {
+  const at = (ms: number) => ({
+    ts: 1_790_000_000_000 + ms,
+    slot: 'a',
+    host: 'n1',
+    trace: `t${ms}`,
+  });
+  const rows = [...pair(0, 'write', 1, at(1), at(2)), ...pair(1, 'read', 1, at(3), at(4))];
+  const { output, json } = await checkText(jsonl(rows), { fields: 'key=slot' });
+  expect(output).toContain(
+    '\n  1 of 2 answers showed a written value\n  read with key=slot, time=ts (ms); not used: host, trace\n',
+  );
+  expect(json).toMatchObject({
+    notes: { unused: ['host', 'trace'] },
+    evidence: { writtenValues: 1 },
+  });
+  const clean = await checkText(jsonl([...pair(0, 'write', 1), ...pair(1, 'read', 1)]));
+  expect(clean.output.split('\n')).toHaveLength(3);
+});
+
+test.each([false, true])(
+  'the flags of a refusal give the two verdicts that it names (stream: %s)',
+  async (stream) => {
+    const text = jsonl([
+      ...pair(0, 'write', 1, { slot: 'a' }),
+      ...pair(1, 'read', null, { slot: 'b' }),
+    ]);
+    const { output } = await checkText(text, { stream });
+    expect(output).toContain(
+      'valid if so, violation if not; pass --fields key=slot if so, or --fields ignore=slot',
+    );
+    expect((await checkText(text, { fields: 'key=slot', stream })).verdict).toBe('valid');
+    expect((await checkText(text, { fields: 'ignore=slot', stream })).verdict).toBe('violation');
+  },
+);
+
+test('a second part of the key is mentioned in a short history, and refused in a long one', async () => {
+  const rounds = (count: number) =>
+    Array.from({ length: count }, (_, at) => [
+      ...pair(0, 'write', `a${at}`, { key: 'x', bucket: 'a' }),
+      ...pair(0, 'write', `b${at}`, { key: 'x', bucket: 'b' }),
+      ...pair(0, 'read', `a${at}`, { key: 'x', bucket: 'a' }),
+    ]).flat();
+  expect((await checkText(jsonl(rounds(1)))).output).toContain(
+    'if bucket is a part of the key, the verdict is valid',
+  );
+  expect((await checkText(jsonl(rounds(9)))).output).toContain(
+    'pass --fields key=bucket+key if so',
+  );
+  expect((await checkText(jsonl(rounds(9)), { fields: 'key=bucket+key' })).verdict).toBe('valid');
+});
+
+test('where lines and times give different verdicts, the times count, and the other verdict is named', async () => {
+  const [late, early] = [
+    pair(0, 'write', 1, { time: 5e6 }, { time: 6e6 }),
+    pair(1, 'read', null, { time: 1e6 }, { time: 2e6 }),
+  ];
+  const events = jsonl([...late, ...early]);
+  for (const text of [events, csv(HEADER, '0,write,x,1,,5,6', '1,read,x,,,1,2')]) {
+    const { verdict, output } = await checkText(text);
+    expect([verdict, (await checkText(text, { fields: 'time=' })).verdict]).toEqual([
+      'valid',
+      'violation',
+    ]);
+    expect(output).toMatch(
+      /if a clock was set back.*, the verdict is violation: pass --fields time=\n/,
+    );
+  }
+  const tied = jsonl([...pair(0, 'read', 1, { time: 5e6 }), ...pair(1, 'write', 1, { time: 5e6 })]);
+  expect((await checkText(tied)).output).toContain(
+    'the verdict is valid: pass --fields recorder=process',
+  );
+});
+
+test('a pass lists what it took for timeouts, and says if every store would pass', async () => {
+  const rows = [
+    '0,write,x,1,,1,2,Busy',
+    '0,write,x,2,,3,4,Busy',
+    '1,write,x,3,,5,6,503',
+    '2,read,x,,,7,8,',
+  ];
+  const { verdict, output } = await checkText(csv(`${HEADER},error`, ...rows));
+  expect(verdict).toBe('valid');
+  expect(output).toMatch(/taken for timeouts.*: Busy \(2\), 503 \(1\);/);
+  expect(output).toMatch(/no read showed a written value.*every store would pass/);
+  const frozen = await checkText(csv(HEADER, '0,write,x,1,,7,7', '1,read,x,,1,7,7'));
+  expect(frozen).toMatchObject({
+    verdict: 'inconclusive',
+    output: expect.stringContaining('same time'),
+  });
+});
+
+test.each<[string, string]>([
+  ['an index column', csv(`,${HEADER}`, ...STALE.map((row, at) => `${at},${row}`))],
+  ['a title', csv('"Run 7, Monday",,,,,,', ',,,,,,', HEADER, ...STALE)],
+  [
+    'empty last columns and rows',
+    csv(`${HEADER},,`, ...STALE.map((row) => `${row},,`), ',,,,,,,,'),
+  ],
+  ['CR line ends', csv(HEADER, ...STALE).replaceAll('\n', '\r')],
+  ['spaces after commas', csv(HEADER, ...STALE).replaceAll(',', ', ')],
+  ['a repeated header', csv(HEADER, ...STALE.slice(0, 2), HEADER, ...STALE.slice(2))],
+  ['NA for missing values', csv(HEADER, ...STALE).replaceAll(',,', ',NA,')],
+  ['no last line break', csv(HEADER, ...STALE).trimEnd()],
+])('a table with %s has the verdict of a clean one', async (_, text) => {
+  expect((await checkText(text)).output).toMatch(/^violation.*\n {2}process 2 read 1 from x/);
+  expect((await checkText(text.replace(/1(, ?5)/, '2$1'))).verdict).toBe('valid');
+});
+
+test.each<[string, string, string | undefined, string]>([
+  [
+    'NA that was written',
+    csv(HEADER, '0,write,x,NA,,1,2', '1,read,x,,,3,4'),
+    undefined,
+    'violation:',
+  ],
+  ['NA that was only read', csv(HEADER, '1,read,x,,NA,3,4'), undefined, 'read with null=NA'],
+  [
+    'keys with commas',
+    csv(HEADER, '0,write,1_5,1,,1,2', '1,read,1.5,,,3,4').replaceAll(',', ';').replace('_', ','),
+    undefined,
+    'valid:',
+  ],
+  [
+    'a row without callAt',
+    csv(HEADER, '0,write,x,1,,1,2', '1,read,x,,7,,4'),
+    undefined,
+    ':3: expected callAt in this read',
+  ],
+  [
+    'rounded times',
+    csv(HEADER, '0,write,x,1,,1.79001E+12,1.79002E+12'),
+    undefined,
+    'a spreadsheet has rounded it',
+  ],
+  [
+    'a cut-off last cell',
+    'process,type,f,value\n0,invoke,read,\n0,ok,read,1',
+    undefined,
+    'may be cut off',
+  ],
+  [
+    'a duration in another unit',
+    csv('f,input,output,at,took_ms', 'write,1,,1790000000.5,9', 'read,,,1790000000.6,9'),
+    'callAt=at,returnAt=at+took_ms',
+    'violation:',
+  ],
+  [
+    'a time that may be in seconds',
+    csv('f,input,output,at,took_ms', 'write,1,,0.5,9', 'read,,,0.6,9'),
+    'callAt=at,returnAt=at+took_ms',
+    'pass --fields callAt=at,returnAt=at+took_ms,unit=s if so',
+  ],
+  [
+    'a deep cell',
+    csv(HEADER, `0,write,x,${'['.repeat(9_000)}${']'.repeat(9_000)},,1,2`),
+    undefined,
+    'nested 500 deep at most',
+  ],
+  [
+    'a deep printed value',
+    `{ process: 0, type: 'invoke', f: 'write', value: ${'['.repeat(9_000)} }\n`,
+    undefined,
+    'nested 500 deep at most',
+  ],
+  [
+    'a long cell',
+    csv(HEADER, `0,write,x,"${`${'a'.repeat(20_000)}\n`.repeat(6)}",,1,2`),
+    undefined,
+    '100,000 characters at most',
+  ],
+])('%s is read as it is meant, or refused with its cause', async (_, text, fields, words) => {
+  expect((await checkText(text, fields === undefined ? {} : { fields })).output).toContain(words);
+});
+
+test('a client goes on after a timeout in every format alike, unless it may hold a lock', async () => {
+  const lost = (f: string) => pair(1, f, f === 'write' ? 1 : null, {}, { type: 'info' });
+  const edn = (rows: readonly Row[]) =>
+    rows
+      .map(
+        ({ process, type, f, value }) =>
+          `{:process ${process} :type :${type} :f :${f} :value ${value ?? 'nil'}}\n`,
+      )
+      .join('');
+  for (const form of [jsonl, tsv, edn]) {
+    const goesOn = await checkText(
+      form([...lost('write'), ...pair(1, 'read', null), ...pair(1, 'read', 1)]),
+    );
+    expect(goesOn).toMatchObject({
+      verdict: 'valid',
+      output: expect.stringContaining('such as 1.1'),
+    });
+    const releases = form([...lost('acquire'), ...pair(1, 'release', null)]);
+    expect((await checkText(releases, { model: 'lock' })).output).toContain(
+      'may still hold a lock',
+    );
+    expect((await checkText(releases, { model: 'knossos-mutex' })).verdict).toBe('valid');
+  }
+});
+
+test("Jepsen's files: a cas of three, an error that is a list, and a read of nil", async () => {
+  const op = (f: string, call: string, end: string) =>
+    `{:process 0 :type :invoke :f :${f} :value ${call}}\n{:process 0 :f :${f} ${end}}\n`;
+  const swapped = op('cas', '[:k nil 2]', ':type :ok :value [:k nil 2]');
+  const read = (end: string) => checkText(swapped + op('read', '[:k nil]', end));
+  expect((await read(':type :ok :value [:k 2]')).verdict).toBe('valid');
+  expect((await read(':type :ok :value [:k nil]')).output).toContain(
+    'Knossos lets a read of nil fit',
+  );
+  expect((await read(':type :fail :error [:not-found "k"]')).output).toContain(
+    'the error [":not-found","k"]',
+  );
+});

@@ -1,0 +1,67 @@
+import { plural } from '../../base/plural.ts';
+import type { Checked } from './check-file.ts';
+
+const TUPLES =
+  'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
+const TIES =
+  'some calls have the same time as a return and count as concurrent with it, so a finer clock may show more';
+/** `--json` has all. */
+const MAX_SHOWN = 12;
+
+/** How a file was read, as far as anything was guessed or left out. */
+export function describeReading({ notes, independent, skipped, timeUnit }: Checked): string[] {
+  const { fields, unused, remarks } = notes;
+  const parts = [
+    ...(fields.length === 0 ? [] : [`read with ${fields.join(', ')}`]),
+    ...(unused.length === 0 ? [] : [`not used: ${listSome(unused)}`]),
+  ];
+  const showsUnit = fields.some((field) => /^(?:time|callAt)=.*\)$/.test(field));
+  return [
+    ...(parts.length === 0 ? [] : [parts.join('; ')]),
+    ...(independent ? [TUPLES] : []),
+    ...(skipped === 0 ? [] : [`${plural(skipped, 'other record')} skipped`]),
+    ...(timeUnit === null || showsUnit ? [] : [`times are read as ${timeUnit}`]),
+    ...remarks,
+  ];
+}
+
+/** What a pass rests on, if that is as it should be. */
+export function describeEvidence({ result, evidence }: Checked): string[] {
+  const { answers, writtenValues, acquisitions } = evidence;
+  if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
+  const what = acquisitions > 0 ? 'granted a lock' : 'showed a written value';
+  return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
+}
+
+/** What weakens a pass. */
+export function describeWeakness({ result, evidence, notes }: Checked): string[] {
+  if (result.verdict === 'violation') return [];
+  const { answers, writtenValues, acquisitions, order } = evidence;
+  const timeouts = Object.entries(notes.timeouts)
+    .sort(([, a], [, b]) => b - a)
+    .map(([word, count]) => `${word} (${count})`);
+  const lines: string[] = [];
+  if (timeouts.length > 0) {
+    const fix = 'if one is an answer, say so in --fields, as in fail=WORD or mismatch=WORD';
+    lines.push(
+      `taken for timeouts, which may or may not have happened: ${listSome(timeouts)}; ${fix}`,
+    );
+  }
+  if (result.verdict !== 'valid' || answers === 0) return lines;
+  if (order !== 'some') {
+    const why =
+      order === 'none'
+        ? 'by the times, no operation ended before another began'
+        : 'all operations have the same time';
+    lines.push(`${why}, so every store would pass`);
+  } else if (writtenValues + acquisitions === 0) {
+    lines.push('no read showed a written value, so this proves little: every store would pass');
+  }
+  if (evidence.hasTies === true) lines.push(TIES);
+  return lines;
+}
+
+function listSome(names: readonly string[]): string {
+  const more = names.length - MAX_SHOWN;
+  return names.slice(0, MAX_SHOWN).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
