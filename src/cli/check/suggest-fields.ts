@@ -10,6 +10,7 @@ import { type Guess, guessFields } from '../../../checker/formats/reading/guess.
 import { messageOf } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import type { CheckFilesOptions } from './check-files.ts';
+import { HeapError } from './heap.ts';
 
 /** What a suggestion changes in the command line. */
 export interface Added {
@@ -75,7 +76,7 @@ export async function suggestFields(refused: Refused, command: Command): Promise
 
 /** Adds the suggestion to the error of a file that was refused. */
 export async function withSuggestion(error: unknown, command: Command): Promise<unknown> {
-  if (!(error instanceof FileFormatError)) return error;
+  if (!(error instanceof FileFormatError) || error instanceof HeapError) return error;
   const { file, line, message, beginning } = error;
   const repeated = await repeatedLineIn(error);
   const problem = repeated === null ? error.problem : `${error.problem}; ${repeated}`;
