@@ -136,7 +136,7 @@ export class EventStream {
       notes: interpreter.notes(this.#cells.remarks),
       // Tuples have the keys already.
       doubts: interpreter
-        .doubts()
+        .doubts(this.#options.others !== undefined)
         .filter(({ role }) => role !== 'key' || this.#independent.isOn !== true),
     };
   }

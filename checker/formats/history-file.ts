@@ -101,6 +101,7 @@ async function settle(facts: FileFacts & ReadFile, history: History, options: Ev
     fields: options.fields,
     doubts,
     verdict: 'inconclusive',
+    operations: 'table' in history ? history.table.length : (history as HistoryEvent[]).length / 2,
     judge: null,
   };
   for (const { name } of doubts.some(({ otherwise }) => otherwise) ? namedModels : []) {

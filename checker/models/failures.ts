@@ -36,7 +36,6 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   // In HTTP, and as S3, DynamoDB, Azure and Maelstrom call it.
   ['412', 'other value'],
   ['precondition-failed', 'other value'],
-  ['412-precondition-failed', 'other value'],
   ['conditional-check-failed', 'other value'],
   ['condition-not-met', 'other value'],
   ['errversion', 'other version'],
@@ -57,6 +56,10 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   ['not-owner', 'not held'],
   ['not-lock-owner', 'not held'],
 ]);
+
+/** Libraries put these into a sentence: `Request failed with status code 412`. */
+const FAILED_CONDITION =
+  /precondition.?failed|conditional.?check.?failed|\b(?:http|status|code)\W{1,3}412\b/i;
 
 const BY_LETTERS = new Map([...FINDINGS].map(([text, finding]) => [lettersOf(text), finding]));
 
@@ -83,7 +86,11 @@ export function findingIn(error: string): Finding | null {
   const letters = lettersOf(headOfError(error));
   // Languages add what it is: `ErrKeyNotFound`, `KeyNotFoundException`.
   const bare = letters.replace(/^err(?:or)?|(?:error|exception)$/g, '');
-  return BY_LETTERS.get(letters) ?? BY_LETTERS.get(bare) ?? null;
+  return (
+    BY_LETTERS.get(letters) ??
+    BY_LETTERS.get(bare) ??
+    (FAILED_CONDITION.test(error) ? 'other value' : null)
+  );
 }
 
 /** The word that says what an error is, without its details. */

@@ -21,6 +21,7 @@ export interface Doubt {
 export interface Doubted {
   readonly file: string;
   readonly verdict: CheckVerdict;
+  readonly operations: number;
   /** Those that it was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
@@ -30,8 +31,8 @@ export interface Doubted {
 
 /** How the refusal begins. It names its flags itself. */
 export const DEPENDS = 'the verdict depends on whether';
-/** Each one costs another check. */
-const MAX_COMBINATIONS = 12;
+/** Each combination of doubts costs another check. Together, these may have so many operations, but a few are always made. */
+const [MAX_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
  * Checks the other readings of a history. One with which the file is malformed is wrong.
@@ -47,7 +48,7 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
   const flag = (more: string) => withFile('--fields', addFields(fields, more));
   const remarks: string[] = [];
   const differing: (readonly [Doubt, CheckVerdict])[] = [];
-  for (const doubt of [...open, ...combine(distinct)]) {
+  for (const doubt of [...open, ...combine(distinct, doubted.operations)]) {
     const isAlone = open.includes(doubt);
     if (!isAlone && (differing.length > 0 || verdict === 'inconclusive')) break;
     const other = await judge?.(addFields(fields, doubt.fields)).catch((error: unknown) => {
@@ -62,8 +63,7 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
       remarks.push(`if ${doubt.claim}, the verdict is ${other}: pass ${flag(doubt.fields)}`);
     } else if ((doubt.only ?? verdict) === verdict) differing.push([doubt, other]);
   }
-  // A field that could be several things is least likely to be the key.
-  const first = differing.find(([{ role }]) => role !== 'key') ?? differing[0];
+  const [first] = differing;
   if (first === undefined) return remarks;
   const [{ claim, fields: ifSo }, other] = first;
   const ifNot = joinDistinct(differing.map(([{ otherwise }]) => otherwise));
@@ -73,14 +73,14 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
 }
 
 /** Doubts that are true together, as when both the key and the time have other names. */
-function combine(doubts: readonly Doubt[]): Doubt[] {
+function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
+  const limit = Math.max(MIN_COMBINATIONS, Math.min(MAX_COMBINATIONS, MAX_OPERATIONS / operations));
   const all: Doubt[][] = [[]];
   for (const doubt of doubts.filter(({ otherwise }) => otherwise !== undefined)) {
     const fitting = all.filter((some) => some.every(({ role }) => role !== doubt.role));
-    if (all.length < doubts.length + MAX_COMBINATIONS)
-      for (const some of fitting) all.push([...some, doubt]);
+    if (all.length < doubts.length + limit) for (const some of fitting) all.push([...some, doubt]);
   }
-  const several = all.filter(({ length }) => length > 1).slice(0, MAX_COMBINATIONS);
+  const several = all.filter(({ length }) => length > 1).slice(0, limit);
   return several.map((some) => ({
     ...(some.find(({ only }) => only !== undefined) ?? { role: '' }),
     claim: some.map(({ claim }) => claim).join(' and '),

@@ -99,7 +99,7 @@ test.each<[object, string]>([
   [{ status: 409 }, 'got 409; if it is an error, pass --fields error=status'],
   [{ result: 'ConnReset' }, 'if it is an error, pass --fields error=result'],
   [{ result: 7 }, 'got 7; write what was answered as output'],
-  [{ ok: 'yes' }, 'expected ok to be true or false, got yes'],
+  [{ ok: 'partly' }, 'expected ok to be true or false, got partly'],
   [{ outcome: 'green' }, 'expected outcome to be "ok"'],
   [{ outcome: 7 }, 'got 7; say in --fields what it means, as in ok=7 or info=7'],
   [{ status: 'ok', returnAt: null }, 'expected returnAt to be set, because it is ok'],

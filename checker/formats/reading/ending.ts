@@ -120,6 +120,8 @@ export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
     if (value >= 200 && value < 300) return 'ok';
     return findingIn(String(value)) !== null || (value >= 500 && value < 600) ? 'unclear' : null;
   }
+  if (typeof value === 'string' && /^\d{3} /.test(value))
+    return classifyStatus(parseInt(value, 10));
   const word = classifyWord(value);
   // As a status, `fail` is often written after a timeout too.
   return word === 'fail' ? 'unclear' : word === 'invoke' || word === 'return' ? null : word;
@@ -131,7 +133,7 @@ function classify({ name, kind, value }: Statement): Outcome | 'unclear' {
   if (said !== null && kind !== 'flag') return said;
   const text = toText(value);
   const expected = kind === 'flag' ? 'true or false' : '"ok", "fail", "info" or "mismatch"';
-  let fix = `if it is an error, pass --fields error=${name}; if it does not matter, ignore=${name}`;
+  let fix = `if it is an error, pass --fields error=${name}; if it does not matter, ignore=${name}; or say what it means: ok=${text}, info=${text} or fail=${text}`;
   if (kind === 'flag') fix = `if it means something else, pass --fields ignore=${name}`;
   else if (kind === 'outcome')
     fix = `say in --fields what it means, as in ok=${text} or info=${text}`;

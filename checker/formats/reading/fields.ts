@@ -3,7 +3,14 @@ import { toTime } from '../values/time-units.ts';
 import { type AssumedUnit, findDate, timeFinder } from './moment.ts';
 import type { Members, Reading } from './reading.ts';
 import { FIELD_NAMES, findPlace, isObject, lastName, splitPlace } from './reading.ts';
-import { classifyField, classifyFlag, type EndingKind, TIME_NAME } from './vocabulary.ts';
+import {
+  classifyField,
+  classifyFlag,
+  type EndingKind,
+  READS,
+  TIME_NAME,
+  toTruth,
+} from './vocabulary.ts';
 
 /** The fields of an event or an operation, by our names. */
 export type Draft = Record<string, unknown>;
@@ -112,7 +119,7 @@ export class FieldFinder {
         this.missing.delete(field);
     }
     for (const field of this.#reading.optional) {
-      draft[field] ??= null;
+      draft[field] ??= field === 'key' ? 'null' : null;
       this.missing.delete(field);
     }
     if (this.#reading.places.get('recorder') === 'process') draft.recorder = draft.process;
@@ -123,16 +130,22 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = members[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // Ours are whole numbers. Anything else only has the same name.
+    // Ours are whole numbers in JSON Lines, or Jepsen's index. Anything else only has the same name.
     for (const detail of canChange ? ['node'] : DETAILS) {
-      if (draft[detail] === undefined || Number.isInteger(draft[detail])) continue;
+      const isOurs = Number.isInteger(draft[detail]) && (canChange || this.#usual === OF_JEPSEN);
+      if (draft[detail] === undefined || isOurs) continue;
       others.set(detail, draft[detail]);
-      if (!canChange) delete draft[detail];
+      if (!canChange && (detail === 'index' || !Number.isInteger(draft[detail])))
+        delete draft[detail];
     }
     const statements: Statement[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : plan.endings) {
-      const value = members[name] ?? null;
-      if (value === null || (isFlag && typeof value !== 'boolean')) continue;
+      const given = members[name] ?? '';
+      // In the completion of a read, a number is more likely its answer.
+      const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
+      const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
+      const value = isTruth ? (toTruth(given) ?? given) : given;
+      if (value === '' || (isFlag && typeof value !== 'boolean')) continue;
       statements.push({
         name,
         kind,

@@ -92,7 +92,8 @@ export class Interpreter {
     const fields = all.map(([field, place]) => {
       const stated = times.origin === null ? (unitInName(place) ?? unit) : undefined;
       const shown = stated ?? (times.unit === 'elapsed' ? 's' : (times.unit ?? 'iso'));
-      const isTime = (field === 'time' || field === 'callAt') && place !== '' && shown !== 'iso';
+      const isTime =
+        (field === 'time' || field === 'callAt') && /[^)]$/.test(place) && shown !== 'iso';
       return `${field}=${place}${isTime ? ` (${shown})` : ''}`;
     });
     const more = [
@@ -108,12 +109,13 @@ export class Interpreter {
   }
 
   /** Other readings that the contents of the file suggest; known at the end. */
-  doubts(): Doubt[] {
+  doubts(isPart: boolean): Doubt[] {
     const { guessedTime = null, assumedUnit } = this.finder;
     const { time, doubted } = assumedUnit ?? {};
     const inSeconds = { role: 'time', fields: 'unit=s', claim: `${time} is in seconds` };
     return [
-      ...this.#leftovers.doubts(this.#reading, this.isUnnamed === true, isOfJepsen(this.#format)),
+      ...this.#leftovers.doubts(this.#reading, !!this.isUnnamed, isOfJepsen(this.#format), isPart),
+      ...this.#values.doubts,
       ...this.#list.doubts(guessedTime, this.#isOneRecorder),
       ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
     ];
@@ -125,7 +127,11 @@ export class Interpreter {
       return false;
     const { type, error, value, node } = record;
     if (error !== undefined && type === 'ok') return false;
-    if (typeof node === 'string' || (isObject(value) && !Array.isArray(value))) return false;
+    if (
+      (node !== undefined && !(this.#isOneRecorder && typeof node === 'number')) ||
+      (isObject(value) && !Array.isArray(value))
+    )
+      return false;
     if (!this.finder.planFor(record).isEvent) return false;
     record.index ??= this.#list.count;
     return shapeProblem(record) === null;
@@ -142,7 +148,8 @@ export class Interpreter {
       throw new SyntaxError(`${problem}, got nothing`);
     }
     const isOperation = returnAt !== null || (process !== null && 'callAt' in draft);
-    if (f === null || !(isOperation || (process !== null && 'type' in draft))) return false;
+    if (typeof f !== 'string' || !(isOperation || (process !== null && 'type' in draft)))
+      return false;
     const lacking = place(isOperation ? 'callAt' : 'type');
     throw new SyntaxError(`expected ${lacking} in this ${toText(f)}, got nothing`);
   }
@@ -153,6 +160,8 @@ export class Interpreter {
     const told = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
     const word = told === undefined ? classifyWord(type) : told;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
+    // Only our own files, which number their events, mean by `node` what we do.
+    if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     for (const { guess } of word === 'invoke' ? [] : statements)
       if (guess) this.#guesses.add(guess);

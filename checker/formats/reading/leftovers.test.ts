@@ -182,7 +182,7 @@ test('a flag that says what a cas or a get found is an answer', async () => {
 test('a member that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
   expect(await verdictOf(text, 'lock')).toBe(
-    ' the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields outcome=ours if so, or --fields ignore=ours if not',
+    " the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields 'outcome=ours,fail=false,ok=*' if so, or --fields ignore=ours if not",
   );
   expect(await verdictOf(text, 'lock', 'outcome=ours')).toBe('valid');
   expect(await verdictOf(text, 'lock', 'ignore=ours')).toBe('violation');

@@ -1,8 +1,8 @@
 import type { HistoryEvent } from '../../history/event.ts';
-import { toTime } from '../values/time-units.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
 import type { Others } from './fields.ts';
+import { asTime } from './moment.ts';
 import type { Reading } from './reading.ts';
 import { Column, type HistoryFacts, MAX_WORDS, suspect } from './suspect.ts';
 import { findErrorWord, isNoError, READS, WRITES } from './vocabulary.ts';
@@ -27,18 +27,18 @@ export class Leftovers {
   readonly #columns = new Map<string, Column>();
   readonly #sample: Sampled[] = [];
   readonly #open = new Map<unknown, Sampled>();
-  readonly #history = { answers: 0, hasFailures: false, hasInputs: false, hasOutputs: false };
+  readonly #history = { answers: 0, hasInputs: false, hasOutputs: false };
 
   get names(): string[] {
     return [...this.#columns.keys()];
   }
 
-  count({ process, type, f, value = null }: HistoryEvent): void {
+  count({ type, f, value = null }: HistoryEvent): void {
     const history = this.#history;
     if (type === 'invoke') history.hasInputs ||= value !== null && WRITES.includes(f);
-    else if (type !== 'ok') history.hasFailures ||= process !== 'nemesis';
-    else history.answers += 1;
-    if (type === 'ok') history.hasOutputs ||= value !== null && READS.includes(f);
+    if (type !== 'ok') return;
+    history.answers += 1;
+    history.hasOutputs ||= value !== null && READS.includes(f);
   }
 
   /** @param isOperation whether its call and its completion are one record */
@@ -72,7 +72,7 @@ export class Leftovers {
     const plain = typeof value === 'object' ? toText(value) : value;
     column.first ??= plain;
     column.varies ||= plain !== column.first;
-    const time = column.areTimes ? toTime(plain) : null;
+    const time = column.areTimes ? asTime(plain) : null;
     if (time === null) column.areTimes = false;
     else [column.falls, column.last] = [column.falls || time < column.last, time];
     if (!isAnswer) return;
@@ -88,10 +88,11 @@ export class Leftovers {
   }
 
   /** The other readings that the contents of these fields suggest. */
-  doubts({ places }: Reading, isUnnamed: boolean, isJepsen: boolean): Doubt[] {
+  doubts({ places }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,
       isUnnamed,
+      isPart,
       keyPlace: places.get('key') ?? 'key',
     };
     // `--fields` cannot name a place with a comma.

@@ -1,4 +1,4 @@
-import { hasZone, nanosecondsOf, timeOf, unitSince1970 } from '../values/time-units.ts';
+import { hasZone, nanosecondsOf, timeOf, toTime, unitSince1970 } from '../values/time-units.ts';
 import { findPlace, type Members, splitPlace, type Unit } from './reading.ts';
 
 /** What a name says about the unit of its number: `start_ms`, `startMs` or `Start (ms)`. */
@@ -22,6 +22,18 @@ export interface AssumedUnit {
 export function findDate(text: string): string | undefined {
   const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
   return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
+}
+
+/** A number that orders like the time in a value; null if it has none. */
+export function asTime(value: unknown): number | null {
+  return toTime(withDay(value));
+}
+
+/** Makes a date of text that has only the time of day, as in syslog. */
+function withDay(value: unknown): unknown {
+  if (typeof value !== 'string' || !value.includes(':') || toTime(value) !== null) return value;
+  const time = /\b\d\d:\d\d:\d\d(?:[.,]\d{1,9})?/.exec(value)?.[0];
+  return time === undefined ? value : (findDate(value) ?? `2000-01-01T${time}`);
 }
 
 /** The unit that a name ends with. */
@@ -53,7 +65,8 @@ export function timeFinder(
   const signs = expression.match(/[+-]/g) ?? [];
   return (record) => {
     const found = findPlace(record, expression);
-    if (found !== undefined) return inNanoseconds(found.value, units.get(expression) ?? unit);
+    if (found !== undefined)
+      return inNanoseconds(withDay(found.value), units.get(expression) ?? unit);
     for (const [at, sign] of signs.entries()) {
       const [start = '', length = ''] = places.slice(2 * at);
       const [time, duration] = [start, length].map(

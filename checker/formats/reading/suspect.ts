@@ -1,10 +1,11 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { areSteps } from '../../history/steps.ts';
 import { findingIn } from '../../models/failures.ts';
-import { toTime, unitSince1970 } from '../values/time-units.ts';
+import { unitSince1970 } from '../values/time-units.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import { ERRORS, isNoError, LOCKS, READS, WRITES } from './vocabulary.ts';
+import { asTime } from './moment.ts';
+import { ERRORS, isNoError, LOCKS, READS, toTruth, WRITES } from './vocabulary.ts';
 
 /** What an unused field has in the whole file. */
 export class Column {
@@ -33,11 +34,12 @@ interface Row {
 /** What the history has without its unused fields. */
 export interface HistoryFacts {
   readonly answers: number;
-  readonly hasFailures: boolean;
   readonly hasInputs: boolean;
   readonly hasOutputs: boolean;
   readonly isUnnamed: boolean;
   readonly keyPlace: string;
+  /** Whether other files may have other values. */
+  readonly isPart: boolean;
 }
 
 /** More different words are no outcomes. */
@@ -60,22 +62,41 @@ export function suspect(
   const writes = rows.filter(({ call }) => WRITES.includes(call.f));
   const isArgument = writes.length > 0 && writes.every(({ atCall }) => atCall !== '');
   const isOwner = rows.every(({ call, atCall }) => LOCKS.includes(call.f) && atCall !== '');
+  const outcomes = suspectOutcome(
+    as('outcome', 'says how an operation ended'),
+    column,
+    rows,
+    history,
+  );
+  const keys = suspectKey(as('key', 'is the key'), column, rows, history);
+  // The likelier one is named first.
+  const isLikelier = column.errorWords.size > 0 || column.words.has('false') || rows[0]?.call.key;
   return [
-    ...(column.varies ? suspectKey(as('key', 'is the key'), rows, history.keyPlace) : []),
+    ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
     ...(column.falls && isLikeTime(rows) ? [as('time', 'is the time')] : []),
     ...(!history.hasInputs && isArgument ? [as('input', 'is the argument')] : []),
     ...(!history.hasOutputs && isLikeAnswer(rows, writes) ? [as('output', 'is the answer')] : []),
     ...(history.isUnnamed && isOwner ? [as('process', 'names the client')] : []),
-    ...suspectOutcome(as('outcome', 'says how an operation ended'), column, rows, history),
   ];
 }
 
 /** A key is in each call, stays the same until the completion, and reads find the values that were written under it. */
-function suspectKey(doubt: Doubt, rows: readonly Row[], keyPlace: string): Doubt[] {
-  const isSteady = ({ atCall, atEnd }: Row) => atCall !== '' && (atEnd || atCall) === atCall;
+function suspectKey(
+  doubt: Doubt,
+  { varies }: Column,
+  rows: readonly Row[],
+  { keyPlace, isPart }: HistoryFacts,
+): Doubt[] {
+  if (!varies && !isPart) return [];
+  const isSteady = ({ atCall, atEnd }: Row) => (atEnd || atCall) === atCall;
   if (!rows.every(isSteady) || rows.some(({ call }) => areSteps(call.value))) return [];
   const { size } = new Set(rows.map(({ atCall }) => atCall));
   const crossings = countCrossings(rows);
+  if (rows.some(({ atCall }) => atCall === '')) {
+    // Go leaves out a key that is 0.
+    const fields = `${doubt.fields},optional=key`;
+    return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
+  }
   if (rows[0]?.call.key !== undefined) {
     const claim = doubt.claim.replace(/the key$/, 'a part of the key');
     const part: Doubt = {
@@ -90,7 +111,7 @@ function suspectKey(doubt: Doubt, rows: readonly Row[], keyPlace: string): Doubt
   // A long history of several keys in turn is hardly valid on one object. Nor has each operation a key of its own.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= CONVINCING && turns >= CONVINCING / 2;
-  const isUnlikely = isLong || crossings > 3 || (size === rows.length && size > 2);
+  const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
   return [isUnlikely ? { ...doubt, only: 'violation' } : doubt];
 }
 
@@ -113,8 +134,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
   const last = new Map<unknown, number>();
   let [takesTime, isCounter] = [false, true];
   for (const { call, end, atCall, atEnd } of rows) {
-    const [callAt, before] = [toTime(atCall) ?? -1, last.get(call.process) ?? 0];
-    const returnAt = end === undefined ? callAt : (toTime(atEnd) ?? -1);
+    const [callAt, before] = [asTime(atCall) ?? -1, last.get(call.process) ?? 0];
+    const returnAt = end === undefined ? callAt : (asTime(atEnd) ?? -1);
     if (call.time !== undefined || callAt < before || returnAt < callAt) return false;
     isCounter &&= callAt - before <= 1 && returnAt - callAt <= 1;
     takesTime ||= returnAt > callAt || unitSince1970(atCall) !== null;
@@ -144,38 +165,60 @@ function suspectOutcome(
   const ended = rows.filter(({ end, atEnd }) => end?.type === 'ok' && atEnd !== '');
   const isOfCall =
     ended.length > 0 && ended.every((row) => !row.isWhole && row.atCall === row.atEnd);
-  const isSparse = answers < history.answers;
   const all = [...words.keys()];
-  const isConstant = all.length === 1 && !isSparse && !all.some(findingIn);
+  const areFew = all.length <= MAX_WORDS;
+  const areCodes = areFew && all.every((word) => /^(?:\D.*|0|20\d|[45][0-2]\d)$/.test(word));
+  const isSparse = answers < history.answers || (history.isPart && areCodes);
+  const isConstant = !column.varies && !isSparse && !all.some(findingIn);
   if (answers === 0 || isOfCall || isConstant) return [];
-  const failing = (...bad: string[]) => withFailures(doubt, bad);
-  if (all.every((word) => word === 'true' || word === 'false')) return [doubt, failing('true')];
-  const known = words.size > MAX_WORDS ? [] : all.filter((word) => findingIn(word) !== null);
-  const sounding = [...errorWords].map((word) => `*${word}*`);
-  if (known.length + sounding.length > 0) return [failing(...known, ...sounding)];
-  const good = all.filter((word) => isNoError(word) || /^(?:yes|y|t)$/i.test(word));
-  const bad = all.filter((word) => !good.includes(word));
-  const areWords = bad.length > 0 && bad.every((word) => /^(?:\D+|[45]\d\d)$/.test(word));
-  if (areWords && good.length === 0 && isSparse) return [failing('*')];
-  const isRowNumber = column.areTimes && !column.falls && words.size === answers && words.has('0');
-  if (words.size === 1 || words.size > MAX_WORDS || isRowNumber) return [];
-  if (all.every((word) => word === '0' || word === '1')) return [failing('0'), failing('1')];
-  // Zero is the code of success only if it is common.
-  const areCodes = words.has('0') ? 2 * (words.get('0') ?? 0) >= answers : areWords;
-  if (good.length > 0) return areCodes && bad.length > 0 ? [failing(...bad)] : [];
-  // Nothing tells which of several words means success, unless each only repeats the operation's name.
-  const count = (text: (row: Row) => string) => new Set(ended.map(text)).size;
-  const followsName = count(({ call, atEnd }) => call.f + atEnd) === count(({ call }) => call.f);
-  return areWords && !followsName && !history.hasFailures ? all.map((word) => failing(word)) : [];
+  const sounding = [
+    ...(areCodes ? all.filter(findingIn) : []),
+    ...[...errorWords].map((word) => `*${word}*`),
+  ];
+  if (sounding.length > 0) return [withFailures(doubt, sounding, 'info')];
+  const isRowNumber = column.areTimes && !column.falls && all.length === answers && words.has('0');
+  if (!areFew || (isRowNumber && answers > 1)) return [];
+  return listFailures(all, isSparse).flatMap((bad) => {
+    const hit = ended.filter(({ atEnd }) => bad.includes(atEnd));
+    const isFlag = bad.length === 1 && (toTruth(bad[0]) === false || bad[0] === '409');
+    if (
+      isFlag &&
+      hit.length > 0 &&
+      hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f))
+    ) {
+      return [withFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
+    }
+    // If many operations were in doubt, nearly any history would be valid. Nor does an outcome follow from the name.
+    const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
+    const isRare = share <= (history.answers < CONVINCING ? 0.5 : 0.2) || history.answers < 2;
+    const names = new Set(hit.map(({ call }) => call.f));
+    const others = rows.some(
+      (row) => names.has(row.call.f) && row.end?.type === 'ok' && !hit.includes(row),
+    );
+    return isRare && (others || hit.length < 2) ? [withFailures(doubt, bad, 'info')] : [];
+  });
+}
+
+/** Which of a few words may be the failures. */
+function listFailures(all: readonly string[], isSparse: boolean): string[][] {
+  const areBits = all.every((word) => toTruth(word) !== undefined);
+  const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
+  const bad = all.filter((word) => (/^\d+$/.test(word) ? !success.test(word) : !isNoError(word)));
+  if (!areBits && bad.length < all.length) return bad.length === 0 ? [] : [bad];
+  // Nothing tells which word means success. Other numbers than codes are sizes or counts.
+  if (!areBits && isSparse && all.length === 1) return [[...all]];
+  const falseFirst = all.toSorted((a, b) => Number(!!toTruth(a)) - Number(!!toTruth(b)));
+  return areBits || all.every((word) => /^\D+$/.test(word)) ? falseFirst.map((one) => [one]) : [];
 }
 
 /** The reading in which these words are errors, and all others mean success. */
-function withFailures(doubt: Doubt, bad: readonly string[]): Doubt {
+function withFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
     const finding = findingIn(word);
-    return `${finding === null ? 'info' : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
+    return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
-  const fields = [doubt.fields, ...meanings, ...(bad.includes('*') ? [] : ['ok=*'])].join(',');
+  const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
   // Operations in doubt explain more, so they cannot make a valid history a violation.
-  return { ...doubt, fields, ...(!bad.some(findingIn) && { only: 'violation' }) };
+  const areTimeouts = meanings.every((meaning) => meaning.startsWith('info='));
+  return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

@@ -1,15 +1,18 @@
 import type { Json } from '../../history/event.ts';
 import { sameJson } from '../../history/json.ts';
 import { areSteps, TXN } from '../../history/steps.ts';
+import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
 import type { Draft, Others } from './fields.ts';
 import { isObject, lastName, type Reading } from './reading.ts';
-import { CAS_NAMES, PLACEHOLDERS, READS, registerOperation, WRITES } from './vocabulary.ts';
+import { CAS_NAMES, LOCKS, PLACEHOLDERS, READS, registerOperation, WRITES } from './vocabulary.ts';
 
 const CAPITALS = /^[A-Z_-]+$/;
 
 /** Reads what an operation asked for, and what it was answered. */
 export class Values {
+  /** Another file of the history may have written a word that is null here. */
+  readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #guesses: Set<string>;
@@ -49,7 +52,7 @@ export class Values {
     }
     // PostgreSQL writes truth values like this.
     const isTruth = this.#isLog && (draft.output === 't' || draft.output === 'f');
-    if (isTruth && (f === 'contains' || f === 'cas')) draft.output = draft.output === 't';
+    if (isTruth && ['contains', 'cas', ...LOCKS].includes(f)) draft.output = draft.output === 't';
     if (isOperation && draft.value !== undefined) {
       // Loggers may repeat the answer of a read in place of its argument.
       if (draft.input === undefined && !READS.includes(f)) draft.input = draft.value;
@@ -69,7 +72,12 @@ export class Values {
     if (!this.#isLog || !PLACEHOLDERS.has(text)) return false;
     const isValue = this.#placeholders.get(text) ?? isWritten;
     this.#placeholders.set(text, isValue);
-    if (!isValue) this.#guesses.add(`null=${text}`);
+    const otherwise = `null=${text}`;
+    if (!isValue && !this.#guesses.has(otherwise)) {
+      this.#guesses.add(otherwise);
+      const claim = `${text} is a value`;
+      this.doubts.push({ role: 'null', fields: 'null=', claim, otherwise, only: 'violation' });
+    }
     if (isValue || !isWritten) return !isValue;
     const problem = `${text} is written here, but earlier it seemed to stand for no value`;
     throw new SyntaxError(`${problem}; pass --fields null= if it is a value, else null=${text}`);

@@ -77,7 +77,7 @@ const FLAG_NAMES = byWord<EndingKind>({
 
 /** How programs write that there was no error. HTTP has 200 to 299. `{}` is an error that lost its text in JSON. */
 const NO_ERROR =
-  /^(?:|0|2\d\d(?: [a-z ]+)?|false|none|nil|<nil>|null|undefined|no.?error|\[(?:null|"")?\])$/i;
+  /^(?:|0|2\d\d(?: [a-z ]+)?|false|f|no?|none|nil|<nil>|null|undefined|no.?error|\[(?:null|"")?\])$/i;
 const LIKE_ERROR =
   /err(?:or)?(?![a-z])|exception|fail|timed?.?out|exceeded|refused|reset|denied|unavailable|cancel|abort|closed|lost|exhausted|invalid|unreachable|interrupted|conflict|reject/i;
 
@@ -91,6 +91,14 @@ export function classifyWord(word: unknown): WordKind | null {
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);
+}
+
+/** A flag as databases and spreadsheets write it; undefined if it is none. */
+export function toTruth(value: unknown): boolean | undefined {
+  const [word, yes] =
+    /^(?:(1|t|true|y|yes)|0|f|false|n|no)$/i.exec(typeof value === 'object' ? '' : `${value}`) ??
+    [];
+  return word === undefined ? undefined : yes !== undefined;
 }
 
 /** Whether the text in a field for errors says that there was none. */

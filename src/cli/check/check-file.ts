@@ -165,6 +165,7 @@ export async function checkParts(
   const others = await settleDoubts({
     file,
     verdict: result.verdict,
+    operations: result.operations,
     fields: options.fields,
     doubts,
     judge,
@@ -188,7 +189,8 @@ export async function checkParts(
     evidence: findEvidence(history, result.model, options, needsOrder),
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
     ...(place !== null && more.length > 0 && { calledAt: `${place.file}:${place.line}` }),
-    ...(place !== null && place.line !== (wrong ?? 0) + 1 && { calledInLine: place.line }),
+    ...(place !== null &&
+      (first.format === 'log' || place.line !== (wrong ?? 0) + 1) && { calledInLine: place.line }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { countWord } from '../../../checker/formats/reading/notes.ts';
 import { ACQUIRES, READS } from '../../../checker/formats/reading/vocabulary.ts';
 import { isList, sameJson } from '../../../checker/history/json.ts';
 import type { Paired } from '../../../checker/history/pairing.ts';
@@ -18,6 +19,8 @@ export interface Evidence {
   readonly order: 'some' | 'none' | 'one time';
   /** Whether a call has the same time as another operation's return. A finer clock might have ordered them. */
   readonly hasTies?: boolean;
+  /** The errors of each `cas` that failed and is ignored, with their numbers. One may mean a mismatch. */
+  readonly ignoredCas?: Readonly<Record<string, number>>;
 }
 
 /** In these models, 0 is what an object starts with. */
@@ -81,9 +84,13 @@ export function findEvidence(
   needsOrder: boolean,
 ): Evidence {
   const counter = new EvidenceCounter(model, options);
+  const ignored = new Map<string, number>();
   let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];
   for (const { f, key, outcome, error, input, output, callAt, returnAt } of table) {
-    if (outcome === 'fail' && !isAnswer(error)) continue;
+    if (outcome === 'fail' && !isAnswer(error)) {
+      if (f === 'cas' && error !== undefined) countWord(ignored, error);
+      continue;
+    }
     lastCall = Math.max(lastCall, callAt);
     if (outcome === 'info') continue;
     counter.add(f, key, outcome === 'ok', input, output);
@@ -91,7 +98,10 @@ export function findEvidence(
     firstReturn = Math.min(firstReturn, returnAt);
     lastReturn = Math.max(lastReturn, returnAt);
   }
-  const { evidence } = counter;
+  const evidence = {
+    ...counter.evidence,
+    ...(ignored.size > 0 && { ignoredCas: Object.fromEntries(ignored) }),
+  };
   if (!needsOrder || evidence.answers < 2) return evidence;
   if (firstReturn < lastCall) return { ...evidence, hasTies: hasTies(table) };
   return { ...evidence, order: firstCall === lastReturn ? 'one time' : 'none' };

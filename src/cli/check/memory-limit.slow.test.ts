@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { syntheticHistory, withFewValues } from '../../../checker/testing/histories/synthetic.ts';
-import { commandMeasured, temporaryFolder } from '../testing/command.ts';
+import { BIN, commandMeasured, temporaryFolder } from '../testing/command.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
@@ -29,3 +30,16 @@ it.each([
     expect(ended.peakMiB).toBeLessThan(64 + OVERHEAD_MIB);
   },
 );
+
+it('says how to raise the heap before it runs out', async () => {
+  const file = join(path, 'wide.jsonl');
+  const call = (process: number) => {
+    const value = `${process}`.padEnd(20_000, 'x');
+    return `${JSON.stringify({ process, type: 'invoke', f: 'write', value })}\n`;
+  };
+  writeFileSync(file, Array.from({ length: 4_000 }, (_, process) => call(process)).join(''));
+  const args = ['--max-old-space-size=64', BIN, 'check', file];
+  const { exitCode, stderr } = await execa(process.execPath, args, { reject: false });
+  expect(exitCode).toBe(64);
+  expect(stderr).toMatch(/more memory than Node's heap of \d+ MiB has; .*--max-old-space-size=/);
+});

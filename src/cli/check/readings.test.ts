@@ -364,3 +364,54 @@ test("Jepsen's files: a cas of three, an error that is a list, and a read of nil
     'the error [":not-found","k"]',
   );
 });
+
+test('a field that many operations share does not explain a violation away', async () => {
+  const rows = Array.from({ length: 30 }, (_, at) => {
+    const more = `${['ash', 'elm', 'oak'][at % 3]},${at % 4 < 2}`;
+    return `0,write,x,${at},,${2 * at},${2 * at + 1},${more}`;
+  });
+  const text = csv(`${HEADER},site,warm`, ...rows, '1,read,x,,28,70,71,ash,true');
+  expect((await checkText(text)).output).toMatch(/^violation.*not used: site, warm/s);
+});
+
+test.each<[string, string, string]>([
+  [
+    'a code',
+    csv(`${HEADER},n`, '0,write,x,1,,1,2,', '1,write,x,2,,3,4,104', '2,read,x,,1,5,6,'),
+    'info=104',
+  ],
+  [
+    'a flag of a cas',
+    csv(`${HEADER},n`, '0,write,x,1,,1,2,1', '1,cas,x,"[5,6]",,3,4,0'),
+    'mismatch=0',
+  ],
+  [
+    'an index of keys',
+    csv(',f,input,output,callAt,returnAt', 'a,write,1,,1,2', 'b,read,,,3,4'),
+    'key=column 1',
+  ],
+  [
+    'a key with our name',
+    jsonl([...pair(0, 'write', 1, { node: 1 }), ...pair(1, 'read', null, { node: 2 })]),
+    'key=node',
+  ],
+  [
+    'the text of a line',
+    [...pair(0, 'write', 1), ...pair(1, 'read', null)]
+      .map((row, at) => `${at === 1 ? 'WARN timed out' : 'INFO'} ${jsonl([row])}`)
+      .join(''),
+    'outcome=@text',
+  ],
+  [
+    'the time of day',
+    [...pair(1, 'read', null), ...pair(0, 'write', 1)]
+      .map((row, at) => `May  4 09:00:0${[5, 7, 2, 4][at]} ${jsonl([row])}`)
+      .join(''),
+    'time=@text',
+  ],
+])('%s that decides the verdict is named', async (_, text, fields) => {
+  expect(await checkText(text)).toMatchObject({
+    verdict: 'refused',
+    output: expect.stringContaining(fields),
+  });
+});

@@ -37,15 +37,15 @@ export function describeEvidence({ result, evidence }: Checked): string[] {
 export function describeWeakness({ result, evidence, notes }: Checked): string[] {
   if (result.verdict === 'violation') return [];
   const { answers, writtenValues, acquisitions, order } = evidence;
-  const timeouts = Object.entries(notes.timeouts)
-    .sort(([, a], [, b]) => b - a)
-    .map(([word, count]) => `${word} (${count})`);
+  const [timeouts, ignored] = [listCounts(notes.timeouts), listCounts(evidence.ignoredCas ?? {})];
   const lines: string[] = [];
-  if (timeouts.length > 0) {
-    const fix = 'if one is an answer, say so in --fields, as in fail=WORD or mismatch=WORD';
-    lines.push(
-      `taken for timeouts, which may or may not have happened: ${listSome(timeouts)}; ${fix}`,
-    );
+  if (timeouts !== '') {
+    const fix = 'if one is an answer, say so in --fields: ok=WORD, fail=WORD or mismatch=WORD';
+    lines.push(`taken for timeouts, which may or may not have happened: ${timeouts}; ${fix}`);
+  }
+  if (ignored !== '') {
+    const fix = 'if one says that the value was another, pass --fields mismatch=WORD';
+    lines.push(`a failed cas with these errors is ignored: ${ignored}; ${fix}`);
   }
   if (result.verdict !== 'valid' || answers === 0) return lines;
   if (order !== 'some') {
@@ -64,4 +64,10 @@ export function describeWeakness({ result, evidence, notes }: Checked): string[]
 function listSome(names: readonly string[]): string {
   const more = names.length - MAX_SHOWN;
   return names.slice(0, MAX_SHOWN).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
+/** The most frequent word comes first. */
+function listCounts(counts: Readonly<Record<string, number>>): string {
+  const sorted = Object.entries(counts).sort(([, a], [, b]) => b - a);
+  return listSome(sorted.map(([word, count]) => `${word} (${count})`));
 }

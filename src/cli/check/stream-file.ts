@@ -58,6 +58,7 @@ export async function streamFile(
   const others = await settleDoubts({
     file,
     verdict: result.verdict,
+    operations: result.operations,
     fields: options.fields,
     doubts,
     judge,

@@ -6,10 +6,10 @@ import {
 } from '../../../checker/formats/bytes/standard-input.ts';
 import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
 import { DEPENDS } from '../../../checker/formats/reading/doubts.ts';
-import { type Guess, guessFields } from '../../../checker/formats/reading/guess.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { FileResult } from './check-file.ts';
 import type { CheckFilesOptions } from './check-files.ts';
+import { type Guess, guessFields } from './guess-fields.ts';
 import { HeapError } from './heap.ts';
 
 /** What a suggestion changes in the command line. */

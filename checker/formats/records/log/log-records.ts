@@ -1,4 +1,5 @@
 import type { Line } from '../../bytes/lines.ts';
+import { findDate } from '../../reading/moment.ts';
 import { lastName } from '../../reading/reading.ts';
 import { JsonObjects } from '../json/json-objects.ts';
 import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
@@ -100,6 +101,7 @@ export class LogRecords implements Records {
     if (records.length > 0) {
       this.#headerLines = 0;
       const rest = text.slice(from);
+      for (const { object, text: before } of records) keepText(object, `${before} ${rest}`);
       if (beginningOfPrinted(rest) !== null) records.push(this.#asText(rest, line));
       return records;
     }
@@ -115,6 +117,7 @@ export class LogRecords implements Records {
     }
     if (pairs === null) return [this.#asText(text, line)];
     const { members: object, from: begin, stray } = pairs;
+    keepText(object, text.slice(0, begin));
     const record = { object, line, text: text.slice(0, begin) };
     return [stray === null ? record : { ...record, stray }];
   }
@@ -136,6 +139,12 @@ export class LogRecords implements Records {
     const fix = isPrinted ? '; print it as JSON, or without the values that are no JSON' : '';
     throw new SyntaxError(`expected a whole event, got ${text.trim().slice(0, 60)}${fix}`);
   }
+}
+
+/** Makes a field of the text around a record, unless it is only a date. It may say that the operation failed. */
+function keepText(object: object | null, around: string): void {
+  const isMore = /[a-z]{2}/i.test(around) || (around.includes(':') && !findDate(around));
+  if (object !== null && isMore) Object.assign(object, { '@text': around.trim() });
 }
 
 function find(text: string, from: number): ObjectInText | null {

@@ -7,7 +7,7 @@ const FEWEST_COLUMNS = 3;
 /** In characters, for a row of several lines. Without a limit, a missing quote would swallow the whole file. */
 const MAX_ROW_LENGTH = 100_000;
 /** Such as `Start (ms)`. */
-const COLUMN = /^[@_\p{L}\d][\p{L}\d_@ .()/%°-]*$/u;
+const COLUMN = /^[@_#[\p{L}\d][\p{L}\d_@ .()[\]/%°#?-]*$/u;
 
 /**
  * What programs write before a table: the type that PowerShell puts there, the delimiter for Excel, or a comment. In
@@ -84,9 +84,9 @@ export class Table {
     for (const [at, column] of columns.entries()) {
       const cell = isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
       const value = this.#cells.read(cell, column, delimiter === ';');
-      // Before all names, a column without one has the numbers of the rows.
+      // A first column without a name has the numbers of the rows, if it has numbers.
       if (column !== '') members.push([column, value]);
-      else if (at > 0 && cell !== '') members.push([`column ${at + 1}`, value]);
+      else if (at > 0 ? cell !== '' : /\D/.test(cell)) members.push([`column ${at + 1}`, value]);
     }
     return { object: Object.fromEntries(members), line };
   }

@@ -1,11 +1,11 @@
-import { linesOf, readLines } from '../bytes/lines.ts';
-import { objectIn } from '../records/log/json-in-text.ts';
-import { LogRecords, listedIn } from '../records/log/log-records.ts';
-import { isTimeText } from '../values/time-units.ts';
-import { spellField } from './fields.ts';
-import { findDate, unitInName } from './moment.ts';
-import { isObject } from './reading.ts';
-import * as vocabulary from './vocabulary.ts';
+import { linesOf, readLines } from '../../../checker/formats/bytes/lines.ts';
+import { spellField } from '../../../checker/formats/reading/fields.ts';
+import { findDate, unitInName } from '../../../checker/formats/reading/moment.ts';
+import { isObject } from '../../../checker/formats/reading/reading.ts';
+import * as vocabulary from '../../../checker/formats/reading/vocabulary.ts';
+import { objectIn } from '../../../checker/formats/records/log/json-in-text.ts';
+import { LogRecords, listedIn } from '../../../checker/formats/records/log/log-records.ts';
+import { isTimeText } from '../../../checker/formats/values/time-units.ts';
 
 const { ALL_OPERATIONS, classifyWord, findErrorWord, isNoError, registerOperation } = vocabulary;
 
