@@ -151,3 +151,22 @@ test('a cas that took effect but was answered with a mismatch is named, not a la
     /^process 1's cas\(1→2\) on x was answered with a mismatch/,
   );
 });
+
+test('after a window has shown a violation, the answers before it are searched too', () => {
+  const style = { ...FEW_VALUES.style, unique: true, removes: true };
+  const plan = { ...FEW_VALUES, model: 'kv', clients: 3, crashes: 0, wrongAnswers: 3, style };
+  let windows = 0;
+  for (let seed = 1; seed <= 20; seed++) {
+    const history = randomRun(plan, new Chance(seed));
+    const { engine, counterexample } = check(history, 'kv');
+    if (engine !== 'window' || counterexample === null) continue;
+    windows += 1;
+    expect(counterexample.earliest, `seed ${seed}`).toBe(true);
+    const { process } = history[counterexample.violatingOperation] as HistoryEvent;
+    const answer = history.findIndex(
+      (event, at) => at > counterexample.violatingOperation && event.process === process,
+    );
+    expect(check(history.slice(0, answer), 'kv').verdict, `seed ${seed}`).not.toBe('violation');
+  }
+  expect(windows).toBeGreaterThan(3);
+});

@@ -37,11 +37,12 @@ export function counterexampleOf(
   refuting: Search,
   limits: Limits,
 ): Counterexample {
-  const { subject, refuted } = partition;
+  const { subject } = partition;
   const { engines } = partition.context;
-  const model = keepingAnswers(refuted?.model ?? partition.context.model);
+  const own = keepingAnswers(partition.context.model);
   const memoryLimitBytes = Math.min(MAX_MEMORY_BYTES, limits.memoryLimitBytes);
   const isSearched = partition.decided === null;
+  let model = own;
   // Not by spreading, which is slow for many small histories.
   const contextFor = (share: number, cache?: StepCache): RefuteContext => {
     const goOn = () => limits.goOn(share);
@@ -51,19 +52,22 @@ export function counterexampleOf(
   const hasTime = limits.goOn(1);
   const budget = new StepBudget(partition.rows.length, limits.hasTime);
   const found = refutationOf(partition, refuting, contextFor(1), budget);
+  // A window counts only if no earlier violation was found.
+  const refuted = found.search === refuting ? partition.refuted : null;
+  if (refuted !== null) model = keepingAnswers(refuted.model);
   const { decided, operations: among, search } = found;
   const cache = new StepCache(model, among, memoryLimitBytes);
   const context = contextFor(1, cache);
   // What was simplified says less about the first violation than what was recorded.
   const recorded =
     refuted?.isSimplified === true ? recordedUntil(partition, refuted.culprits) : null;
-  const own = recorded === null ? model : keepingAnswers(partition.context.model);
+  const ofFirst = recorded === null ? model : own;
   const first =
     recorded === null
       ? firstViolationOf(search, among, context, budget)
       : findFirstViolation(recorded, null, { ...context, model: own }, budget);
   const isWhole = decided === null && refuted === null;
-  expectOrder(first, isWhole ? partition.rows : (recorded ?? among), own);
+  expectOrder(first, isWhole ? partition.rows : (recorded ?? among), ofFirst);
   const early = contextFor(MINIMIZING_SHARE, cache);
   const fewest =
     refuted === null
@@ -71,16 +75,11 @@ export function counterexampleOf(
       : { operations: among, minimal: refuted.minimal };
   const confirmed = confirm(among, fewest, decided?.engine ?? 'search', context);
   const culprits = refuted === null ? confirmed : { ...confirmed, operations: refuted.culprits };
-  // A window may lie behind answers that the search had not reached.
-  const isBehind =
-    refuted !== null &&
-    recorded === null &&
-    first.violatingOperation.returnAt > partition.orderedUntil;
-  const earliest = first.latestAt === undefined && found.mayBeLate !== true && !isBehind;
+  const earliest = first.latestAt === undefined && found.mayBeLate !== true;
   const explain = () => {
     const reason = explainCulprits(partition, decided, culprits, first, {
       ...context,
-      model: own,
+      model: ofFirst,
       hasTime,
     });
     return earliest || reason.includes(STOPPED_EARLY)

@@ -38,14 +38,17 @@ export function refutationOf(
   if (engineCulprits === null) {
     const operations =
       refuted?.operations ?? historyUntil(subject.operations, search.refutedAt, context.model);
-    return { decided: null, operations, search };
+    const found = { decided: null, operations, search };
+    // A window may lie behind answers that the search had not reached.
+    const isBehind = refuted?.isSimplified !== true && search.refutedAt > partition.orderedUntil;
+    return refuted !== null && isBehind ? findEarliest(partition, found, context, budget) : found;
   }
   const operations = restrictCulprits(engineCulprits, decided, context.model);
   return findEarliest(partition, { decided, operations, search }, context, budget);
 }
 
 /**
- * An engine finds some violation, not always the first one. So this looks for the shortest beginning of the history that
+ * An engine or a window finds some violation, not always the first one. So this looks for the shortest beginning of the history that
  * has one. Often the engine was right, so that is tried first. Then it goes on from the front, where tries are cheap.
  */
 function findEarliest(
