@@ -147,10 +147,15 @@ function isLikeTime(rows: readonly Row[]): boolean {
 /** An answer comes with the completion of a read, and either only there or with a value that was written. */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
-  const isOnlyInReads = writes.every(({ atEnd }) => atEnd === '');
+  const others = rows.filter(({ call }) => !READS.includes(call.f));
+  const isOnlyInReads = others.length > 0 && others.every(({ atEnd }) => atEnd === '');
   return rows.some(({ call, atCall, atEnd, isWhole }) => {
     const isNew = atEnd !== '' && (isWhole || atCall === '');
-    return READS.includes(call.f) && isNew && (isOnlyInReads || written.has(atEnd));
+    return (
+      READS.includes(call.f) &&
+      isNew &&
+      (isOnlyInReads || written.has(atEnd) || (!isWhole && others.length === 0))
+    );
   });
 }
 

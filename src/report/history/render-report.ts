@@ -91,6 +91,8 @@ export function renderReport(
           anomalyFigure(first?.anomaly, operations),
           levels.length > 0 && facts(levels),
           check.consistency === undefined && advice(adviceOn(operations, violation, areEvents)),
+          // The verdict rests on these, so they are beside it.
+          remarks.map((remark) => h('p', { class: 'note' }, remark)),
           again !== undefined && command('Check it again', again),
         ]),
         violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),
@@ -107,7 +109,6 @@ export function renderReport(
             ],
             ['Took', durationOfMs(check.durationMs)],
           ]),
-          remarks.map((remark) => h('p', { class: 'note' }, remark)),
         ),
       ]),
     ],
