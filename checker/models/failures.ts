@@ -33,7 +33,7 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   // In HTTP.
   ['404', 'not found'],
   ['mismatch', 'other value'],
-  // In HTTP, and as S3, DynamoDB, Azure and Maelstrom call it.
+  // In HTTP, and as S3, DynamoDB and Azure call it.
   ['412', 'other value'],
   ['precondition-failed', 'other value'],
   ['conditional-check-failed', 'other value'],
@@ -70,7 +70,15 @@ const BY_LETTERS = new Map([...FINDINGS].map(([text, finding]) => [lettersOf(tex
 export function findingOf(operation: Operation): Finding | null {
   const { outcome, output, error } = operation;
   if (outcome === 'ok') return output === false || output === 0 ? findingInAnswer(operation) : null;
-  return outcome !== 'fail' || error === undefined ? null : findingIn(error);
+  return outcome !== 'fail' || error === undefined ? null : findingInFailure(error);
+}
+
+/**
+ * What the error of a `fail` says about the object. Maelstrom ignores a `precondition-failed`, so a node that passes its
+ * tests may send one without having compared anything.
+ */
+export function findingInFailure(error: string): Finding | null {
+  return headOfError(error) === 'precondition-failed' ? null : findingIn(error);
 }
 
 function findingInAnswer({ f, input, output }: Operation): Finding | null {

@@ -4,7 +4,7 @@ import { isList, sameJson } from '../../../checker/history/json.ts';
 import type { Paired } from '../../../checker/history/pairing.ts';
 import { areSteps, kindOf, READ } from '../../../checker/history/steps.ts';
 import type { Json } from '../../../checker/index.ts';
-import { findingIn } from '../../../checker/models/failures.ts';
+import { findingInFailure } from '../../../checker/models/failures.ts';
 import type { ModelOptions } from './model-for.ts';
 
 /** What a `valid` rests on. A history in which no answer depends on an earlier operation passes with any store. */
@@ -109,7 +109,7 @@ export function findEvidence(
 
 /** Whether the error of a failed operation says something about the object. */
 export function isAnswer(error: string | undefined): boolean {
-  return error !== undefined && (findingIn(error) ?? 'maybe') !== 'maybe';
+  return error !== undefined && (findingInFailure(error) ?? 'maybe') !== 'maybe';
 }
 
 function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {

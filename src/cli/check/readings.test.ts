@@ -415,3 +415,11 @@ test.each<[string, string, string]>([
     output: expect.stringContaining(fields),
   });
 });
+
+test("a cas that failed with Maelstrom's error is ignored until it is named, and a pass says so", async () => {
+  const failed = { type: 'fail', error: 'precondition-failed' };
+  const text = jsonl([...pair(0, 'write', 1), ...pair(0, 'cas', [1, 2], {}, failed)]);
+  expect((await checkText(text)).output).toMatch(/^valid.*ignored: precondition-failed \(1\)/s);
+  const named = await checkText(text, { fields: 'mismatch=precondition-failed' });
+  expect(named.verdict).toBe('violation');
+});
