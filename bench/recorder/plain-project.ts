@@ -23,14 +23,16 @@ export async function startPlain(
   const runId = `bench-${process.pid}-plain`;
   const project = `splitbrain-${runId}`;
   const labels = runLabels({ runId, harness: thisProcess(), runFolder: folder });
-  const { services } = parse(readFileSync(composeFile, 'utf8'), { merge: true });
+  const text = readFileSync(composeFile, 'utf8');
+  const { services, volumes: named = {} } = parse(text, { merge: true });
   for (const node of nodes) {
     const added = { container_name: `${project}-${node}`, labels, ports: [`127.0.0.1::${port}`] };
     Object.assign(services[node], added);
   }
   const file = join(folder, 'plain.json');
   const networks = { default: { labels } };
-  writeFileSync(file, JSON.stringify({ version: '2.4', services, networks }));
+  const volumes = Object.fromEntries(Object.keys(named).map((name) => [name, { labels }]));
+  writeFileSync(file, JSON.stringify({ version: '2.4', services, networks, volumes }));
   const stop = () => cleanRun(runId);
   try {
     await compose(await findCompose(), project, file, ['up', '--detach']);
