@@ -69,7 +69,7 @@ export const BUGS: readonly KnownBug[] = [
     optionsOf: releaseOf(POSTGRES),
     scenario: `${POSTGRES}/track-record/contention.yaml`,
     brokenRelease: '12.3',
-    fixedRelease: '15.18',
+    fixedRelease: '15',
     seeds: 5,
   },
   {
