@@ -65,6 +65,8 @@ async function searchOnce(
   const verdict = await runCommand(copy, ['run', ...options]);
   const { sentence, report } = verdict;
   process.stdout.write(`${basename(results)}, seed ${seed}: ${sentence}\n     ${report}\n`);
+  // It has searched for nothing, so its time must not count.
+  if (verdict.verdict === 'error') throw new Error(`Nothing is published: ${sentence}`);
   const isFound = verdict.verdict === 'violation';
   return {
     found: isFound ? { evidence: evidenceIn(verdict), sentence } : null,
