@@ -2,11 +2,12 @@
  * The import tree of the layout table in ARCHITECTURE.md, type-only imports included.
  * `npm run boundaries` fails on an arrow that is not in it.
  */
-const contract = 'src/systems/system.ts';
+const contract = 'src/contract';
 const folders = {
   'src/base': [],
   checker: [],
   workloads: ['src/base', 'checker'],
+  [contract]: ['src/base', 'checker', 'workloads'],
   'src/explain': ['src/base', 'checker'],
   bench: ['checker', 'workloads', 'src'],
   'src/raft': [],
@@ -18,6 +19,7 @@ const folders = {
   'src/nemesis': ['src/base', contract],
   'src/systems': [
     'src/base',
+    contract,
     'src/raft',
     'src/kv',
     'src/node',
@@ -29,6 +31,7 @@ const folders = {
   ],
   'src/run': [
     'src/base',
+    contract,
     'src/explain',
     'src/containers',
     'src/systems',

@@ -5,6 +5,7 @@
  */
 
 export { HarnessError, UsageError } from './base/errors.ts';
+export type { Cluster, ClusterConfig, Link, NodeId, System } from './contract/system.ts';
 export type { FaultRecord } from './nemesis/fault-record.ts';
 export type { Fault, FaultKind } from './nemesis/faults/list.ts';
 export type { Scenario } from './nemesis/scenario/scenario.ts';
@@ -18,4 +19,3 @@ export { simulate } from './run/simulate/simulate.ts';
 export { SimulatorPool } from './run/simulate/simulator-pool.ts';
 export type { SimulationOptions, SimulationSummary } from './run/simulate/summary.ts';
 export { SimCluster } from './systems/raft-kv/sim/sim-cluster.ts';
-export type { Cluster, ClusterConfig, Link, NodeId, System } from './systems/system.ts';

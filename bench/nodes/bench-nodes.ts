@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
 import { loadProgram } from '../../src/systems/maelstrom/index.ts';
-import type { Cluster, System } from '../../src/systems/system.ts';
 import { NOT_RUN, Publisher } from '../page.ts';
 import { measureSeed } from '../sim/measure-seed.ts';
 import { type MaelstromResult, runMaelstrom } from './maelstrom.ts';

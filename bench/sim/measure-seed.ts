@@ -1,7 +1,7 @@
+import type { System } from '../../src/contract/system.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
 import { SimNetwork } from '../../src/simulator/network.ts';
-import type { System } from '../../src/systems/system.ts';
 
 /** What one run took. All parts are in seconds of CPU time. */
 export interface Measured {

@@ -1,8 +1,8 @@
 import type { CommandModule } from 'yargs';
 import { UsageError } from '../base/errors.ts';
+import type { Cluster, Settings } from '../contract/system.ts';
 import { checkSystem } from '../systems/load-system.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
-import type { Cluster, Settings } from '../systems/system.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { stopOnSignal } from './process/interrupt.ts';
 import { assignedSettings, TARGET_OPTIONS, type TargetArguments } from './run/target.ts';

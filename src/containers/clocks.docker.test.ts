@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { NodeId } from '../systems/system.ts';
+import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress } from './client-factory.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { baseImage } from './docker/images.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../base/errors.ts';
-import type { ClockProfile, NodeId, Skew } from '../systems/system.ts';
+import type { ClockProfile, NodeId, Skew } from '../contract/system.ts';
 import type { Holders } from './network/holders.ts';
 
 /**

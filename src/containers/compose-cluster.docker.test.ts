@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
-import type { ClusterConfig, Link, NodeId, Observation } from '../systems/system.ts';
+import type { ClusterConfig, Link, NodeId, Observation } from '../contract/system.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { type ComposeTool, compose, findCompose } from './docker/compose-tool.ts';
 import { docker } from './docker/docker-cli.ts';

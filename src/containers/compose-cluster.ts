@@ -13,7 +13,7 @@ import type {
   Order,
   OrderReply,
   Skew,
-} from '../systems/system.ts';
+} from '../contract/system.ts';
 import type { ClientFactory } from './client-factory.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { RealClock } from './docker/clock.ts';

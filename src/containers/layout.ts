@@ -1,4 +1,4 @@
-import type { ClientHost, ClusterConfig, NodeId } from '../systems/system.ts';
+import type { ClientHost, ClusterConfig, NodeId } from '../contract/system.ts';
 import type { ComposeProject, NodeTrace } from './compose-project.ts';
 import { controlProxyName, type Layout, planLayout, proxyName } from './docker/layout.ts';
 

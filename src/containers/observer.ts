@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { LeaderTerms } from '../base/leader-terms.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
-import type { NodeId, NodeStatus, Observation } from '../systems/system.ts';
+import type { NodeId, NodeStatus, Observation } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from './client-factory.ts';
 import type { Clocks, NodeClocks } from './clocks.ts';
 import type { Holders } from './network/holders.ts';

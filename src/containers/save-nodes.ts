@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import type { NodeId } from '../systems/system.ts';
+import type { NodeId } from '../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, tryDocker } from './docker/docker-cli.ts';
 import { networkService, RUN_LABEL } from './docker/layout.ts';

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
-import type { NodeId } from '../systems/system.ts';
+import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress } from './client-factory.ts';
 import { Clocks } from './clocks.ts';
 import type { Disks } from './disks.ts';

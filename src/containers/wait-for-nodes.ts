@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, UsageError } from '../base/errors.ts';
-import type { NodeId } from '../systems/system.ts';
+import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory } from './client-factory.ts';
 import type { Containers } from './docker/containers.ts';
 import type { PortWatch } from './network/port-watch.ts';

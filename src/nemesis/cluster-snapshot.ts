@@ -1,4 +1,4 @@
-import type { Cluster, NodeId, NodeStatus, Observation } from '../systems/system.ts';
+import type { Cluster, NodeId, NodeStatus, Observation } from '../contract/system.ts';
 
 /** All nodes, observed at about the same time. */
 export class Snapshot {

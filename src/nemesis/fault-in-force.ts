@@ -1,5 +1,5 @@
 import { messageOf } from '../base/errors.ts';
-import type { Link, NodeId } from '../systems/system.ts';
+import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
 import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
 import type { FaultRecord } from './fault-record.ts';

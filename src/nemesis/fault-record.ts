@@ -1,4 +1,4 @@
-import type { NodeId } from '../systems/system.ts';
+import type { NodeId } from '../contract/system.ts';
 import type { FaultKind } from './faults/list.ts';
 
 export type { Fault, FaultKind } from './faults/list.ts';

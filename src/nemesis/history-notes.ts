@@ -1,4 +1,4 @@
-import type { Link, NodeId } from '../systems/system.ts';
+import type { Link, NodeId } from '../contract/system.ts';
 import type { Fault, FaultKind } from './fault-record.ts';
 import type { Plan } from './plan.ts';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
+import type { System } from '../contract/system.ts';
 import { OPTIONAL_MESSAGES } from '../systems/compose/definition.ts';
 import { offerOf } from '../systems/compose/index.ts';
 import { bundledSystem } from '../systems/index.ts';
 import { offerOf as programOfferOf } from '../systems/maelstrom/program-system.ts';
-import type { System } from '../systems/system.ts';
 import { possibleFaults } from './needs.ts';
 
 const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: true, hasDisk: true };

@@ -1,5 +1,5 @@
 import { PLACES } from '../base/place.ts';
-import type { Ability } from '../systems/system.ts';
+import type { Ability } from '../contract/system.ts';
 import { type Body, FAULT_TYPES, type FaultKind, typeOf } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import type { Offer } from './offer.ts';

@@ -1,4 +1,4 @@
-import type { Cluster } from '../systems/system.ts';
+import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
 import type { FaultRecord } from './fault-record.ts';
 import type { NemesisNote } from './history-notes.ts';

@@ -1,4 +1,4 @@
-import type { Cluster, NodeId } from '../systems/system.ts';
+import type { Cluster, NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import type { Fault } from './fault-record.ts';
 import type { Plan } from './plan.ts';

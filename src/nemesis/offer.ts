@@ -1,4 +1,4 @@
-import type { System } from '../systems/system.ts';
+import type { System } from '../contract/system.ts';
 
 /** The properties of a system that decide which faults it supports. */
 export type Offer = Pick<

@@ -1,4 +1,4 @@
-import type { Link, NodeId } from '../systems/system.ts';
+import type { Link, NodeId } from '../contract/system.ts';
 import type { Snapshot } from './cluster-snapshot.ts';
 
 /** What was observed before, during and after one fault. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeStatus } from '../systems/system.ts';
+import type { NodeStatus } from '../contract/system.ts';
 import type { Fault } from './faults/list.ts';
 import { runFaults } from './testing/run-faults.ts';
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../systems/system.ts';
+import type { Clock } from '../contract/system.ts';
 
 /** Asks the nemesis to end early. */
 export interface StopSignal {

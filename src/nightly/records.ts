@@ -1,9 +1,9 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { RecoveryProblem } from '../base/recovery-problem.ts';
+import type { PlaceName } from '../contract/system.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import type { Verdict } from '../run/records/results.ts';
-import type { PlaceName } from '../systems/system.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**

@@ -1,11 +1,11 @@
 import { workloadByName } from '../../workloads/index.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
+import type { Cluster, ClusterConfig } from '../contract/system.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
-import type { Cluster, ClusterConfig } from '../systems/system.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import type { RunConfig } from './plan/config.ts';
 import { type Progress, Stages } from './stages.ts';

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../base/errors.ts';
+import type { System } from '../contract/system.ts';
 import { faultKinds } from '../nemesis/kinds.ts';
 import { bundledSystem } from '../systems/index.ts';
-import type { System } from '../systems/system.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
 
 const run = runInFolder();

@@ -1,12 +1,12 @@
 import { workloadByName } from '../../workloads/index.ts';
 import { withNodeNames } from '../base/network.ts';
 import { Random } from '../base/random.ts';
+import type { Cluster } from '../contract/system.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
 import { runNemesis } from '../nemesis/nemesis.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
-import type { Cluster } from '../systems/system.ts';
 import { Client, type ClientContext } from './clients/client.ts';
 import { doFinalOperations } from './clients/final-operations.ts';
 import type { Recorder } from './clients/recorder.ts';

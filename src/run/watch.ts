@@ -1,5 +1,5 @@
+import type { Cluster, NodeId, Observation } from '../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
-import type { Cluster, NodeId, Observation } from '../systems/system.ts';
 import type { RunObservation } from './records/records.ts';
 import type { LeaderRecord } from './records/results.ts';
 

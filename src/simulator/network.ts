@@ -1,7 +1,7 @@
 import type { Scheduler, Timer } from '../base/clock.ts';
 import type { Endpoint, Link } from '../base/network.ts';
 import { hashOf, type Random } from '../base/random.ts';
-import type { Loss } from '../systems/system.ts';
+import type { Loss } from '../contract/system.ts';
 
 /** How long a message takes in one direction: most of them, and the few that are late. */
 const DELAY_US = { from: 200, to: 1_500 };

@@ -1,5 +1,5 @@
 import type { Link } from '../base/network.ts';
-import type { Loss } from '../systems/system.ts';
+import type { Loss } from '../contract/system.ts';
 import type { SimNetwork } from './network.ts';
 
 /** The faults of links, for every cluster whose messages pass through a `SimNetwork`. */

@@ -1,5 +1,5 @@
+import type { Evidence, System } from '../contract/system.ts';
 import { raftKv } from './raft-kv/raft-kv.ts';
-import type { Evidence, System } from './system.ts';
 
 export { loadSystem } from './load-system.ts';
 

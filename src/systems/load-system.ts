@@ -1,7 +1,7 @@
 import { YamlFile } from '../base/yaml/yaml-file.ts';
+import type { Cluster, Settings, System } from '../contract/system.ts';
 import type { ClientFinding } from './compose/index.ts';
 import { definitionFile } from './definition-file.ts';
-import type { Cluster, Settings, System } from './system.ts';
 
 /**
  * The store that a `splitbrain.yaml` describes: a compose project, or a program that runs as a node.

@@ -1,6 +1,7 @@
 import { forFile } from '../../base/command-line.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { System } from '../../contract/system.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import type { Job } from '../../nightly/records.ts';
@@ -8,7 +9,6 @@ import type { StoreIdentity } from '../../nightly/store-identity.ts';
 import { definitionFile } from '../../systems/definition-file.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { loadSystem } from '../../systems/load-system.ts';
-import type { System } from '../../systems/system.ts';
 import { commandOf } from '../options.ts';
 import type { StoreArguments } from '../run/store-options.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Cluster } from '../../systems/system.ts';
+import type { Cluster } from '../../contract/system.ts';
 import { stopOnSignal } from './interrupt.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -1,6 +1,6 @@
 import { forReader } from '../../base/command-line.ts';
+import type { Cluster } from '../../contract/system.ts';
 import { Stop } from '../../run/stop.ts';
-import type { Cluster } from '../../systems/system.ts';
 import { tell } from '../terminal/print.ts';
 import { EXIT_CODES } from './exit-codes.ts';
 import { setLastAction } from './last-resort.ts';

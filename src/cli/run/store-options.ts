@@ -1,8 +1,8 @@
 import type { Options } from 'yargs';
 import { parseDurationMs } from '../../base/duration.ts';
+import type { Settings } from '../../contract/system.ts';
 import { MISTAKE_NAMES, MISTAKES, type MistakeName } from '../../systems/raft-kv/mistakes.ts';
 import { READ_MODES, type ReadMode } from '../../systems/raft-kv/settings.ts';
-import type { Settings } from '../../systems/system.ts';
 
 /** The options of the bundled store, as yargs returns them. Undefined if the user did not name them. */
 export interface StoreArguments {

@@ -2,9 +2,9 @@ import type { Options } from 'yargs';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import type { Settings, System } from '../../systems/system.ts';
 import { STORE_OPTIONS, type StoreArguments, storeSettings } from './store-options.ts';
 
 /** The options that choose what is tested, as yargs returns them. */

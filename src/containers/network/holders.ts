@@ -1,5 +1,5 @@
 import { HarnessError } from '../../base/errors.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { networkContainer } from '../docker/layout.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { HolderShell } from './holder-shell.ts';

@@ -1,6 +1,6 @@
 import { HarnessError } from '../../base/errors.ts';
 import { hashOf } from '../../base/random.ts';
-import type { Link, NodeId } from '../../systems/system.ts';
+import type { Link, NodeId } from '../../contract/system.ts';
 import { proxyName } from '../docker/layout.ts';
 import { type Stream, streamKey, streamsOf } from '../docker/toxiproxy/streams.ts';
 import type { LinkFault, Toxics } from '../docker/toxiproxy/toxics.ts';

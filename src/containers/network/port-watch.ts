@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Holders } from './holders.ts';
 import type { Links } from './links.ts';
 import type { ListeningPorts } from './listening-ports.ts';

@@ -1,5 +1,5 @@
 import { hashOf } from '../../base/random.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Route } from '../layout.ts';
 
 /**

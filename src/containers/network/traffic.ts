@@ -1,4 +1,4 @@
-import type { TrafficCounters } from '../../systems/system.ts';
+import type { TrafficCounters } from '../../contract/system.ts';
 import { TABLE } from './rules.ts';
 
 /** The counters of a node's rules, since they were created. */

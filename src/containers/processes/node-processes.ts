@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../base/errors.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { ContainerState, Containers } from '../docker/containers.ts';
 import { nodeContainer } from '../docker/layout.ts';
 import type { ClusterLayout } from '../layout.ts';

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { describeStartMoment, mentionsFullDisk, RestartError } from '../../base/failed-restart.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { exitError, isKilledByMachine } from './exit-error.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 

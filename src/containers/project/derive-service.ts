@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from '../clocks.ts';
 import { networkContainer, networkService, nodeContainer } from '../docker/layout.ts';
 import type { ClusterLayout } from '../layout.ts';

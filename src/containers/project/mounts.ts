@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { NodeVolume } from '../disks.ts';
 import type { ComposeFile } from './check-services.ts';
 import type { Mount, Project } from './read-project.ts';

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { thisProcess } from '../../base/process-identity.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import type { Settings } from '../../systems/system.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
 import { Disks } from '../disks.ts';
 import { type ComposeTool, compose, findCompose } from '../docker/compose-tool.ts';

@@ -1,4 +1,4 @@
-import type { Cluster, NodeId } from '../../systems/system.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 
 /**
  * The ambushes of several faults. A cluster knows only one, so a common one is laid again whenever a fault begins

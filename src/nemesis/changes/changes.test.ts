@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import type { Link } from '../../systems/system.ts';
+import type { Link } from '../../contract/system.ts';
 import { streamName, streamsOf } from '../targets/links.ts';
 import { FlawedCluster } from '../testing/flawed-cluster.ts';
 import { Changes } from './changes.ts';

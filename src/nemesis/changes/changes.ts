@@ -1,4 +1,4 @@
-import type { Cluster, NodeId, Skew } from '../../systems/system.ts';
+import type { Cluster, NodeId, Skew } from '../../contract/system.ts';
 import { Ambushes } from './ambushes.ts';
 import { DiskChanges } from './disk-changes.ts';
 import { LinkChanges } from './link-changes.ts';

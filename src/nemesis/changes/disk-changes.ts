@@ -1,4 +1,4 @@
-import type { Cluster, DiskProblem, NodeId } from '../../systems/system.ts';
+import type { Cluster, DiskProblem, NodeId } from '../../contract/system.ts';
 import { Overlaps } from './overlaps.ts';
 
 /** What faults do to disks. Several faults can affect the same disk in different ways. */

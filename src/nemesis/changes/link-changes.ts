@@ -1,4 +1,4 @@
-import type { Cluster, Link, Loss } from '../../systems/system.ts';
+import type { Cluster, Link, Loss } from '../../contract/system.ts';
 import { type Stream, streamName, streamsOf } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 

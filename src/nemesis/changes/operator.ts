@@ -1,5 +1,5 @@
 import { plural } from '../../base/plural.ts';
-import type { Cluster, NodeId, Order, OrderReply } from '../../systems/system.ts';
+import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { Timed } from '../faults/timed.ts';
 import type { StopSignal } from '../wait.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Members } from '../../systems/system.ts';
+import type { Members } from '../../contract/system.ts';
 import { FlawedCluster, type Flaws } from '../testing/flawed-cluster.ts';
 import { Operator } from './operator.ts';
 import { maxRemoved, nextChange, Roster, restoreMembers } from './roster.ts';

@@ -1,4 +1,4 @@
-import type { Cluster, Members, NodeId, NodeStatus, Order } from '../../systems/system.ts';
+import type { Cluster, Members, NodeId, NodeStatus, Order } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { type Attempt, type Deadline, type Goal, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';

@@ -1,5 +1,5 @@
 import type { Random } from '../../base/random.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { type Fault, typeOf } from '../faults/list.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 

@@ -1,5 +1,5 @@
 import type { Random } from '../../base/random.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { maxRemoved } from '../changes/roster.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
 import { FAULT_TYPES, type FaultKind, typeOf } from '../faults/list.ts';

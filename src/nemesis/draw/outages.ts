@@ -1,5 +1,5 @@
 import type { Random } from '../../base/random.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
 import { type Body, typeOf } from '../faults/list.ts';
 import { targetOf } from '../targets/fault-aim.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { FaultType } from './fault-type.ts';

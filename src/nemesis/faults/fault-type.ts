@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Random } from '../../base/random.ts';
-import type { Ability, Endpoint, Evidence, NodeId } from '../../systems/system.ts';
+import type { Ability, Endpoint, Evidence, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { durationMsOf } from '../../base/duration.ts';
-import type { Endpoint, Link, NodeId } from '../../systems/system.ts';
+import type { Endpoint, Link, NodeId } from '../../contract/system.ts';
 import { isNode } from '../targets/links.ts';
 import { TARGET_NAMES, type Target } from '../targets/target.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Random } from '../../base/random.ts';
-import type { Members, NodeId } from '../../systems/system.ts';
+import type { Members, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import { type Attempt, patienceMsFor } from '../changes/operator.ts';
 import { evidenceOf, isMember, maxRemoved, stableConfiguration } from '../changes/roster.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Effect, Plan } from '../plan.ts';

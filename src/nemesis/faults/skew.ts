@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Random } from '../../base/random.ts';
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { windows } from '../cluster-snapshot.ts';
 import type { Effect, FaultSnapshots } from '../plan.ts';
 import { endpointName } from '../targets/links.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Cluster, NodeId, NodeStatus } from '../../systems/system.ts';
+import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import { type Attempt, type Goal, Operator, patienceMsFor } from '../changes/operator.ts';
 import { Snapshot, successorIn } from '../cluster-snapshot.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { type Body, typeOf } from '../faults/list.ts';
 import { mayHit } from '../targets/clock-profiles.ts';
 import { targetOf } from '../targets/fault-aim.ts';

@@ -1,6 +1,6 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { Endpoint, NodeId } from '../../systems/system.ts';
+import type { Endpoint, NodeId } from '../../contract/system.ts';
 import { type Body, typeOf } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import type { Offer } from '../offer.ts';

@@ -1,4 +1,4 @@
-import type { Evidence, NodeId, NodeStatus } from '../../systems/system.ts';
+import type { Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 

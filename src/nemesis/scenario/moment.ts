@@ -1,4 +1,4 @@
-import type { Cluster, NodeId } from '../../systems/system.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 import { type ConditionName, conditionOf } from './conditions.ts';

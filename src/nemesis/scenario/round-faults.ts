@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
 import type { FaultRecord } from '../fault-record.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';

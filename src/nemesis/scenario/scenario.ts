@@ -1,4 +1,4 @@
-import type { Settings } from '../../systems/system.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
 import type { Body, Fault } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';

@@ -1,5 +1,5 @@
 import { UsageError } from '../../base/errors.ts';
-import type { ClockProfile, NodeId } from '../../systems/system.ts';
+import type { ClockProfile, NodeId } from '../../contract/system.ts';
 import { faultActions, type Scenario } from '../scenario/scenario.ts';
 import { endpointName } from './links.ts';
 import type { Target } from './target.ts';

@@ -1,4 +1,4 @@
-import type { Endpoint, Link, NodeId } from '../../systems/system.ts';
+import type { Endpoint, Link, NodeId } from '../../contract/system.ts';
 
 /** The requests or the replies in one direction: the smallest thing that can be cut. */
 export interface Stream extends Link {

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from './links.ts';
 

@@ -1,6 +1,3 @@
-import type { Status } from '../../node/protocol.ts';
-import { SimCluster } from '../../systems/raft-kv/sim/sim-cluster.ts';
-import { TraceMemory } from '../../systems/raft-kv/sim/trace-memory.ts';
 import type {
   DiskProblem,
   Link,
@@ -9,7 +6,10 @@ import type {
   NodeStatus,
   Order,
   Skew,
-} from '../../systems/system.ts';
+} from '../../contract/system.ts';
+import type { Status } from '../../node/protocol.ts';
+import { SimCluster } from '../../systems/raft-kv/sim/sim-cluster.ts';
+import { TraceMemory } from '../../systems/raft-kv/sim/trace-memory.ts';
 import { streamName, streamsOf } from '../targets/links.ts';
 
 /** Ways in which the cluster does not do what it was told. */

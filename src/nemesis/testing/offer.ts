@@ -1,4 +1,4 @@
-import type { Ability, Evidence } from '../../systems/system.ts';
+import type { Ability, Evidence } from '../../contract/system.ts';
 import { FAULT_TYPES } from '../faults/list.ts';
 import type { Offer } from '../offer.ts';
 

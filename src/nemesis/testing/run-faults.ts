@@ -1,4 +1,4 @@
-import type { NodeId } from '../../systems/system.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import type { Fault } from '../faults/list.ts';
 import { latestRecords, type NemesisNote, runNemesis } from '../nemesis.ts';

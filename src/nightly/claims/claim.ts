@@ -1,6 +1,6 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import type { Settings } from '../../systems/system.ts';
 
 /** One line of `claims:` in a `splitbrain.yaml`: the store is linearizable with these settings. */
 export interface Claim {

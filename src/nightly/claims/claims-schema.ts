@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
 import type { UsageError } from '../../base/errors.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
-import type { Settings } from '../../systems/system.ts';
+import type { Settings } from '../../contract/system.ts';
 import { nameOnOneLine } from './claim.ts';
 
 /** What each key holds. It completes the sentence "expected …". */

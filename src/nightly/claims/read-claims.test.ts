@@ -4,8 +4,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
+import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import type { Settings } from '../../systems/system.ts';
 import { DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
 import { fitClaims, readClaims } from './read-claims.ts';
 

@@ -4,6 +4,7 @@ import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
@@ -11,7 +12,6 @@ import { isScenarioFile } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
-import type { System } from '../../systems/system.ts';
 import {
   type Claim,
   DEFAULT_CLAIM,

@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { type Step, TXN } from '../../../checker/history/steps.ts';
 import { Random } from '../../base/random.ts';
-import type { Session, System } from '../../systems/system.ts';
+import type { Session, System } from '../../contract/system.ts';
 
 /** How many reads in a hundred get an old answer. */
 const OLD_READS_PERCENT = 5;

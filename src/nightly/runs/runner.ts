@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
-import type { System } from '../../systems/system.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
 import type { Job, RunResult } from '../records.ts';

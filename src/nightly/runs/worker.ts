@@ -1,12 +1,12 @@
 import { setPriority } from 'node:os';
 import { forFile } from '../../base/command-line.ts';
+import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import { bundledSystem, loadSystem } from '../../systems/index.ts';
-import type { System } from '../../systems/system.ts';
 import type { RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { type FolderRequest, isWanted, resultOf, runInFolder } from './run-in-folder.ts';

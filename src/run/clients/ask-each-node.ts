@@ -1,7 +1,7 @@
 import type { Invocation } from '../../../workloads/index.ts';
 import { nodeName } from '../../base/network.ts';
+import type { Cluster } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { Cluster } from '../../systems/system.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
 

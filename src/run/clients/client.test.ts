@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { workloadByName } from '../../../workloads/index.ts';
 import { Random } from '../../base/random.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { FlawedCluster } from '../../nemesis/testing/flawed-cluster.ts';
-import type { Cluster, NodeId } from '../../systems/system.ts';
 import { Client } from './client.ts';
 import { Recorder } from './recorder.ts';
 import { Steering } from './steering.ts';

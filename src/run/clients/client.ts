@@ -8,8 +8,8 @@ import type {
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
-import type { Cluster, NodeId } from '../../systems/system.ts';
 import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
 

@@ -1,6 +1,6 @@
 import type { Generator, Guarantee, Workload } from '../../../workloads/index.ts';
+import type { Cluster } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
-import type { Cluster } from '../../systems/system.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
 import { askEachNode } from './ask-each-node.ts';

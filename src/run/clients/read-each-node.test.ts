@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Session } from '../../systems/system.ts';
+import type { Session } from '../../contract/system.ts';
 import { plainStore } from '../testing/plain-store.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';
 

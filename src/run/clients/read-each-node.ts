@@ -1,8 +1,8 @@
 import type { Invocation } from '../../../workloads/index.ts';
 import { plural } from '../../base/plural.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { Cluster, NodeId } from '../../systems/system.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';

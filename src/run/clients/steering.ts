@@ -1,7 +1,7 @@
 import type { Random } from '../../base/random.ts';
+import type { Clock, NodeId } from '../../contract/system.ts';
 import type { ClientOrders } from '../../nemesis/nemesis.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
-import type { Clock, NodeId } from '../../systems/system.ts';
 
 export interface SteeringOptions {
   readonly clock: Clock;

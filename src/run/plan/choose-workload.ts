@@ -3,7 +3,7 @@ import { workloadByName } from '../../../workloads/index.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import type { System } from '../../systems/system.ts';
+import type { System } from '../../contract/system.ts';
 import type { MergedOptions } from '../run-options.ts';
 import type { RunConfig } from './config.ts';
 

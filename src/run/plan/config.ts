@@ -1,5 +1,4 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
-import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type {
   Ability,
   Evidence,
@@ -8,7 +7,8 @@ import type {
   Settings,
   SettingsNotes,
   System,
-} from '../../systems/system.ts';
+} from '../../contract/system.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
 
 export type Drawn = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys' | 'faults';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Settings } from '../../contract/system.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
-import type { Settings } from '../../systems/system.ts';
 import { planRun, type RunOptions } from './plan.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);

@@ -1,11 +1,11 @@
 import type { Random } from '../../base/random.ts';
+import type { PlaceName } from '../../contract/system.ts';
 import { shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
 import type { Pace } from '../../nemesis/draw/timing.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { FAULT_TYPES } from '../../nemesis/faults/list.ts';
-import type { PlaceName } from '../../systems/system.ts';
 
 /** How hard clients use the store. */
 export interface Load {

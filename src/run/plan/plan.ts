@@ -1,6 +1,7 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
+import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import { drawScenario } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { kindsOf } from '../../nemesis/kinds.ts';
@@ -9,7 +10,6 @@ import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { clientHostOf, type Settings, type System } from '../../systems/system.ts';
 import { type MergedOptions, type RunOptions, withScenario } from '../run-options.ts';
 import { chooseWorkload } from './choose-workload.ts';
 import { type Drawn, type RunConfig, recordOf } from './config.ts';

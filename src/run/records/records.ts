@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
-import type { TraceCheck, TraceContext } from '../../systems/trace-check.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { NodeRoles } from '../verdict/service.ts';

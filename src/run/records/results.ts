@@ -1,8 +1,8 @@
 import type { Advice } from '../../base/advice.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
+import type { StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
-import type { StoryEvent, TraceCheck, TraceFinding } from '../../systems/trace-check.ts';
 import type { RunConfig } from '../plan/config.ts';
 
 /** Must be raised when older versions would misread a run folder. */

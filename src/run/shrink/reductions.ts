@@ -1,5 +1,5 @@
+import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
-import type { Settings } from '../../systems/system.ts';
 import { DURATION_MIN_MS, planPhases } from '../plan/phases.ts';
 
 /** A scenario that says everything about its run. */

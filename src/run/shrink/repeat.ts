@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
+import type { Cluster } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { Cluster } from '../../systems/system.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';

@@ -1,6 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
+import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { Settings, System } from '../../systems/system.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { failsLike } from '../verdict/evidence.ts';

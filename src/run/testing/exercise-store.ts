@@ -1,6 +1,6 @@
 import type { Json } from '../../../checker/history/event.ts';
 import type { Completion, Invocation, Session } from '../../../workloads/index.ts';
-import type { Clock, System } from '../../systems/system.ts';
+import type { Clock, System } from '../../contract/system.ts';
 import { plainStore } from './plain-store.ts';
 
 /** Nodes show an element only so long after it was added. */

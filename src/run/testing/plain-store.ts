@@ -1,5 +1,5 @@
+import type { Ability, Cluster, Evidence, NodeStatus, System } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import type { Ability, Cluster, Evidence, NodeStatus, System } from '../../systems/system.ts';
 
 /** The additional fields of a node's status for each kind of evidence. */
 const FIELDS: Readonly<Partial<Record<Evidence, readonly (keyof NodeStatus)[]>>> = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster, Members, NodeStatus } from '../../systems/system.ts';
+import type { Cluster, Members, NodeStatus } from '../../contract/system.ts';
 import { awaitConvergence } from './convergence.ts';
 
 type Look = readonly [number | undefined, string | undefined, Partial<Members>?];

@@ -1,6 +1,6 @@
 import { plural } from '../../base/plural.ts';
+import type { Cluster, NodeStatus } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
-import type { Cluster, NodeStatus } from '../../systems/system.ts';
 
 const POLL_NS = 100_000_000;
 

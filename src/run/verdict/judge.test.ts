@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import type { DiskFailure } from '../../systems/trace-check.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge, type RunFacts } from './judge.ts';
 

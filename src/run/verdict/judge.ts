@@ -1,10 +1,10 @@
 import { plural } from '../../base/plural.ts';
 import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
+import type { Evidence } from '../../contract/system.ts';
+import { type DiskFailure, findingName } from '../../contract/trace-check.ts';
 import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
-import type { Evidence } from '../../systems/system.ts';
-import { type DiskFailure, findingName } from '../../systems/trace-check.ts';
 import type {
   Ending,
   InvariantsRecord,

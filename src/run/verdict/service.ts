@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../base/plural.ts';
-import type { Observation } from '../../systems/system.ts';
+import type { Observation } from '../../contract/system.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 

@@ -5,7 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import { ComposeCluster } from '../../containers/compose-cluster.ts';
 import { findCompose } from '../../containers/docker/compose-tool.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
-import type { Ability, ClusterConfig, Evidence, Settings, System } from '../system.ts';
+import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
 import { loadClient, UserClientFactory } from './client/index.ts';
 import { waitForWrites } from './client/wait-for-writes.ts';
 import type { OptionalMessage, SystemDefinition } from './definition.ts';

@@ -3,7 +3,7 @@ import { findCompose } from '../../containers/docker/compose-tool.ts';
 import { docker } from '../../containers/docker/docker-cli.ts';
 import { ensurePulled } from '../../containers/docker/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
-import type { Settings } from '../system.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { SystemDefinition } from './definition.ts';
 
 const DIGITS = 12;

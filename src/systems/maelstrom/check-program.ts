@@ -4,9 +4,9 @@ import type { Completion, Invocation, Session } from '../../../workloads/workloa
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
 import { environmentOf } from '../../containers/project/environment.ts';
+import type { Cluster, Settings } from '../../contract/system.ts';
 import type { ClientFinding } from '../compose/index.ts';
 import { chooseSettings } from '../compose/settings.ts';
-import type { Cluster, Settings } from '../system.ts';
 import { usesKeys } from './operations.ts';
 import { preparePlace } from './places.ts';
 import { ProgramCluster } from './program-cluster.ts';

@@ -1,5 +1,5 @@
 import { checkCount } from '../../base/count.ts';
-import type { System } from '../system.ts';
+import type { System } from '../../contract/system.ts';
 import { ELECTION_TIMEOUT_MS, NODE_COUNT, NODE_COUNT_MAX, nameOf } from './program-definition.ts';
 import { programSystem } from './program-system.ts';
 import { readProgramDefinition } from './read-program-definition.ts';

@@ -1,5 +1,5 @@
 import type { Endpoint, NodeId } from '../../base/network.ts';
-import type { TrafficCounters } from '../system.ts';
+import type { TrafficCounters } from '../../contract/system.ts';
 
 type Carried = 'requests' | 'replies';
 

@@ -6,10 +6,6 @@ import { HarnessError, ProgramError } from '../../base/errors.ts';
 import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
 import { clientHostOf, type NodeId, nodeName } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
-import { Ambush } from '../../simulator/ambush.ts';
-import type { Machine, MachineEvents } from '../../simulator/machine.ts';
-import type { SimNetwork } from '../../simulator/network.ts';
-import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -18,7 +14,11 @@ import type {
   OrderReply,
   Session,
   SessionOptions,
-} from '../system.ts';
+} from '../../contract/system.ts';
+import { Ambush } from '../../simulator/ambush.ts';
+import type { Machine, MachineEvents } from '../../simulator/machine.ts';
+import type { SimNetwork } from '../../simulator/network.ts';
+import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import { BoundedFile } from './bounded-file.ts';
 import { NodeLog } from './node-log.ts';
 import { setupRequests, usesKeys } from './operations.ts';

@@ -1,6 +1,6 @@
 import { LeaderTerms } from '../../base/leader-terms.ts';
 import type { NodeId } from '../../base/network.ts';
-import type { NodeStatus, Observation } from '../system.ts';
+import type { NodeStatus, Observation } from '../../contract/system.ts';
 import type { MessageCounts } from './message-counts.ts';
 import type { ProgramNode } from './program-node.ts';
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import { Random } from '../../base/random.ts';
+import type { Cluster, Session, System } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
-import type { Cluster, Session, System } from '../system.ts';
 import { programSystem } from './program-system.ts';
 
 const folder = join(packageFolder(), 'src/systems/maelstrom/testing');

@@ -1,8 +1,8 @@
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { environmentOf } from '../../containers/project/environment.ts';
+import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { chooseSettings } from '../compose/settings.ts';
-import type { Ability, ClusterConfig, Evidence, System } from '../system.ts';
 import { findOffer, type ProgramOffer } from './find-offer.ts';
 import { usesKeys } from './operations.ts';
 import { type MakePlace, preparePlace } from './places.ts';

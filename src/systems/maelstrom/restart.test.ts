@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
+import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { junitOf } from '../../run/records/junit.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { bundledSystem } from '../index.ts';
-import type { System } from '../system.ts';
 import { ProgramCluster } from './program-cluster.ts';
 
 /** What a program does when it is told to start for the second time, or later. */

@@ -1,5 +1,5 @@
 import type { Random } from '../../base/random.ts';
-import type { Settings } from '../system.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { InternalSettings, ReadMode, SimSettings, StoreSettings } from './settings.ts';
 
 const READS: readonly ReadMode[] = ['index', 'index', 'lease', 'lease', 'log'];

@@ -1,4 +1,4 @@
-import type { SettingsNotes } from '../system.ts';
+import type { SettingsNotes } from '../../contract/system.ts';
 import { MISTAKES } from './mistakes.ts';
 import type { ReadMode, StoreSettings } from './settings.ts';
 

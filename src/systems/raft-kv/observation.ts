@@ -1,5 +1,5 @@
+import type { Observation } from '../../contract/system.ts';
 import type { Status } from '../../node/protocol.ts';
-import type { Observation } from '../system.ts';
 
 /** One node of the bundled store, with all that it reports. */
 export interface StoreObservation extends Observation {

@@ -1,6 +1,6 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
-import type { Settings } from '../system.ts';
+import type { Settings } from '../../contract/system.ts';
 import type { InternalSettings, SimSettings } from './settings.ts';
 
 type OtherSettings = InternalSettings & SimSettings;

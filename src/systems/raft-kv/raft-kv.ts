@@ -1,4 +1,4 @@
-import type { Ability, ClusterConfig, Evidence, System } from '../system.ts';
+import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { IMPOSSIBLE_ERRORS } from './client/impossible-errors.ts';
 import { nodeImageName } from './containers/node-image.ts';
 import { storeCluster } from './containers/store-cluster.ts';

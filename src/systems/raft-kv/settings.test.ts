@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
-import type { Settings } from '../system.ts';
+import type { Settings } from '../../contract/system.ts';
 import { explainSettings } from './explain-settings.ts';
 import { raftKv } from './raft-kv.ts';
 import { chooseSettings, READ_MODES, type StoreSettings } from './settings.ts';

@@ -1,8 +1,8 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
+import type { Settings } from '../../contract/system.ts';
 import { type NodeId, READ_MODES, type ReadMode, type ServerConfig } from '../../node/protocol.ts';
-import type { Settings } from '../system.ts';
 import { MISTAKE_NAMES, type MistakeName } from './mistakes.ts';
 import { chooseOtherSettings, otherSettingNames } from './other-settings.ts';
 

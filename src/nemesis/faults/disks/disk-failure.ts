@@ -1,5 +1,5 @@
 import type { Random } from '../../../base/random.ts';
-import type { DiskProblem, NodeId } from '../../../systems/system.ts';
+import type { DiskProblem, NodeId } from '../../../contract/system.ts';
 import type { Changes } from '../../changes/changes.ts';
 import type { Effect, FaultSnapshots, Plan } from '../../plan.ts';
 import { endpointNames } from '../../targets/links.ts';

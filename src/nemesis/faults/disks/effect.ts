@@ -1,5 +1,5 @@
 import { plural } from '../../../base/plural.ts';
-import type { NodeId } from '../../../systems/system.ts';
+import type { NodeId } from '../../../contract/system.ts';
 import type { Effect, FaultSnapshots } from '../../plan.ts';
 import { endpointName } from '../../targets/links.ts';
 

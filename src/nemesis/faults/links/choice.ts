@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { CLIENT_HOSTS_MAX } from '../../../base/network.ts';
-import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../systems/system.ts';
+import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../contract/system.ts';
 import { aroundEach, isNode, oneWay } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
 import { type LinkEnd, linkEnd, target } from '../fields.ts';

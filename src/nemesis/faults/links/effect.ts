@@ -1,5 +1,5 @@
 import { plural } from '../../../base/plural.ts';
-import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../systems/system.ts';
+import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
 import { type Snapshot, windows } from '../../cluster-snapshot.ts';
 import type { Effect } from '../../plan.ts';
 import { endpointName, isNode, type Stream } from '../../targets/links.ts';

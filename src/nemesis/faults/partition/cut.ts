@@ -1,5 +1,5 @@
 import { plural } from '../../../base/plural.ts';
-import type { Link, NodeId } from '../../../systems/system.ts';
+import type { Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
 import { between, endpointName, isNode } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';

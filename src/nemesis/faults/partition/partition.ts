@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Random } from '../../../base/random.ts';
-import type { NodeId } from '../../../systems/system.ts';
+import type { NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
 import { streamsOf } from '../../targets/links.ts';
 import type { FaultType } from '../fault-type.ts';

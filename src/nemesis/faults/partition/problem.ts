@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../systems/system.ts';
+import type { NodeId } from '../../../contract/system.ts';
 import { endpointName, isNode } from '../../targets/links.ts';
 import { stopProblem } from '../links/choice.ts';
 import type { PartitionShape } from './shape.ts';

@@ -1,4 +1,4 @@
-import type { Endpoint, Link, NodeId } from '../../../systems/system.ts';
+import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import type { LinkChoice } from '../links/choice.ts';
 
 /** What is cut: all links of a target, one direction, or what passes between groups. */

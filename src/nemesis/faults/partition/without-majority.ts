@@ -1,4 +1,4 @@
-import type { Link, NodeId } from '../../../systems/system.ts';
+import type { Link, NodeId } from '../../../contract/system.ts';
 
 /**
  * The nodes that can exchange messages only with less than a majority of the voters while these links are cut, even if

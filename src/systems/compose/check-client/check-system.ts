@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import type { NodeAddress } from '../../../containers/client-factory.ts';
 import { ComposeCluster } from '../../../containers/compose-cluster.ts';
-import type { Cluster, Link, NodeId, Settings } from '../../system.ts';
+import type { Cluster, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { loadClient, UserClientFactory } from '../client/index.ts';
 import { waitForWrites } from '../client/wait-for-writes.ts';
 import { readDefinition } from '../read-definition.ts';

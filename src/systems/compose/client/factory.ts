@@ -3,7 +3,7 @@ import type { Session, SessionOptions } from '../../../../workloads/workload.ts'
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from '../../../containers/client-factory.ts';
-import type { NodeId, Order, OrderReply } from '../../system.ts';
+import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import { errorText } from './client-error.ts';
 import { ClientSession } from './session.ts';
 import { explainStrayErrors } from './stray-errors.ts';

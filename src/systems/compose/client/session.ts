@@ -10,7 +10,7 @@ import {
 } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
-import type { NodeId } from '../../system.ts';
+import type { NodeId } from '../../../contract/system.ts';
 import { errorText, isDefinite } from './client-error.ts';
 import {
   type Connection,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Completion } from '../../../../workloads/workload.ts';
-import type { Cluster, SessionOptions } from '../../system.ts';
+import type { Cluster, SessionOptions } from '../../../contract/system.ts';
 import { waitForWrites } from './wait-for-writes.ts';
 
 const SERVICES = { nodes: ['a', 'b'], port: 4001 };

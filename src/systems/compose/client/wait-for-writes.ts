@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import { Random } from '../../../base/random.ts';
-import type { Cluster, NodeId, Session } from '../../system.ts';
+import type { Cluster, NodeId, Session } from '../../../contract/system.ts';
 import type { SystemDefinition } from '../definition.ts';
 
 /** Long, because some stores open their ports long before they elect their first leader. */

@@ -1,7 +1,13 @@
 import type { ClientFactory, NodeAddress, NodeReport } from '../../../containers/client-factory.ts';
 import { RealClock } from '../../../containers/docker/clock.ts';
+import type {
+  NodeId,
+  Order,
+  OrderReply,
+  Session,
+  SessionOptions,
+} from '../../../contract/system.ts';
 import { sendOrder } from '../../../node/host/http/admin-client.ts';
-import type { NodeId, Order, OrderReply, Session, SessionOptions } from '../../system.ts';
 import { openSession } from '../client/operations.ts';
 import { DockerClient } from './client.ts';
 import { StatusClient } from './status.ts';

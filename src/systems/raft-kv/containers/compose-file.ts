@@ -1,5 +1,5 @@
 import { nodeName } from '../../../containers/docker/layout.ts';
-import type { NodeId } from '../../system.ts';
+import type { NodeId } from '../../../contract/system.ts';
 import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 
 /** The ports that a node listens on, inside its container. */

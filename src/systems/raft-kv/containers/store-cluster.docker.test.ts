@@ -6,7 +6,7 @@ import { Random } from '../../../base/random.ts';
 import type { ComposeCluster } from '../../../containers/compose-cluster.ts';
 import { cleanKilledRun, cleanRun } from '../../../containers/docker/leftovers/clean.ts';
 import { skipsDocker } from '../../../containers/docker/testing/engine.ts';
-import type { NodeId, Observation } from '../../system.ts';
+import type { NodeId, Observation } from '../../../contract/system.ts';
 import { storeCluster } from './store-cluster.ts';
 
 const isSkipped = await skipsDocker('the bundled store as a compose project');

@@ -1,10 +1,10 @@
-import { configurationOf } from '../../../raft/index.ts';
 import {
   brokenAtNs,
   type DiskFailure,
   type TraceCheck,
   type TraceContext,
-} from '../../trace-check.ts';
+} from '../../../contract/trace-check.ts';
+import { configurationOf } from '../../../raft/index.ts';
 import { ClusterFacts } from './cluster-facts.ts';
 import { type Finding, Findings, wrongAmong } from './finding.ts';
 import { NodeReplay } from './node-replay.ts';

@@ -1,5 +1,5 @@
+import type { TraceContext } from '../../../contract/trace-check.ts';
 import type { Configuration, NodeId } from '../../../raft/index.ts';
-import type { TraceContext } from '../../trace-check.ts';
 import { ConfigurationFacts, findHalfWithoutMajority } from './configuration-facts.ts';
 import { DiskFacts } from './disk-facts.ts';
 import type { Findings, TraceLine } from './finding.ts';
