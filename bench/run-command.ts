@@ -6,7 +6,7 @@ import type { VerdictFile } from '../src/run/records/results.ts';
 export type PrintedVerdict = Omit<VerdictFile, 'leaders' | 'clocks'> & { readonly report: string };
 
 /** Long enough for a run that breaks all invariants again and again. */
-const OUTPUT_BYTES_MAX = 100_000_000;
+const MAX_OUTPUT_BYTES = 100_000_000;
 
 /**
  * Runs `splitbrain run` as a user would: with the command line.
@@ -20,7 +20,7 @@ export async function runCommand(
   command: readonly string[],
 ): Promise<PrintedVerdict> {
   const words = [join(root, 'bin', 'splitbrain.js'), ...command, '--json'];
-  const options = { cwd: root, maxBuffer: OUTPUT_BYTES_MAX };
+  const options = { cwd: root, maxBuffer: MAX_OUTPUT_BYTES };
   const output = await new Promise<string>((resolve, reject) => {
     execFile(process.execPath, words, options, (_, stdout, stderr) => {
       if (stdout === '') reject(new Error(stderr));

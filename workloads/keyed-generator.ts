@@ -11,7 +11,7 @@ export const RETIRED_KEYS_READ = 32;
 
 const READ_PERCENT = 40;
 /** How often a process that only writes draws another operation if the store does not support the first. */
-const ATTEMPTS_MAX = 20;
+const MAX_ATTEMPTS = 20;
 /** After every 450 operations come 150 reads. Meanwhile, a store's log rests, which some bugs need. */
 const CYCLE = { operations: 600, rest: 150 };
 
@@ -108,7 +108,7 @@ export class KeyedGenerator implements Generator {
     const isRead =
       only === undefined ? isResting || this.#random.chance(READ_PERCENT) : only === 'reads';
     if (isRead || !mayChange(key)) return this.#readOf(key.name);
-    for (let attempt = 0; attempt < (only === 'writes' ? ATTEMPTS_MAX : 1); attempt++) {
+    for (let attempt = 0; attempt < (only === 'writes' ? MAX_ATTEMPTS : 1); attempt++) {
       this.#changes += 1;
       const change = this.#mix.change(key, this.#changes, this.#random);
       if (!this.#unsupported.has(change.f)) return change;

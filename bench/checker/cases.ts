@@ -13,7 +13,7 @@ import { structureHistory } from './structures.ts';
 /**
  * Another process generates longer histories, because the garbage would disturb the measurement.
  */
-const MOST_MADE_HERE = 10_000;
+const MAX_MADE_HERE = 10_000;
 
 /** The histories, or the plan of one that another process generates. */
 type Input =
@@ -108,7 +108,7 @@ function registerCases(): Case[] {
 }
 
 function madeOf(plan: Synthetic, isStale: boolean): Input {
-  if (plan.operations > MOST_MADE_HERE) return { plan };
+  if (plan.operations > MAX_MADE_HERE) return { plan };
   const make = () => syntheticHistory(plan);
   return { histories: () => [isStale ? withStaleRead(make()) : make()] };
 }

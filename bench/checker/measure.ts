@@ -15,8 +15,8 @@ export interface Measured {
 const ENOUGH_MS = 4_000;
 /** Including the time for reading the histories before every pass. */
 const ENOUGH_IN_ALL_MS = 20_000;
-const MOST_RUNS = 300;
-const FEWEST_RUNS = 3;
+const MAX_RUNS = 300;
+const MIN_RUNS = 3;
 const ROUNDS_OF_EACH = 15;
 const RUNS_IN_A_ROW = 5;
 
@@ -37,7 +37,7 @@ export async function measure(
   // Collect garbage once, so that no case pays for the one before. Not before every pass: a full
   // collection also discards V8's type feedback and compiled code.
   globalThis.gc?.();
-  while (passes.length < FEWEST_RUNS || (!isEnough() && passes.length < MOST_RUNS)) {
+  while (passes.length < MIN_RUNS || (!isEnough() && passes.length < MAX_RUNS)) {
     const pass: number[] = [];
     // Read the histories again for every pass, because a check caches things in them.
     const read = await source();

@@ -9,7 +9,7 @@ import type { Paired } from '../../checker/history/pairing.ts';
 import type { Synthetic } from '../../checker/testing/histories/synthetic.ts';
 
 /** With more events than this, a history is read from a file for every pass. */
-const MOST_HELD = 100_000;
+const MAX_HELD = 100_000;
 const LINES_AT_A_TIME = 10_000;
 
 /** Creates the input of a check, again for every pass. */
@@ -22,7 +22,7 @@ export type Source = () => Promise<readonly Paired[]>;
  */
 export function sourceOf(histories: readonly (readonly HistoryEvent[])[], folder: string): Source {
   const events = histories.reduce((sum, { length }) => sum + length, 0);
-  if (events <= MOST_HELD) return async () => histories.map((history) => paired(history));
+  if (events <= MAX_HELD) return async () => histories.map((history) => paired(history));
   const files = histories.map((history, number) => {
     const file = join(folder, `case-${number}.jsonl`);
     writeHistory(file, history);

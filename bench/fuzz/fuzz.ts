@@ -13,7 +13,7 @@ import { fuzzTransactions } from './fuzz-transactions.ts';
  * with exit code 1 at the first mismatch.
  */
 const BATCH = 2_000;
-const MOST_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];
+const MAX_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];
 /** In percent of the operations, in some histories. */
 const MANY_CRASHES = 70;
 const SHOW_EVERY_MS = 5_000;
@@ -112,7 +112,7 @@ function tryBatch(score: Score, seed: number): void {
       ...{ seed, runs: BATCH },
       // Drawn from the history's own seed, so that this seed alone reproduces it.
       plan: (chance) => {
-        const plan = smallPlan(model, chance, chance.pick(MOST_OPERATIONS));
+        const plan = smallPlan(model, chance, chance.pick(MAX_OPERATIONS));
         return chance.percent(20) ? { ...plan, crashes: MANY_CRASHES } : plan;
       },
     });

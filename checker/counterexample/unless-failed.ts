@@ -6,11 +6,11 @@ import { historyUntil, unfinished } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
 /** More would make the sentence too long. */
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 /** How many operations that were answered with a mismatch are tried. */
-const MOST_REPEATED = 16;
+const MAX_REPEATED = 16;
 /** In a longer history only the culprits count, and repeated operations are not looked for. */
-const MOST_OPERATIONS = 20_000;
+const MAX_OPERATIONS = 20_000;
 /** How often a try looks whether it may go on. This takes far less than a second. */
 const LOOKS = 25;
 
@@ -29,7 +29,7 @@ export function unlessFailed(
 ): string | null {
   const { model } = context;
   const until = Math.max(...culprits.map(({ returnAt }) => returnAt).filter(Number.isFinite));
-  const isLong = operations.length > MOST_OPERATIONS;
+  const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
   const lost = called.filter((one) => isLost(one) && canChange(model, unfinished(one)));
   // A culprit's own answer is what is to be explained.
@@ -38,7 +38,7 @@ export function unlessFailed(
     .filter(
       (one) => isRepeatable(one) && !accused.has(one.id) && canChange(model, firstAttempt(one)),
     )
-    .slice(0, isLong ? 0 : MOST_REPEATED);
+    .slice(0, isLong ? 0 : MAX_REPEATED);
   if (lost.length === 0 && repeated.length === 0) return null;
   const certain = historyUntil(isLong ? culprits : operations, until, model).filter(
     ({ outcome }) => outcome !== 'fail',
@@ -49,7 +49,7 @@ export function unlessFailed(
     (lost.length > 0 && explains(lost) ? fewest(lost, explains) : null) ??
     attemptAmong(repeated, [], explains) ??
     (lost.length > 0 ? attemptAmong(repeated, lost, explains) : null);
-  if (found === null || found.length > MOST_NAMED) return null;
+  if (found === null || found.length > MAX_NAMED) return null;
   return textOf(found.toSorted((a, b) => a.callAt - b.callAt));
 }
 
@@ -83,7 +83,7 @@ function fewest(
     const fails = (place: number) => !explains([...needed, ...left.slice(0, place + 1)]);
     const place = countLeading(left.length, fails);
     const next = left[place];
-    if (next === undefined || needed.length === MOST_NAMED) return null;
+    if (next === undefined || needed.length === MAX_NAMED) return null;
     needed.push(next);
     left = left.slice(0, place);
   }

@@ -45,7 +45,7 @@ const LAST = 2n ** 80n;
 /** In nanoseconds: 52 days. Beyond this, a number cannot hold every nanosecond. */
 const LONGEST = 2n ** 52n;
 /** In nanoseconds: half an hour. */
-const LEAST_ZONE = 1_800_000_000_000n;
+const MIN_ZONE = 1_800_000_000_000n;
 
 function checkClock({ file, history, origin }: FilePart, earliest: bigint): void {
   if (history.clock !== 'time') {
@@ -64,7 +64,7 @@ function checkZones(files: readonly FilePart[]): void {
   if (local === undefined) return;
   const other = files.find(({ times: { isLocal }, origin }) => {
     const distance = origin - local.origin;
-    return !isLocal && (distance > LEAST_ZONE || -distance > LEAST_ZONE);
+    return !isLocal && (distance > MIN_ZONE || -distance > MIN_ZONE);
   });
   if (other === undefined) return;
   const problem = `has dates without a time zone, which are far from the times of ${other.file}`;

@@ -26,10 +26,10 @@ const LOOK_AFTER = 2_000;
 /** The work for small contradictions, per configuration that the search has entered. */
 const PART_STEPS = 10;
 /** With a slow model of one's own, this takes about a second. The time is not checked meanwhile. */
-const MOST_PART_STEPS = 200_000;
+const MAX_PART_STEPS = 200_000;
 
 /** More operations whose simpler form was refuted take too long to minimize as they were recorded. */
-const MOST_TO_MINIMIZE = 100;
+const MAX_TO_MINIMIZE = 100;
 
 /** What the partitions of one check share. */
 export interface CheckContext {
@@ -92,7 +92,7 @@ export class Partition {
       if (this.search.entered >= this.#lookAfter) this.#tryParts(this.search);
       return true;
     }
-    const isLong = this.subject.operations.length > MOST_TO_MINIMIZE;
+    const isLong = this.subject.operations.length > MAX_TO_MINIMIZE;
     const hasParts = this.context.model.growth !== undefined || this.#simplified !== null;
     if (status === 'refuted' && isLong && this.refuted === null && hasParts) {
       this.#explainByParts(this.search);
@@ -121,8 +121,8 @@ export class Partition {
     // After a refutation, this is the last chance to find a few operations that show it.
     const isLast = search.status === 'refuted';
     const maxSteps = isLast
-      ? MOST_PART_STEPS
-      : Math.min(this.#lookAfter * PART_STEPS, MOST_PART_STEPS);
+      ? MAX_PART_STEPS
+      : Math.min(this.#lookAfter * PART_STEPS, MAX_PART_STEPS);
     this.#lookAfter *= 2;
     // A window has fewer operations than all on one value of a list.
     const hasWindowFirst = this.context.model.growth !== undefined;

@@ -7,7 +7,7 @@ import type { Partition } from './partition.ts';
 const SLICE_MS = { least: 1, most: 4 };
 /** In steps of the search. */
 const FIRST_WORK = 50;
-const MOST_WORK = 1_000_000;
+const MAX_WORK = 1_000_000;
 
 /** When to stop. */
 export interface End {
@@ -79,7 +79,7 @@ export class RoundRobin {
         const before = now;
         now = nowMs();
         if (now - before > SLICE_MS.most) work = Math.max(1, Math.floor(work / 4));
-        else if (now - before < SLICE_MS.least) work = Math.min(MOST_WORK, work * 2);
+        else if (now - before < SLICE_MS.least) work = Math.min(MAX_WORK, work * 2);
       }
       this.#round = this.#next;
       this.#next = [];

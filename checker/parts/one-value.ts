@@ -10,7 +10,7 @@ import { WholeReads } from './whole-reads.ts';
 /** The steps that a search of one value gets for each of its operations, besides its share of all steps. */
 const STEPS_PER_OPERATION = 10;
 /** How many values reads may have seen, for each step. */
-const MOST_SEEN = 10;
+const MAX_SEEN = 10;
 
 /** Finds an order of the operations on one value, with what reads of the whole object say about it. */
 type SearchValue = (
@@ -36,7 +36,7 @@ export function decideByValue(
   const whole = operations.filter(({ f }) => f === 'read');
   const sizes = whole.map(({ output }) => (isList(output) ? output.length : 0));
   const size = sizes.reduce((sum, one) => sum + one, operations.length);
-  if (size > maxSteps * MOST_SEEN) return null;
+  if (size > maxSteps * MAX_SEEN) return null;
   const reads = new WholeReads(whole);
   const byValue = groupByValue(operations, reads.values);
   if (operations.length + byValue.size > maxSteps) return null;

@@ -10,7 +10,7 @@ interface Seen {
 }
 
 /** How many reads are taken that may have been answered while an operation was running. */
-const MOST_DURING = 8;
+const MAX_DURING = 8;
 
 /**
  * What reads of a whole set or list say about one value. If there are many reads, few of them matter for a value: those
@@ -57,7 +57,7 @@ export class WholeReads {
     for (const { callAt, returnAt } of own) {
       const after = this.#firstAfter(returnAt);
       some.add(after);
-      for (let place = after - 1; place >= after - MOST_DURING; place--) {
+      for (let place = after - 1; place >= after - MAX_DURING; place--) {
         if ((this.#reads[place]?.returnAt ?? callAt) >= callAt) some.add(place);
       }
     }

@@ -5,7 +5,7 @@ const MOST = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
 /** More kinds than fit into memory. The product with the number of states still is an exact integer. */
-const MOST_KINDS = 2 ** 24;
+const MAX_KINDS = 2 ** 24;
 
 /**
  * The steps that were computed last, for searches with too many kinds of operations to keep all. A new step
@@ -27,7 +27,7 @@ export class RecentSteps {
 
   /** The next state, or the result of `compute` if the step is not known. */
   after(state: number, kind: number, compute: (state: number, kind: number) => number): number {
-    const from = state * MOST_KINDS + kind + 1;
+    const from = state * MAX_KINDS + kind + 1;
     const place = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;
     if (this.#from[place] === from) return this.#to[place] as number;
     const to = compute(state, kind);

@@ -29,7 +29,7 @@ const LATE =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /** How often more writers are freed from the order of time, before all are. */
-const RELAXATIONS_MAX = 6;
+const MAX_RELAXATIONS = 6;
 
 /** @throws Error if the order that was found does not replay, which is a bug in this checker */
 export function decide(
@@ -47,7 +47,7 @@ export function decide(
   const timed = new Uint8Array(history.table.length);
   for (let step = 0; step < history.kinds.length; step++)
     if (history.kinds[step] !== READ) timed[history.rows[step] as number] = 1;
-  for (let round = 0; round < RELAXATIONS_MAX; round++) {
+  for (let round = 0; round < MAX_RELAXATIONS; round++) {
     const decision = attempt(timed);
     if (decision.verdict !== 'violation' || !('edges' in decision.finding)) return decision;
     const edges = [...decision.finding.edges, ...decision.finding.support];

@@ -7,7 +7,7 @@ import { addReads } from './versions/reads.ts';
 import { type Version, Writes } from './versions/writes.ts';
 
 /** Of more edges or transactions, the explanation only says how many there are. */
-const NAMED_MAX = 12;
+const MAX_NAMED = 12;
 
 export interface Explained {
   readonly anomaly: Anomaly;
@@ -55,10 +55,10 @@ export class Explainer {
     });
     const needed = sorted([...edges, ...support].flatMap((edge) => this.#evidenceOf(edge)));
     const rows = sorted(needed.flatMap((row) => [row, this.#witnesses.get(row) ?? row]));
-    const sentences = cycle.slice(0, NAMED_MAX).map(({ reason }) => reason);
-    if (cycle.length > NAMED_MAX)
+    const sentences = cycle.slice(0, MAX_NAMED).map(({ reason }) => reason);
+    if (cycle.length > MAX_NAMED)
       sentences.push(`The whole cycle has ${cycle.length} transactions.`);
-    for (const { from } of edges.slice(0, NAMED_MAX)) {
+    for (const { from } of edges.slice(0, MAX_NAMED)) {
       const witness = this.#witnesses.get(from);
       if (witness === undefined) continue;
       sentences.push(
@@ -67,7 +67,7 @@ export class Explainer {
     }
     if (support.length > 0) {
       const names =
-        rows.length > NAMED_MAX
+        rows.length > MAX_NAMED
           ? `${rows.length} transactions`
           : rows.map((row) => history.nameOf(row)).join(', ');
       sentences.push(`Any other order of the writes also leads to a cycle, among ${names}.`);

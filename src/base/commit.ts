@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 
 /** With more changes than this, the result is null, because hashing them would take too long. */
-const OUTPUT_MAX_BYTES = 100_000_000;
+const MAX_OUTPUT_BYTES = 100_000_000;
 
 /**
  * The commit that is checked out in a folder, such as `db6aeec`. Changes that are not committed add a hash,
@@ -12,7 +12,7 @@ export function commitOf(folder: string): string | null {
   const git = (...args: string[]) =>
     execFileSync('git', ['-C', folder, ...args], {
       stdio: ['ignore', 'pipe', 'ignore'],
-      maxBuffer: OUTPUT_MAX_BYTES,
+      maxBuffer: MAX_OUTPUT_BYTES,
     });
   try {
     const commit = git('rev-parse', '--short', 'HEAD').toString().trim();

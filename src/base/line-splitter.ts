@@ -1,5 +1,5 @@
 /** Lines are messages, so a longer one is a mistake. */
-const LENGTH_MAX = 64 * 1024 * 1024;
+const MAX_LENGTH = 64 * 1024 * 1024;
 
 /** Joins the parts of a stream, and splits them into lines. */
 export class LineSplitter {
@@ -25,7 +25,7 @@ export class LineSplitter {
     if (from === bytes.length) return;
     this.#parts.push(bytes.slice(from));
     this.#length += bytes.length - from;
-    if (this.#length > LENGTH_MAX) throw new RangeError('a line of more than 64 MB without an end');
+    if (this.#length > MAX_LENGTH) throw new RangeError('a line of more than 64 MB without an end');
   }
 
   /** The stream is over: what has no line end is a line, too. */

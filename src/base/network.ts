@@ -30,9 +30,9 @@ export interface Link {
 }
 
 /** Clients share at most this many hosts. */
-export const CLIENT_HOSTS_MAX = 10;
+export const MAX_CLIENT_HOSTS = 10;
 
 /** The host that client `i` (from 0) runs on. */
 export function clientHostOf(i: number): ClientHost {
-  return `c${(i % CLIENT_HOSTS_MAX) + 1}`;
+  return `c${(i % MAX_CLIENT_HOSTS) + 1}`;
 }

@@ -19,7 +19,7 @@ import { describeOptions, listing, RESULTS_OPTION } from './usage/help.ts';
 
 const USUAL_DURATION = '60s';
 /** Random seeds are short enough to remember. */
-const RANDOM_SEED_MAX = 1_000_000;
+const MAX_RANDOM_SEED = 1_000_000;
 
 /** The options of every run, as yargs returns them. */
 export interface CommonArguments extends StoreArguments {
@@ -142,7 +142,7 @@ export function withCommonOptions<A extends CommonArguments>(
 /** The seed from the command line or from the scenario, or a random one. */
 export function seedOf(args: Pick<CommonArguments, 'seed' | 'scenario'>): number {
   const seed = args.seed ?? seedOfScenario(args.scenario);
-  if (seed === undefined) return randomInt(1, RANDOM_SEED_MAX);
+  if (seed === undefined) return randomInt(1, MAX_RANDOM_SEED);
   if (Number.isInteger(seed) && seed >= 0 && seed < 2 ** 32) return seed;
   throw new UsageError(`--seed must be a whole number from 0 to ${2 ** 32 - 1}`);
 }

@@ -60,7 +60,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
     ),
   handler: async (args) => {
     const seed = seedOf(args);
-    const count = checkCount('--seeds', args.seeds, 1, SEEDS_MAX);
+    const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
     if (count > 1) return await runSeeds(args, seed, count);
     const done = await runOnce(args, seed, args.quiet || args.json);
     const { outcome, report } = done;
@@ -72,7 +72,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
   },
 };
 
-const SEEDS_MAX = 10_000;
+const MAX_SEEDS = 10_000;
 
 async function runSeeds(args: RunArguments, first: number, count: number): Promise<void> {
   const results: SeedResult[] = [];

@@ -12,7 +12,7 @@ import type { ClusterLayout } from './layout.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 
 /** The limit for one volume or folder. */
-const SIZE_MAX = 100 * 1024 * 1024;
+const MAX_SIZE = 100 * 1024 * 1024;
 
 /**
  * Kills all services and saves their logs, and the files of nodes. For node 1, these are `<folder>/1.log`, its trace in
@@ -78,7 +78,7 @@ async function saveData(
     const name = join(folder, `${node}${path.replaceAll('/', '-')}`);
     if (await copy(`${container}:${path}`, `${name}.tar`)) continue;
     await rm(`${name}.tar`, { force: true });
-    const size = `larger than ${SIZE_MAX / 1024 / 1024} MB`;
+    const size = `larger than ${MAX_SIZE / 1024 / 1024} MB`;
     await writeFile(
       `${name}.txt`,
       `The files in ${path} were not saved, because they are ${size}.\n`,
@@ -108,11 +108,11 @@ async function copy(from: string, file: string): Promise<boolean> {
   const count = async function* (chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const chunk of chunks) {
       size += chunk.length;
-      if (size > SIZE_MAX) return;
+      if (size > MAX_SIZE) return;
       yield chunk;
     }
   };
   await pipeline(tar.stdout, count, createWriteStream(file));
   tar.kill();
-  return size <= SIZE_MAX;
+  return size <= MAX_SIZE;
 }

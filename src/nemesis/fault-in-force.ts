@@ -28,7 +28,7 @@ export interface FaultContext extends ObservationContext {
 
 const NS_PER_MS = 1_000_000;
 /** Traffic and clocks are measured between two observations. */
-const LOOKS_MIN = 2;
+const MIN_LOOKS = 2;
 
 /** An injected fault. It ends after its duration, or when `heal` is called. */
 export class FaultInForce {
@@ -158,7 +158,7 @@ export class FaultInForce {
 
   /** Once some links are healed, the nodes show nothing certain about the fault. */
   async #observeLast(isUrgent: boolean): Promise<void> {
-    if (this.#isPartial || (isUrgent && this.#during.length >= LOOKS_MIN)) return;
+    if (this.#isPartial || (isUrgent && this.#during.length >= MIN_LOOKS)) return;
     await this.#orHeal(async () => {
       this.#during.push(await Snapshot.of(this.#context.cluster, true));
     });

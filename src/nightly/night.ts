@@ -44,7 +44,7 @@ export interface NightOutcome {
 }
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same place. */
-const ERRORS_MAX = 5;
+const MAX_ERRORS = 5;
 /** The longest search for the simplest run with a violation. */
 const SHRINK_MS = 60_000;
 /** The page can be read while the night goes on. */
@@ -141,7 +141,7 @@ class Night {
   /** Makes one run after another in one place. */
   async #work(cluster: Job['cluster']): Promise<void> {
     let errors = 0;
-    while (errors < ERRORS_MAX && !this.#end.stopped) {
+    while (errors < MAX_ERRORS && !this.#end.stopped) {
       const job = this.#budget.hasTimeFor(cluster) ? this.#next(cluster) : null;
       if (job === null) return;
       const result = await this.#make(job);

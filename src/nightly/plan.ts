@@ -11,7 +11,7 @@ export const SEEDS_PER_FAILURE = 5;
 /** How often each of them is run again. The simulator repeats a run exactly, other places do not. */
 const REPETITIONS = { sim: 1, docker: 3, processes: 3 } as const;
 /** After so many runs without the expected violation, the night is an error. */
-const EXPECTED_RUNS_MAX = { sim: 30, docker: 10, processes: 10 } as const;
+const MAX_EXPECTED_RUNS = { sim: 30, docker: 10, processes: 10 } as const;
 
 /** Everything that decides what runs next. */
 export interface Situation {
@@ -71,7 +71,7 @@ function isMissing(claim: Claim, { night }: StoredNight, cluster: Job['cluster']
   if (claim.expect !== 'violation') return false;
   const tally = tallyIn(night.tallies, claim);
   if (tally === undefined) return true;
-  return tally.foundAfter === null && runsIn(tally) < EXPECTED_RUNS_MAX[cluster];
+  return tally.foundAfter === null && runsIn(tally) < MAX_EXPECTED_RUNS[cluster];
 }
 
 function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): NextJob {

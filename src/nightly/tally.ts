@@ -4,7 +4,7 @@ import { conditionsOf } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
 
 /** So many seeds are kept for each reason of inconclusive runs. */
-const SEEDS_MAX = 20;
+const MAX_SEEDS = 20;
 
 export function emptyTally(claim: Claim): Tally {
   return {
@@ -101,7 +101,7 @@ function joinReasons(groups: readonly InconclusiveRuns[]): readonly Inconclusive
   const joined = new Map<string, InconclusiveRuns>();
   for (const group of groups) {
     const first = joined.get(group.what) ?? { ...group, runs: 0, seeds: [] };
-    const seeds = [...first.seeds, ...group.seeds].slice(0, SEEDS_MAX);
+    const seeds = [...first.seeds, ...group.seeds].slice(0, MAX_SEEDS);
     joined.set(group.what, { ...first, runs: first.runs + group.runs, seeds });
   }
   return [...joined.values()];

@@ -6,22 +6,22 @@ const ENTRIES_PER_REQUEST = 256;
  * Maximum length of the commands in one request. Far below the frame limit of the host, even if
  * every character takes three bytes.
  */
-const COMMAND_LENGTH_PER_APPEND_MAX = 1024 * 1024;
+const MAX_COMMAND_LENGTH_PER_APPEND = 1024 * 1024;
 
 /**
  * Maximum number of unanswered requests with entries to one follower, and total length of their
  * commands. If one request is lost or overtaken, the follower rejects all that come after it, and they are sent
  * again: a higher number would cost more than it gains.
  */
-const INFLIGHT_REQUESTS_MAX = 16;
-const INFLIGHT_LENGTH_MAX = 8 * 1024 * 1024;
+const MAX_INFLIGHT_REQUESTS = 16;
+const MAX_INFLIGHT_LENGTH = 8 * 1024 * 1024;
 /**
  * If more data than this is uncommitted, the cluster cannot keep up and clients are refused as
  * busy.
  */
-const UNCOMMITTED_LENGTH_MAX = 64 * 1024 * 1024;
+const MAX_UNCOMMITTED_LENGTH = 64 * 1024 * 1024;
 /** Maximum length of entries that stay in memory for lagging followers. */
-const LAGGING_LENGTH_MAX = 32 * 1024 * 1024;
+const MAX_LAGGING_LENGTH = 32 * 1024 * 1024;
 
 /**
  * The configuration of the Raft core, with defaults for everything that the server's configuration
@@ -47,11 +47,11 @@ export function makeRaftConfig(
     lease,
     incarnation,
     maxEntriesPerAppend: config.entriesPerRequest ?? ENTRIES_PER_REQUEST,
-    maxInflightRequests: config.inflightRequests ?? INFLIGHT_REQUESTS_MAX,
-    maxInflightLength: config.inflightLength ?? INFLIGHT_LENGTH_MAX,
-    maxUncommittedLength: config.uncommittedLength ?? UNCOMMITTED_LENGTH_MAX,
-    maxLaggingLength: config.laggingLength ?? LAGGING_LENGTH_MAX,
-    maxCommandLengthPerAppend: config.requestLength ?? COMMAND_LENGTH_PER_APPEND_MAX,
+    maxInflightRequests: config.inflightRequests ?? MAX_INFLIGHT_REQUESTS,
+    maxInflightLength: config.inflightLength ?? MAX_INFLIGHT_LENGTH,
+    maxUncommittedLength: config.uncommittedLength ?? MAX_UNCOMMITTED_LENGTH,
+    maxLaggingLength: config.laggingLength ?? MAX_LAGGING_LENGTH,
+    maxCommandLengthPerAppend: config.requestLength ?? MAX_COMMAND_LENGTH_PER_APPEND,
     rules,
     randomInt,
   };

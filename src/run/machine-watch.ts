@@ -9,8 +9,8 @@ export interface MachineRecord {
   readonly loadPerCore: number;
 }
 
-const DELAY_MAX_MS = 500;
-const LOAD_MAX = 1;
+const MAX_DELAY_MS = 500;
+const MAX_LOAD = 1;
 
 /** Watches the machine from now on. */
 export function watchMachine(): () => MachineRecord {
@@ -28,5 +28,5 @@ export function watchMachine(): () => MachineRecord {
 
 /** Whether a store that was slow cannot blame the machine. */
 export function wasIdleEnough({ longestDelayMs, loadPerCore }: MachineRecord): boolean {
-  return longestDelayMs <= DELAY_MAX_MS && loadPerCore <= LOAD_MAX;
+  return longestDelayMs <= MAX_DELAY_MS && loadPerCore <= MAX_LOAD;
 }

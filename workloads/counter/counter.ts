@@ -2,16 +2,16 @@ import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
 import type { Completion, Invocation, Session, Workload } from '../workload.ts';
 
 /** Small amounts, so that different additions have the same sum. This makes the check harder. */
-const AMOUNT_MAX = 5;
+const MAX_AMOUNT = 5;
 /** How often an addition is attempted if others change the counter at the same time. */
-const ATTEMPTS_MAX = 10;
+const MAX_ATTEMPTS = 10;
 
 const MIX: Mix = {
   read: 'read',
   change: ({ name: key }, _count, random) => ({
     f: 'add',
     key,
-    value: random.between(1, AMOUNT_MAX),
+    value: random.between(1, MAX_AMOUNT),
   }),
 };
 
@@ -40,7 +40,7 @@ async function read(store: Session, operation: Invocation): Promise<Completion> 
 
 async function add(store: Session, operation: Invocation): Promise<Completion> {
   const { key = '', value } = operation;
-  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const before = await store.invoke({ f: 'read', key, value: null });
     if (before.type !== 'ok') return { ...before, value };
     const change = [before.value, Number(before.value ?? 0) + Number(value)];

@@ -13,7 +13,7 @@ const RELEASE_PERCENT = 80;
  * If the holder of a lock is gone, the lock never becomes free. So it is replaced after this many failed
  * attempts to acquire it.
  */
-const REFUSALS_MAX = 20;
+const MAX_REFUSALS = 20;
 /** A lock is used for this many operations. Short histories are faster to check. */
 const OPERATIONS_PER_LOCK = 200;
 
@@ -54,7 +54,7 @@ export class LockGenerator implements Generator {
     const lock = this.#locks[at];
     if (lock === undefined) return;
     lock.refusals = type === 'fail' && f === 'acquire' ? lock.refusals + 1 : 0;
-    if (type === 'info' || lock.refusals >= REFUSALS_MAX) this.#replace(at);
+    if (type === 'info' || lock.refusals >= MAX_REFUSALS) this.#replace(at);
   }
 
   /** Locks cannot be read. */

@@ -3,11 +3,11 @@ import { TXN } from '../../checker/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
 
-const STEPS_MAX = 4;
+const MAX_STEPS = 4;
 /** After so many appends, a new key replaces a key. Some bugs need rows that were just created, others long lists. */
 const APPENDS_PER_KEY = [2, 4, 4, 4, 4, 16];
 /** A key is read once more after so many others were changed, or at the end. That shows appends that a fault lost. */
-const UNCHECKED_MAX = 50;
+const MAX_UNCHECKED = 50;
 
 /** Each read shows the order of all earlier appends to its key, so the check is exact and fast. */
 export const transactions: Workload = {
@@ -51,9 +51,9 @@ class TransactionGenerator implements Generator {
   }
 
   next(_process: number, only?: 'reads' | 'writes'): Invocation {
-    const steps = Array.from({ length: 1 + this.#random.int(STEPS_MAX) }, () => this.#step(only));
+    const steps = Array.from({ length: 1 + this.#random.int(MAX_STEPS) }, () => this.#step(only));
     const [oldest] = this.#unchecked;
-    if (oldest !== undefined && this.#unchecked.size > UNCHECKED_MAX && only !== 'writes') {
+    if (oldest !== undefined && this.#unchecked.size > MAX_UNCHECKED && only !== 'writes') {
       this.#unchecked.delete(oldest);
       this.#checking.add(oldest);
       steps.push(['r', oldest, null]);
@@ -72,7 +72,7 @@ class TransactionGenerator implements Generator {
   finalOperations(): readonly Invocation[] {
     const names = [
       ...this.#live.map(({ name }) => name),
-      ...[...this.#unchecked].slice(-2 * UNCHECKED_MAX),
+      ...[...this.#unchecked].slice(-2 * MAX_UNCHECKED),
     ];
     return [...new Set(names)].map((key) => transactionOf(['r', key, null]));
   }

@@ -18,7 +18,7 @@ export interface Measurement {
 }
 
 const SETTLE_MS = 50;
-const MOST_RUNS = 30;
+const MAX_RUNS = 30;
 const ENOUGH_MS = 1_000;
 /** Indexes into the shared array: the peak, and the phase: 0 before the check, 1 during it, 2 after it. */
 const PEAK = 0;
@@ -51,7 +51,7 @@ async function main(): Promise<void> {
   const first: Measurement = await run();
   let [least, spent] = [first.ms, first.ms];
   // Short checks are repeated, because the first one runs code that is not compiled yet.
-  for (let runs = 1; runs < MOST_RUNS && spent < ENOUGH_MS; runs++) {
+  for (let runs = 1; runs < MAX_RUNS && spent < ENOUGH_MS; runs++) {
     const { ms } = await run();
     least = Math.min(least, ms);
     spent += ms;

@@ -5,9 +5,9 @@ import { amountOf } from './levels.ts';
 export type Used = ReadonlyMap<number, number>;
 
 /** How many amounts to look at for a sum of two adds. */
-const MOST_TRIES = 8;
+const MAX_TRIES = 8;
 /** And for a sum of more. After a pause of all clients, many may have taken effect. */
-const MOST_PICKS = 64;
+const MAX_PICKS = 64;
 
 /**
  * The adds with an unknown outcome. Each may take effect at any time after its call, or never. So those of one
@@ -31,7 +31,7 @@ export class CrashedAdds {
   find(sum: number, used: Used, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);
     if (single !== null) return [single];
-    let tries = MOST_TRIES;
+    let tries = MAX_TRIES;
     for (const amount of this.#byAmount.keys()) {
       if (tries-- === 0) break;
       const one = amount < sum ? this.#next(amount, used, calledBy) : null;
@@ -42,7 +42,7 @@ export class CrashedAdds {
   }
 
   #findSeveral(sum: number, used: Used, calledBy: number): readonly Operation[] | null {
-    let left = MOST_PICKS;
+    let left = MAX_PICKS;
     const pick = (rest: number, from: number, taken: Used): readonly Operation[] | null => {
       if (rest === 0) return [];
       for (let place = from; place < this.#amounts.length && left > 0; place++) {

@@ -3,8 +3,8 @@ import { type CrashedAdds, type Used, withUsed } from './crashed-adds.ts';
 import { amountOf, type Level, sumOf } from './levels.ts';
 
 /** Limits in how many ways an order is continued, and how long it looks for them. */
-const MOST_WAYS = 16;
-const MOST_TRIES = 800;
+const MAX_WAYS = 16;
+const MAX_TRIES = 800;
 
 /** An order of the operations up to a level. */
 export interface Order {
@@ -86,8 +86,8 @@ export function nextOrders(
   };
 
   for (const usesCrashed of [false, true]) {
-    tries = MOST_TRIES;
-    most = found.length + MOST_WAYS;
+    tries = MAX_TRIES;
+    most = found.length + MAX_WAYS;
     choose(urgent.length, missing, [], [], usesCrashed);
   }
   return found;

@@ -10,7 +10,7 @@ const WIDTH = { first: 2, most: 128 };
 /** How many levels the search goes back at least, and at most. */
 const BACK = { least: 24, most: 64 };
 /** Limits how many orders are continued in all: this often per level, and some more. */
-const MOST_CONTINUED = { perLevel: 20, more: 20_000 };
+const MAX_CONTINUED = { perLevel: 20, more: 20_000 };
 
 /**
  * Looks for an order of a counter to which the adds add different amounts, all of one sign.
@@ -46,7 +46,7 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): Order | n
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /** By level: the orders that lead to it. Those too far back are forgotten. */
   const orders: (readonly Order[])[] = [[{ ...start, at: Number.NEGATIVE_INFINITY, path: null }]];
-  let left = levels.length * MOST_CONTINUED.perLevel + MOST_CONTINUED.more;
+  let left = levels.length * MAX_CONTINUED.perLevel + MAX_CONTINUED.more;
   let width = WIDTH.first;
   let furthest = 0;
   for (let number = 0; number < levels.length && left > 0; ) {

@@ -3,7 +3,7 @@ import { isList } from '../../history/json.ts';
 import type { Rows } from '../../history/table/rows.ts';
 
 /** Histories that repeat values mostly do so from the beginning. */
-const MOST_EXAMINED = 64;
+const MAX_EXAMINED = 64;
 
 /**
  * Whether one of the first operations read a value that two of them write. Then the read does not show
@@ -11,7 +11,7 @@ const MOST_EXAMINED = 64;
  * 31 and allocates nothing, so that many short histories with few values go to the search quickly.
  */
 export function hasAmbiguousReads(operations: Rows): boolean {
-  const count = Math.min(operations.length, MOST_EXAMINED);
+  const count = Math.min(operations.length, MAX_EXAMINED);
   // Sets of values, one bit each.
   let written = 0;
   let repeated = 0;

@@ -10,7 +10,7 @@ const CHUNK_BYTES = 1 << 16;
 /** So many bytes show how a file is packed. To wait for more would hold back the events of a live history. */
 const BEGINNING_BYTES = 6;
 /** A packed file in a packed file is enough. Some files contain themselves. */
-const MOST_UNPACKED = 2;
+const MAX_UNPACKED = 2;
 
 /** A packed file ends too early. Everything before its end has been read. */
 export class CutOffError extends FileFormatError {}
@@ -29,7 +29,7 @@ export interface PipeCopy {
 export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator<Buffer> {
   const source = copy?.isComplete ? Readable.from(copy.chunks) : open(file);
   try {
-    yield* textIn(copy?.isComplete === false ? copyTo(copy, source) : source, file, MOST_UNPACKED);
+    yield* textIn(copy?.isComplete === false ? copyTo(copy, source) : source, file, MAX_UNPACKED);
   } catch (cause) {
     if (cause instanceof CutOff) {
       const problem = `the ${cause.packing} file is cut off; --allow-truncated reads what there is`;

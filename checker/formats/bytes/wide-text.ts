@@ -4,7 +4,7 @@ export type WideEncoding = 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
 /** In bytes. */
 const UTF_32 = 4;
 /** A call takes only so many arguments. */
-const MOST_AT_ONCE = 8_192;
+const MAX_AT_ONCE = 8_192;
 
 /**
  * Recognizes UTF-16 and UTF-32 by the byte order mark; or by the first characters, which are ASCII in every format.
@@ -48,8 +48,8 @@ async function* fromUtf32(
     rest = bytes.subarray(points.length * UTF_32);
     if (isFirst && points[0] === 0xfeff) points.shift();
     isFirst &&= points.length === 0;
-    for (let from = 0; from < points.length; from += MOST_AT_ONCE) {
-      yield Buffer.from(String.fromCodePoint(...points.slice(from, from + MOST_AT_ONCE)));
+    for (let from = 0; from < points.length; from += MAX_AT_ONCE) {
+      yield Buffer.from(String.fromCodePoint(...points.slice(from, from + MAX_AT_ONCE)));
     }
   }
 }

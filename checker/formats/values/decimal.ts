@@ -1,7 +1,7 @@
 /** Sign, whole part, fraction and exponent. */
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
 /** A number with a larger exponent keeps it. */
-const MOST_ZEROS = 400;
+const MAX_ZEROS = 400;
 
 /**
  * Writes a decimal number without an exponent and without zeros that add nothing, so that equal
@@ -14,7 +14,7 @@ export function plainDecimal(number: string): string {
   if (significant === '') return '0';
   const power = Number(exponent) - fraction.length + digits.length - significant.length;
   const minus = sign === '-' ? '-' : '';
-  if (Math.abs(power) > MOST_ZEROS) return `${minus}${significant}e${power}`;
+  if (Math.abs(power) > MAX_ZEROS) return `${minus}${significant}e${power}`;
   if (power >= 0) return `${minus}${significant}${'0'.repeat(power)}`;
   const padded = significant.padStart(1 - power, '0');
   return `${minus}${padded.slice(0, power)}.${padded.slice(power)}`;

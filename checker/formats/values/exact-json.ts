@@ -12,7 +12,7 @@ const WRITTEN = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Numbers with fewer characters are exact, unless they have an exponent. */
 const SHORT = 16;
 /** Enough for every double. */
-const MOST_DIGITS = 17;
+const MAX_DIGITS = 17;
 /** A decimal number with more digits may be a double that is written differently. */
 const EXACT_DIGITS = 15;
 
@@ -38,7 +38,7 @@ function quoteLong(token: string): string {
   if ((token.length < SHORT && !/e/i.test(token)) || !NUMBER.test(token)) return token;
   const plain = plainDecimal(token);
   const isExact = plain.includes('.')
-    ? plain.replace(/^-?0?\.?0*/, '').replace('.', '').length <= MOST_DIGITS
+    ? plain.replace(/^-?0?\.?0*/, '').replace('.', '').length <= MAX_DIGITS
     : Number.isSafeInteger(Number(plain));
   return isExact ? token : `"${plain}"`;
 }

@@ -4,7 +4,7 @@ import type { Outlook } from '../model.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
 /** With more different sums than this, one of them is assumed to fit. */
-const MOST_SUMS = 8;
+const MAX_SUMS = 8;
 
 /**
  * If all amounts have the same sign, the counter is monotonic: every order has the reads sorted by
@@ -81,7 +81,7 @@ class CounterOutlook implements Outlook {
         if (sum === missing) return true;
         if (sum < missing && !sums.includes(sum)) sums.push(sum);
       }
-      if (sums.length > MOST_SUMS) return true;
+      if (sums.length > MAX_SUMS) return true;
     }
     return false;
   }

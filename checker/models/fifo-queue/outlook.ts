@@ -7,7 +7,7 @@ import { foundEmpty } from './facts.ts';
 import { type QueueValue, valuesOf } from './values.ts';
 
 /** For each dequeue that found the queue empty, all operations are counted. */
-const MOST_COUNTED = 5_000_000;
+const MAX_COUNTED = 5_000_000;
 
 /** Refuses orders that the remaining dequeues of a queue cannot complete. */
 export function queueOutlook(operations: readonly Operation[]): Outlook {
@@ -153,7 +153,7 @@ class QueueOutlook implements Outlook {
  */
 function findWrongEmpty(operations: readonly Operation[]): number | null {
   const empties = operations.filter(foundEmpty);
-  if (empties.length * operations.length > MOST_COUNTED) return null;
+  if (empties.length * operations.length > MAX_COUNTED) return null;
   const wrong = empties.filter((empty) => {
     const left = new Map<JsonKey, number>();
     let crashed = 0;

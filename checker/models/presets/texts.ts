@@ -5,7 +5,7 @@ import { withoutAppends } from '../kv/appends.ts';
 import type { Simplified } from '../model.ts';
 
 /** In characters, for all answers together. */
-const MOST_TEXT = 50_000_000;
+const MAX_TEXT = 50_000_000;
 /** Begins the keys of states that are no texts. */
 const OF_LISTS = '\0';
 
@@ -32,7 +32,7 @@ export function withoutTexts(operations: readonly Operation[], initial: Json): S
     else if (typeof output !== 'string') lists.push(operation);
     else {
       length += output.length;
-      const list = length > MOST_TEXT ? 'several' : parts.of(output);
+      const list = length > MAX_TEXT ? 'several' : parts.of(output);
       if (list === 'several') return null;
       lists.push({ ...operation, output: list });
     }

@@ -13,7 +13,7 @@ import {
   valueAfter,
 } from './facts.ts';
 
-const MOST_SHOWN = 3;
+const MAX_SHOWN = 3;
 
 /**
  * Explains a successful cas: more cas replaced the value than there were operations that set it.
@@ -36,7 +36,7 @@ export function explainExcessCas(
     .map(({ operation }) => operation);
   const times = sources.length + (sameJson(value, initialValue) ? 1 : 0);
   if (violatingOperation.f !== 'cas' || takers.length <= times) return null;
-  const shown = takers.slice(-MOST_SHOWN);
+  const shown = takers.slice(-MAX_SHOWN);
   const at = momentText(
     clock,
     shown.map(({ returnAt }) => returnAt),
@@ -44,7 +44,7 @@ export function explainExcessCas(
   const list = shown
     .map((one) => `${operationText(one)}, answered at ${at(one.returnAt)}`)
     .join('; ');
-  const only = takers.length > MOST_SHOWN ? `, the last ${MOST_SHOWN}` : '';
+  const only = takers.length > MAX_SHOWN ? `, the last ${MAX_SHOWN}` : '';
   const [where, what] = [keyText(violatingOperation.key), valueText(value)];
   const most = times === 1 ? 'once' : `${times} times`;
   return `${takers.length} cas from ${what} on ${where} succeeded (${list}${only}), but ${where} was set to ${what} at most ${most}`;

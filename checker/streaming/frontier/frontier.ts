@@ -12,7 +12,7 @@ import { flip, isSet, PendingOperations } from './pending-operations.ts';
  * A cut verifies the order of every configuration. So if there are more of them than this, it is postponed,
  * in the hope that there will be fewer.
  */
-const MOST_AT_CUT = 4;
+const MAX_AT_CUT = 4;
 /** A cut is postponed until this many times the usual number of returns. */
 const POSTPONE_FACTOR = 16;
 
@@ -86,7 +86,7 @@ export class Frontier implements StreamEngine {
     this.#pending.remove(operation);
     this.#returnsSinceCut += 1;
     const { cutEvery } = this.#context;
-    const dueAfter = after.length <= MOST_AT_CUT ? cutEvery : cutEvery * POSTPONE_FACTOR;
+    const dueAfter = after.length <= MAX_AT_CUT ? cutEvery : cutEvery * POSTPONE_FACTOR;
     if (this.#returnsSinceCut >= dueAfter) this.#cut();
     return 'explained';
   }

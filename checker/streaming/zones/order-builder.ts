@@ -8,7 +8,7 @@ import { registerValuesOf } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /** If more settled operations than this wait for a failed cas, zones give up the object. */
-const MOST_WAITING = 500;
+const MAX_WAITING = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
@@ -101,7 +101,7 @@ export class OrderBuilder {
     // A cut takes time for each operation of the window, so at least half of them must be removed by it.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
-    return this.#queue.operations <= MOST_WAITING;
+    return this.#queue.operations <= MAX_WAITING;
   }
 
   /**

@@ -2,7 +2,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Spec } from '../histories/spec.ts';
 
 /** The sets of operations are 32-bit masks. */
-export const MOST_FOR_BRUTE_FORCE = 30;
+export const MAX_FOR_BRUTE_FORCE = 30;
 
 /**
  * Decides whether a small history of one object is linearizable, by trying all orders with
@@ -17,7 +17,7 @@ export function tryOrders(
   mustHappen: (operation: Operation) => boolean = () => true,
 ): boolean {
   const possible = operations.filter(({ outcome }) => outcome !== 'fail');
-  if (possible.length > MOST_FOR_BRUTE_FORCE) {
+  if (possible.length > MAX_FOR_BRUTE_FORCE) {
     throw new RangeError('too many operations for brute force');
   }
   const all = 2 ** possible.length - 1;

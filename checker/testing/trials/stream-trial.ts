@@ -4,7 +4,7 @@ import type { Model } from '../../models/model.ts';
 import { Checker, type CheckerOptions } from '../../streaming/checker.ts';
 import type { StreamResult, StreamViolation } from '../../streaming/result.ts';
 import { expectEvidence } from '../brute-force/evidence.ts';
-import { MOST_FOR_BRUTE_FORCE } from '../brute-force/try-orders.ts';
+import { MAX_FOR_BRUTE_FORCE } from '../brute-force/try-orders.ts';
 import type { Chance } from '../histories/chance.ts';
 import { type RunPlan, smallPlan } from '../histories/random-run.ts';
 import type { TestCase } from './test-case.ts';
@@ -58,7 +58,7 @@ function expectRefuted(
   { operations, spec }: TestCase,
 ): void {
   if (refutedBy === null) throw new Error('the violation was not verified');
-  if (counterexample === null || operations.length > MOST_FOR_BRUTE_FORCE) return;
+  if (counterexample === null || operations.length > MAX_FOR_BRUTE_FORCE) return;
   expectEvidence(operations, counterexample.culprits, spec);
 }
 

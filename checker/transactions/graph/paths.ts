@@ -1,7 +1,7 @@
 import { type Graph, ONWARD } from './graph.ts';
 
 /** After so many edges, the shortest cycle so far is good enough. It takes about a second. */
-const EFFORT_MAX = 30_000_000;
+const MAX_EFFORT = 30_000_000;
 
 /** Searches backwards for paths through the fewest transactions. */
 export class Paths {
@@ -82,7 +82,7 @@ export function shortestCycle(graph: Graph, tangles: Int32Array, roots: Int32Arr
     if (tangle === 0) continue;
     const cycle = paths.find(root, root, (node) => tangles[node] === tangle, length - 1);
     if (cycle !== null) [best, length] = [cycle, graph.describe(cycle).length];
-    if (length === 2 || paths.effort > EFFORT_MAX) break;
+    if (length === 2 || paths.effort > MAX_EFFORT) break;
     tangles[root] = 0;
   }
   return best.map((edge, at) =>

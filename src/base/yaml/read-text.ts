@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { UsageError } from '../errors.ts';
-import { FILE_MIB_MAX } from './limits.ts';
+import { MAX_FILE_MIB } from './limits.ts';
 
 /**
  * Reads a text file as editors save it: in UTF-8, or in UTF-16 with a byte order mark. All lines end with `\n`.
@@ -34,7 +34,7 @@ function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16
 
 function readBytes(path: string): Uint8Array {
   try {
-    if (statSync(path).size <= FILE_MIB_MAX * 2 ** 20) return readFileSync(path);
+    if (statSync(path).size <= MAX_FILE_MIB * 2 ** 20) return readFileSync(path);
   } catch (error) {
     const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
     if (isFolder) throw new UsageError(`${path} is a folder, not a file.`);
@@ -43,6 +43,6 @@ function readBytes(path: string): Uint8Array {
     throw new UsageError(`${path} cannot be read: ${code}.`);
   }
   throw new UsageError(
-    `${path} has more than ${FILE_MIB_MAX} MiB, which is the limit for settings and scenarios. Is it the right file?`,
+    `${path} has more than ${MAX_FILE_MIB} MiB, which is the limit for settings and scenarios. Is it the right file?`,
   );
 }

@@ -1,7 +1,7 @@
 import type { Alias, ParsedNode, Scalar, YAMLMap } from 'yaml';
 import type { UsageError } from '../errors.ts';
 import { yaml } from './library.ts';
-import { LEVELS_MAX, REPEATED_MAX, TOO_DEEP } from './limits.ts';
+import { MAX_LEVELS, MAX_REPEATED, TOO_DEEP } from './limits.ts';
 
 /** A value without aliases. */
 interface Replaced {
@@ -37,7 +37,7 @@ export class AliasReplacer {
     if (anchor !== undefined) this.#anchors.set(anchor, null);
     const parts = this.#replaceParts(node);
     const levels = parts.reduce((most, part) => Math.max(most, part.levels), 0) + 1;
-    if (levels > LEVELS_MAX) {
+    if (levels > MAX_LEVELS) {
       throw this.#errorAt(node.range[0], TOO_DEEP);
     }
     const replaced = { node, values: parts.reduce((sum, { values }) => sum + values, 1), levels };
@@ -83,8 +83,8 @@ export class AliasReplacer {
       throw this.#errorAt(range[0], `*${name} stands for a value that contains it. Remove it.`);
     }
     this.#repeated += replaced.values;
-    if (this.#repeated <= REPEATED_MAX) return replaced;
-    const limit = REPEATED_MAX.toLocaleString('en');
+    if (this.#repeated <= MAX_REPEATED) return replaced;
+    const limit = MAX_REPEATED.toLocaleString('en');
     throw this.#errorAt(
       range[0],
       `names such as *${name} repeat more than ${limit} values, which is the limit. Use fewer of them.`,

@@ -1,7 +1,7 @@
 import type { CST, Document, LineCounter } from 'yaml';
 import { UsageError } from '../errors.ts';
 import { yaml } from './library.ts';
-import { LEVELS_MAX, TOO_DEEP } from './limits.ts';
+import { MAX_LEVELS, TOO_DEEP } from './limits.ts';
 import { messageFor } from './problems.ts';
 import { readText } from './read-text.ts';
 import { AliasReplacer } from './replace-aliases.ts';
@@ -84,7 +84,7 @@ export class YamlFile {
       const { offset } = parser;
       yield* parser.next(word);
       // The document is on the parser's stack, too.
-      if (parser.stack.length > LEVELS_MAX + 1) throw this.#errorAt(offset, TOO_DEEP);
+      if (parser.stack.length > MAX_LEVELS + 1) throw this.#errorAt(offset, TOO_DEEP);
     }
     yield* parser.end();
   }

@@ -29,8 +29,8 @@ export function linesOf(one: FileResult): string[] {
   ];
 }
 
-const MOST_KEYS = 10;
-const MOST_FILES = 2;
+const MAX_KEYS = 10;
+const MAX_FILES = 2;
 export const CUT = 'its last line was incomplete and is ignored';
 /** For a violation between several files. */
 const CLOCKS = 'this may be a false alarm if the clocks of the clients differ';
@@ -40,8 +40,8 @@ export function nameOf({ file, files }: FileResult): string {
 }
 
 export function namesOf(files: readonly string[]): string {
-  const few = files.slice(0, MOST_FILES).join(', ');
-  return files.length > MOST_FILES ? `${few}, … (${files.length} files)` : few;
+  const few = files.slice(0, MAX_FILES).join(', ');
+  return files.length > MAX_FILES ? `${few}, … (${files.length} files)` : few;
 }
 
 function readingOf({ reading }: FileResult): string[] {
@@ -117,8 +117,8 @@ function transactionLines(result: TransactionResult, hasSeveralClocks: boolean):
 
 function otherViolations({ results }: CheckResult | StreamResult): string[] {
   const keys = results.filter(({ verdict }) => verdict === 'violation').map(({ key }) => key);
-  const few = keys.slice(0, MOST_KEYS).join(', ');
-  const more = keys.length > MOST_KEYS ? ', …' : '';
+  const few = keys.slice(0, MAX_KEYS).join(', ');
+  const more = keys.length > MAX_KEYS ? ', …' : '';
   return keys.length < 2 ? [] : [`  ${keys.length} keys have a violation: ${few}${more}`];
 }
 

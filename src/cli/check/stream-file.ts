@@ -20,7 +20,7 @@ import { RW_REGISTER } from './model-for.ts';
 import { timeUnitOf } from './time-unit.ts';
 
 /** Objects with more events than this are not read a second time. */
-const MOST_READ_AGAIN = 400_000;
+const MAX_READ_AGAIN = 400_000;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
 
 /**
@@ -183,7 +183,7 @@ async function eventsUpTo(
       const isPast = atOf(event) > violationAt;
       if (isPast && [...open.values()].every((call) => atOf(call) > violationAt)) return taken;
       taken.push(event);
-      if (taken.length > MOST_READ_AGAIN) return null;
+      if (taken.length > MAX_READ_AGAIN) return null;
       if (open.get(event.process)?.index === violatingOperation) violationAt = atOf(event);
       if (event.type === 'invoke') open.set(event.process, event);
       else open.delete(event.process);

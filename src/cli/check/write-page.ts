@@ -11,7 +11,7 @@ import { describeEvidence, describeReading, describeWeakness } from './show-note
 const FOLDER = join('results', 'checks');
 const NAME_LENGTH = 100;
 /** The page of a longer history would take more memory than its check, and too long to open. */
-const MOST_OPERATIONS = 1_000_000;
+const MAX_OPERATIONS = 1_000_000;
 
 /**
  * Writes the page of a checked history. After a violation there is always one, if it can be written.
@@ -58,7 +58,7 @@ async function pageFor(
     if (!isWanted) return null;
     throw new UsageError('--report needs the whole history; leave out --stream');
   }
-  if (history.table.length > MOST_OPERATIONS) {
+  if (history.table.length > MAX_OPERATIONS) {
     if (!isWanted) return null;
     throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');
   }

@@ -8,7 +8,7 @@ import { findProject } from './project.ts';
 import { workflowText } from './workflow-text.ts';
 
 /** The largest number of jobs that GitHub allows in a matrix. */
-const MACHINES_MAX = 256;
+const MAX_MACHINES = 256;
 
 /** What was written. Paths are relative to the project. */
 export interface NewWorkflow {
@@ -38,8 +38,8 @@ export function initGitHub(
       `there is no ${DEFINITION_FILE} in '${store}'. To write one, run: ${init}`,
     );
   }
-  if (!Number.isInteger(machines) || machines < 1 || machines > MACHINES_MAX) {
-    throw new UsageError(`--machines must be a whole number from 1 to ${MACHINES_MAX}`);
+  if (!Number.isInteger(machines) || machines < 1 || machines > MAX_MACHINES) {
+    throw new UsageError(`--machines must be a whole number from 1 to ${MAX_MACHINES}`);
   }
   const { root, folder, packageFile } = findProject(project);
   const path = join(root, '.github/workflows/nightly.yml');

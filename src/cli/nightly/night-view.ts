@@ -14,7 +14,7 @@ import { claimLines } from './claims-table.ts';
 /** On a terminal, one line is kept up to date. A log gets a line now and then. */
 const INTERVAL_MS = { terminal: 500, log: 60_000 } as const;
 /** The page lists all failures. */
-const FAILURES_MAX = 5;
+const MAX_FAILURES = 5;
 
 /** What a night prints while it goes on, and at its end. */
 export class NightView {
@@ -101,7 +101,7 @@ export class NightView {
 export function failureLines(failures: readonly FailureRow[]): readonly string[] {
   const open = failures.filter(({ status }) => status !== 'fixed');
   const fixed = failures.filter(({ status }) => status === 'fixed');
-  const shown = [...open.slice(0, FAILURES_MAX), ...fixed.slice(0, FAILURES_MAX)];
+  const shown = [...open.slice(0, MAX_FAILURES), ...fixed.slice(0, MAX_FAILURES)];
   const hidden = failures.length - shown.length;
   return [
     ...shown.flatMap((failure) => linesOf(failure)),
@@ -115,7 +115,7 @@ export function inconclusiveLines(
 ): readonly string[] {
   const total = describeInconclusive(page);
   if (total === null) return [];
-  const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, FAILURES_MAX);
+  const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, MAX_FAILURES);
   const hidden = page.inconclusive.length - shown.length;
   const reasonIn = (sentence: string) => sentence.replace('inconclusive: ', '').split('\n')[0];
   return [

@@ -19,7 +19,7 @@ import { print, printLine, tell } from '../terminal/print.ts';
 const LIMIT_S = 60;
 
 /** With processes and containers, most of the time is spent waiting. */
-const REAL_LIMIT_MIN = 20;
+const MIN_REAL_LIMIT = 20;
 
 const STOP_TEXTS = {
   first: 'Stopping. The simplest run so far counts.',
@@ -32,7 +32,7 @@ function timeLimit(isExact: boolean): StopSignal {
   const startMs = performance.now();
   return {
     get stopped() {
-      if (!isExact) return (performance.now() - startMs) / 60_000 > REAL_LIMIT_MIN;
+      if (!isExact) return (performance.now() - startMs) / 60_000 > MIN_REAL_LIMIT;
       const { user, system } = process.cpuUsage(start);
       return (user + system) / 1e6 > LIMIT_S;
     },
@@ -50,7 +50,7 @@ export async function shrinkFailure(
 ): Promise<ShrunkOutcome | null> {
   const { folder, plan } = request;
   const isExact = plan.system.makeClusterInMemory !== undefined;
-  const most = isExact ? `${LIMIT_S} s of CPU time` : `${REAL_LIMIT_MIN} minutes`;
+  const most = isExact ? `${LIMIT_S} s of CPU time` : `${MIN_REAL_LIMIT} minutes`;
   tell(
     `Looking for the simplest run that fails like this, for at most ${most}. Ctrl-C ends the search.`,
   );

@@ -1,4 +1,4 @@
-import { CLIENT_HOSTS_MAX, type ClientHost, type NodeId } from '../../base/network.ts';
+import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../base/network.ts';
 
 /** The names and labels of everything that a run creates in Docker. They are known before anything exists. */
 
@@ -23,7 +23,7 @@ export interface Layout {
 
 /** @param clients number of client processes; they share the client hosts */
 export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): Layout {
-  const hosts = Math.min(CLIENT_HOSTS_MAX, Math.max(1, clients));
+  const hosts = Math.min(MAX_CLIENT_HOSTS, Math.max(1, clients));
   const clientHosts = Array.from({ length: hosts }, (_, i): ClientHost => `c${i + 1}`);
   return { runId, project: projectName(runId), nodes, clientHosts };
 }

@@ -7,7 +7,7 @@ import type { Exit, NodeProcesses } from './node-processes.ts';
 /** How long a fault waits for the first answer of a restarted node. */
 const RESTART_TIMEOUT_MS = 10_000;
 /** How long a node may need to open its port after all faults have healed: this, or a multiple of the cluster's first start. */
-const RECOVERY_MIN_MS = 60_000;
+const MIN_RECOVERY_MS = 60_000;
 const RECOVERY_STARTS = 3;
 const POLL_MS = 50;
 /** The pause before a service with a restart policy is started again. */
@@ -59,7 +59,7 @@ export class Restarts {
   /** After all faults have healed: waits for the nodes that are still starting, and reports those that never serve. */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { firstStartMs, services, describeLog, fail } = this.#options;
-    const limitMs = Math.max(RECOVERY_MIN_MS, RECOVERY_STARTS * firstStartMs);
+    const limitMs = Math.max(MIN_RECOVERY_MS, RECOVERY_STARTS * firstStartMs);
     const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
       if (!isHealed) await this.#start(node, true);
       if ((await this.#follow(node, 'isServing', limitMs, stop)) !== 'late') return;

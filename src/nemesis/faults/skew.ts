@@ -18,18 +18,18 @@ export interface SkewFault extends Timed {
 }
 
 // Beyond these limits, timers would fire without end.
-const OFFSET_MAX_MS = 100 * 24 * 3_600_000;
-const RATE_MIN = 0.01;
-const RATE_MAX = 100;
+const MAX_OFFSET_MS = 100 * 24 * 3_600_000;
+const MIN_RATE = 0.01;
+const MAX_RATE = 100;
 
 export const skew: FaultType<SkewFault> = {
   describe: 'Wall clocks jump, or clocks run too fast or too slow.',
   fields: z.strictObject({
     target,
     offset: signedDuration
-      .refine((offset) => Math.abs(offset) <= OFFSET_MAX_MS, 'expected at most 100 days')
+      .refine((offset) => Math.abs(offset) <= MAX_OFFSET_MS, 'expected at most 100 days')
       .optional(),
-    rate: z.number().min(RATE_MIN).max(RATE_MAX).optional(),
+    rate: z.number().min(MIN_RATE).max(MAX_RATE).optional(),
   }),
   problem: ({ offset = 0, rate = 1 }) =>
     (offset === 0) === (rate === 1) ? "it needs either 'offset' (not 0ms) or 'rate' (not 1)" : null,

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { StoredNight } from '../night-folder.ts';
 
 /** How much space the valid runs of all nights may take. */
-const VALID_BYTES_MAX = 200_000_000;
+const MAX_VALID_BYTES = 200_000_000;
 
 /** Removes the oldest valid runs beyond a limit. Failures stay, and so does what the nights have learned. */
 export function pruneValidRuns(
   nights: readonly StoredNight[],
-  bytesMax: number = VALID_BYTES_MAX,
+  bytesMax: number = MAX_VALID_BYTES,
 ): void {
   let bytes = 0;
   for (const { folder, night } of nights.toReversed()) {

@@ -10,10 +10,10 @@ import {
 } from '../protocol.ts';
 import type { NodeRules } from '../rules.ts';
 import { PendingCommands } from './pending-commands.ts';
-import { checkRequest, REQUEST_BYTES_MAX } from './request-check.ts';
+import { checkRequest, MAX_REQUEST_BYTES } from './request-check.ts';
 
 /** Maximum number of commands and reads in progress. Further ones are refused as `busy`. */
-const PENDING_MAX = 10_000;
+const MAX_PENDING = 10_000;
 /** Much longer than any client keeps retrying a request. */
 const SESSION_TIMEOUT_MS = 3_600_000;
 
@@ -62,7 +62,7 @@ export class Clients {
   onRequest(request: ClientRequest, reply: Reply): void {
     const refusal = checkRequest(request);
     if (refusal !== null) return this.#refuse(reply, ...refusal);
-    if (this.#commands.size + this.#reads.size >= PENDING_MAX) return this.#refuse(reply, 'busy');
+    if (this.#commands.size + this.#reads.size >= MAX_PENDING) return this.#refuse(reply, 'busy');
     const { command } = request;
     if (command.op === 'get' && this.#config.reads !== 'log') {
       return this.#read(command.key, reply);
@@ -190,5 +190,5 @@ export class Clients {
 
 /** A character takes at most three bytes, so most texts need not be counted. */
 function isTooLarge(text: string): boolean {
-  return 3 * text.length > REQUEST_BYTES_MAX && Buffer.byteLength(text) > REQUEST_BYTES_MAX;
+  return 3 * text.length > MAX_REQUEST_BYTES && Buffer.byteLength(text) > MAX_REQUEST_BYTES;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../kv/command.ts';
 import type { ClientRequest } from '../protocol.ts';
-import { checkRequest, KEY_LENGTH_MAX, VALUE_DEPTH_MAX } from './request-check.ts';
+import { checkRequest, MAX_KEY_LENGTH, MAX_VALUE_DEPTH } from './request-check.ts';
 
 /** The error code for anything that may arrive over a socket, whatever its type. */
 function codeOf(request: unknown): string | null {
@@ -24,8 +24,8 @@ describe('accepts a valid request', () => {
     { command: { op: 'put', key: 'x', value: '' } },
     { command: { op: 'append', key: 'x', value: false } },
     { command: { op: 'cas', key: 'x', from: null, to: '' } },
-    { command: { op: 'put', key: 'x'.repeat(KEY_LENGTH_MAX), value: 1 } },
-    { command: { op: 'put', key: 'x', value: nested(VALUE_DEPTH_MAX) } },
+    { command: { op: 'put', key: 'x'.repeat(MAX_KEY_LENGTH), value: 1 } },
+    { command: { op: 'put', key: 'x', value: nested(MAX_VALUE_DEPTH) } },
   ])('%#: $command.op', (request) => {
     expect(codeOf(request)).toBeNull();
   });
@@ -55,7 +55,7 @@ describe('refuses as bad_request', () => {
     ['a seq that is not an integer', { command: { op: 'open' }, session: 1, seq: 1.5 }],
     ['a seq beyond the safe integers', { command: { op: 'open' }, session: 1, seq: 2 ** 53 }],
     ['an infinite number', { command: { op: 'put', key: 'x', value: JSON.parse('[1e999]') } }],
-    ['a value too deep', { command: { op: 'put', key: 'x', value: nested(VALUE_DEPTH_MAX + 1) } }],
+    ['a value too deep', { command: { op: 'put', key: 'x', value: nested(MAX_VALUE_DEPTH + 1) } }],
     ['a cas too deep', { command: { op: 'cas', key: 'x', from: 1, to: nested(100_000) } }],
   ])('%s', (_what, request) => {
     expect(codeOf(request)).toBe('bad_request');
@@ -64,7 +64,7 @@ describe('refuses as bad_request', () => {
 
 describe('refuses as too_large', () => {
   it('a key that is too long', () => {
-    const key = 'x'.repeat(KEY_LENGTH_MAX + 1);
+    const key = 'x'.repeat(MAX_KEY_LENGTH + 1);
     expect(codeOf({ command: { op: 'get', key } })).toBe('too_large');
   });
 });

@@ -2,14 +2,14 @@ import type { Value } from '../../kv/command.ts';
 import type { ClientErrorCode, ClientRequest } from '../protocol.ts';
 
 /** Maximum length of a key, in UTF-16 code units. */
-export const KEY_LENGTH_MAX = 1024;
+export const MAX_KEY_LENGTH = 1024;
 /** Maximum size of a request, as JSON. */
-export const REQUEST_BYTES_MAX: number = 1024 * 1024;
+export const MAX_REQUEST_BYTES: number = 1024 * 1024;
 /**
  * Maximum nesting depth of a value. Every server traverses it recursively and must not run out of
  * stack.
  */
-export const VALUE_DEPTH_MAX = 64;
+export const MAX_VALUE_DEPTH = 64;
 
 /**
  * Checks a request. It came over a socket, so its type guarantees nothing.
@@ -27,8 +27,8 @@ export function checkRequest(request: ClientRequest): [ClientErrorCode, string] 
   if (seq !== undefined && !isCount(seq)) return bad('seq must be an integer, at least 1');
   if (command.op === 'open') return null;
   if (typeof command.key !== 'string') return bad('key must be a string');
-  if (command.key.length > KEY_LENGTH_MAX) {
-    return ['too_large', `a key must have at most ${KEY_LENGTH_MAX} characters`];
+  if (command.key.length > MAX_KEY_LENGTH) {
+    return ['too_large', `a key must have at most ${MAX_KEY_LENGTH} characters`];
   }
   switch (command.op) {
     case 'get':
@@ -46,9 +46,9 @@ export function checkRequest(request: ClientRequest): [ClientErrorCode, string] 
 
 function checkValue(name: string, value: Value): [ClientErrorCode, string] | null {
   if (value === undefined) return bad(`${name} is missing`);
-  if (!isStorable(value, VALUE_DEPTH_MAX)) {
+  if (!isStorable(value, MAX_VALUE_DEPTH)) {
     return bad(
-      `${name} must be JSON with finite numbers and at most ${VALUE_DEPTH_MAX} levels deep`,
+      `${name} must be JSON with finite numbers and at most ${MAX_VALUE_DEPTH} levels deep`,
     );
   }
   return null;

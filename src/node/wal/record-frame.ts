@@ -14,7 +14,7 @@ const TYPE_AT = 8;
  * Maximum payload length. It keeps the first length byte 0, which never occurs in JSON text. So the
  * JSON of a command cannot contain the bytes of a valid record.
  */
-const PAYLOAD_BYTES_MAX = 2 ** 24 - 1;
+const MAX_PAYLOAD_BYTES = 2 ** 24 - 1;
 
 /**
  * Writes the frame around a payload that is already in place.
@@ -31,7 +31,7 @@ export function writeFrame(
   crc: number,
 ): number {
   const length = end - at - FRAME_BYTES;
-  if (length > PAYLOAD_BYTES_MAX) throw new RangeError(`a record of ${length} bytes is too long`);
+  if (length > MAX_PAYLOAD_BYTES) throw new RangeError(`a record of ${length} bytes is too long`);
   bytes.writeUInt32BE(length, at + LENGTH_AT);
   bytes.writeUInt8(type, at + TYPE_AT);
   bytes.writeUInt32BE(crcOf(bytes, at + LENGTH_AT, end, crc), at);
@@ -63,7 +63,7 @@ export function statedEnd(bytes: Buffer, at: number): number {
   if (at + FRAME_BYTES > bytes.length) return 0;
   const length = bytes.readUInt32BE(at + LENGTH_AT);
   const end = at + FRAME_BYTES + length;
-  if (length > PAYLOAD_BYTES_MAX || end > bytes.length) return 0;
+  if (length > MAX_PAYLOAD_BYTES || end > bytes.length) return 0;
   const type = typeAt(bytes, at);
   return type >= RECORD_TYPES.header && type <= RECORD_TYPES.entryConfiguration ? end : 0;
 }

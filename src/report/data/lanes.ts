@@ -1,7 +1,7 @@
 import type { ReportedOperation } from './operations.ts';
 
 /** With more processes than this, those that were active one after another share a row. */
-const ROWS_MAX = 30;
+const MAX_ROWS = 30;
 
 /** The time in which a process was active. */
 interface Lifetime {
@@ -42,7 +42,7 @@ export function lanesOf(
   const freeFromNs: number[] = [];
   const lanes = new Map<number | string, number>();
   const lives = lifetimes(operations, runEndNs);
-  if (concurrency === 0 && lives.length <= ROWS_MAX) {
+  if (concurrency === 0 && lives.length <= MAX_ROWS) {
     return new Map(lives.map(({ process }, lane) => [process, lane]));
   }
   for (const life of lives) {

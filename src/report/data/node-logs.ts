@@ -24,11 +24,11 @@ export interface MessageLine {
 const BEFORE_NS = 3e9;
 const AFTER_NS = 0.5e9;
 /** Only the last lines of each node are kept. */
-const LINES_MAX = 20;
+const MAX_LINES = 20;
 /** Of lines that differ only in numbers, such as refused connections, only the first are kept. */
-const SIMILAR_MAX = 3;
+const MAX_SIMILAR = 3;
 const NUMBERS = /\d+|\b[0-9a-f]{6,}\b/gi;
-const LENGTH_MAX = 400;
+const MAX_LENGTH = 400;
 
 /**
  * What nodes in containers printed around a time of the run, in order of time.
@@ -56,9 +56,9 @@ export async function readNodeLogs(
       const kind = text.replaceAll(NUMBERS, '#');
       const times = (similar.get(kind) ?? 0) + 1;
       similar.set(kind, times);
-      if (times > SIMILAR_MAX) continue;
-      near.push({ node, atNs: lineNs, text: text.slice(0, LENGTH_MAX) });
-      if (near.length > LINES_MAX) near.shift();
+      if (times > MAX_SIMILAR) continue;
+      near.push({ node, atNs: lineNs, text: text.slice(0, MAX_LENGTH) });
+      if (near.length > MAX_LINES) near.shift();
     }
     return near;
   });
@@ -68,7 +68,7 @@ export async function readNodeLogs(
 /** The messages of a moment are more than enough. */
 const MESSAGES_BEFORE_NS = 0.5e9;
 const MESSAGES_AFTER_NS = 0.02e9;
-const MESSAGES_MAX = 60;
+const MAX_MESSAGES = 60;
 
 /**
  * What nodes sent each other around a time of the run, if the system recorded it.
@@ -87,8 +87,8 @@ export async function readMessages(folder: string, atNs: number): Promise<readon
     const { from, to } = JSON.parse(line) as Pick<MessageLine, 'from' | 'to'>;
     // The body comes last. Parsing it would round its long numbers.
     const body = line.slice(line.indexOf('"body":') + '"body":'.length, line.lastIndexOf('}'));
-    near.push({ atNs: sentNs, from, to, text: body.slice(0, LENGTH_MAX) });
-    if (near.length > MESSAGES_MAX) near.shift();
+    near.push({ atNs: sentNs, from, to, text: body.slice(0, MAX_LENGTH) });
+    if (near.length > MAX_MESSAGES) near.shift();
   }
   return near;
 }

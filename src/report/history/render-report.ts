@@ -32,7 +32,7 @@ export interface HistoryReportOptions {
 }
 
 /** In longer histories, nobody follows the order, and it would make the page much larger. */
-const MOST_ORDERED = 200_000;
+const MAX_ORDERED = 200_000;
 
 const meaningsOf = (promise: string): Record<CheckResult['verdict'], string> => ({
   valid: 'An order of the operations explains every answer.',
@@ -64,7 +64,7 @@ export function renderReport(
     {
       ...{ nodes: [], concurrency: 0, areEvents },
       notes: notesOf(all.notes ?? [], areEvents),
-      orders: operations.length > MOST_ORDERED ? [] : ordersIn(result),
+      orders: operations.length > MAX_ORDERED ? [] : ordersIn(result),
     },
     { ...verdict, ...NO_RUN },
     operations,

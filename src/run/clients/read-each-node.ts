@@ -11,7 +11,7 @@ import type { Client } from './client.ts';
 const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
-const UNREAD_MAX = 3;
+const MAX_UNREAD = 3;
 const NS_PER_MS = 1_000_000;
 
 export interface EachNodeOptions {
@@ -110,7 +110,7 @@ async function readThrough(
   let [tried, unread, why] = [0, 0, ''];
   // The last keys are those that were given up because too many of their writes had an unknown outcome.
   for (const read of reads.toReversed()) {
-    if (unread === UNREAD_MAX || clock.nowNs() >= untilNs) break;
+    if (unread === MAX_UNREAD || clock.nowNs() >= untilNs) break;
     tried += 1;
     const patienceNs = clock.nowNs() + READ_MS * NS_PER_MS;
     const answer = await client.doUntilOk(read, Math.min(patienceNs, untilNs), stop);

@@ -20,10 +20,10 @@ const CLIENTS_PER_NODE = [1, 2, 2, 3, 4];
 const RATES = [50, 100, 200, 200, 400];
 const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients sometimes only read for 150 operations. They must also write after the faults. */
-const HEALED_OPERATIONS_MIN = 250;
+const MIN_HEALED_OPERATIONS = 250;
 const FEW_KINDS_PERCENT = 25;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
-const RELENTLESS_MAX_MS = 300_000;
+const MAX_RELENTLESS_MS = 300_000;
 /** At a relentless pace, the last election comes after the faults. With a longer timeout, the run would end before it. */
 const RELENTLESS_ELECTION_MS = 2000;
 
@@ -62,13 +62,13 @@ export function drawPace(
 ): Pace {
   if (cluster !== 'sim') return 'brisk';
   const pace = random.fork('pace').pick(SIM_PACES);
-  const isTooMuch = faultPhaseMs > RELENTLESS_MAX_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
+  const isTooMuch = faultPhaseMs > MAX_RELENTLESS_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
 
 /** @param healedMs the time after the faults. If it is short, the rate is not low */
 export function drawLoad(random: Random, nodeCount: number, healedMs: number): Load {
-  const rateMin = (1000 * HEALED_OPERATIONS_MIN) / healedMs;
+  const rateMin = (1000 * MIN_HEALED_OPERATIONS) / healedMs;
   const drawn = random.fork('rate').pick(RATES);
   return {
     concurrency: nodeCount * random.fork('concurrency').pick(CLIENTS_PER_NODE),

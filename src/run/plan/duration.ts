@@ -3,7 +3,7 @@ import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
 
 /** What the seed's choice needs at least: one kind of outage. */
-const FEWEST_KINDS: readonly FaultKind[] = ['crash'];
+const MIN_KINDS: readonly FaultKind[] = ['crash'];
 /** A run that has to be made longer for the seed's choice gets time for a mix like this. */
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
 
@@ -18,7 +18,7 @@ export function chooseDurationMs(
   kinds: readonly FaultKind[] | undefined,
 ): number {
   if (kinds?.length === 0) return usualMs;
-  if (neededDurationMs(electionTimeoutMs, kinds ?? FEWEST_KINDS) <= usualMs) return usualMs;
+  if (neededDurationMs(electionTimeoutMs, kinds ?? MIN_KINDS) <= usualMs) return usualMs;
   return neededDurationMs(electionTimeoutMs, kinds ?? USUAL_KINDS);
 }
 

@@ -11,9 +11,9 @@ export interface PhasePlan {
 }
 
 /** A shorter run has no time for two faults aimed at the leader. */
-export const DURATION_MIN_MS = 10_000;
+export const MIN_DURATION_MS = 10_000;
 /** The whole scenario is drawn before the run, and the whole history is checked after it. */
-const DURATION_MAX_MS: number = 24 * 3_600_000;
+const MAX_DURATION_MS: number = 24 * 3_600_000;
 
 /**
  * A tenth of the time for the warm-up and a sixth for recovery, up to a limit. The faults get the rest.
@@ -22,10 +22,10 @@ const DURATION_MAX_MS: number = 24 * 3_600_000;
  * @throws UsageError if the duration is too short or too long
  */
 export function planPhases(durationMs: number, option = '--duration'): PhasePlan {
-  if (durationMs < DURATION_MIN_MS) {
-    throw new UsageError(`${option} must be at least ${DURATION_MIN_MS / 1000}s`);
+  if (durationMs < MIN_DURATION_MS) {
+    throw new UsageError(`${option} must be at least ${MIN_DURATION_MS / 1000}s`);
   }
-  if (durationMs > DURATION_MAX_MS) {
+  if (durationMs > MAX_DURATION_MS) {
     throw new UsageError(`${option} must be at most 24h. For many runs in a row, use nightly.`);
   }
   const warmUpMs = Math.min(5000, Math.round(durationMs / 10));
@@ -35,7 +35,7 @@ export function planPhases(durationMs: number, option = '--duration'): PhasePlan
 
 /** The shortest duration of a run, in whole seconds, that leaves this much time for faults. */
 export function shortestDurationMs(faultsMs: number): number {
-  let durationMs = DURATION_MIN_MS;
+  let durationMs = MIN_DURATION_MS;
   while (planPhases(durationMs).faultsMs < faultsMs) durationMs += 1000;
   return durationMs;
 }

@@ -25,7 +25,7 @@ const DURATION_MS = 60_000;
 const NODES = { least: 3, most: 9 };
 /** A scenario can refer to nodes by number, so how many there are must not depend on the seed. */
 const SCENARIO_NODES = 5;
-const CONCURRENCY_MAX = 100;
+const MAX_CONCURRENCY = 100;
 
 /** A run that is ready to start. */
 export interface PlannedRun {
@@ -65,7 +65,7 @@ export function planRun(given: RunOptions): PlannedRun {
       nameOf('concurrency'),
       options.concurrency ?? load.concurrency,
       1,
-      CONCURRENCY_MAX,
+      MAX_CONCURRENCY,
     ),
     rate: checkCount(
       nameOf('rate'),

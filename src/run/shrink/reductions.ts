@@ -1,6 +1,6 @@
 import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
-import { DURATION_MIN_MS, planPhases } from '../plan/phases.ts';
+import { MIN_DURATION_MS, planPhases } from '../plan/phases.ts';
 
 /** A scenario that says everything about its run. */
 export interface WholeScenario extends Scenario {
@@ -34,7 +34,7 @@ export const shorter: Reduction = (scenario) => {
 };
 
 function roundUp(durationMs: number): number {
-  return Math.max(DURATION_MIN_MS, Math.ceil(durationMs / 1000) * 1000);
+  return Math.max(MIN_DURATION_MS, Math.ceil(durationMs / 1000) * 1000);
 }
 
 /** The first steps at once, or all of them in half of the time. */

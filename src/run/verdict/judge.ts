@@ -18,7 +18,7 @@ import { takesDown } from './failed-restarts.ts';
 import { disagreementsOf } from './stream-agreement.ts';
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
-const OK_MIN = 5;
+const MIN_OK = 5;
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
@@ -149,9 +149,9 @@ function doubtsOf(facts: RunFacts, effects: Effects): string[] {
     doubts.push(`the check was inconclusive: ${check.exhausted}`);
   for (const { name, okReads, okWrites } of phases) {
     if (name === 'final') continue;
-    if ((hasReads && okReads < OK_MIN) || okWrites < OK_MIN) {
+    if ((hasReads && okReads < MIN_OK) || okWrites < MIN_OK) {
       const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
-      doubts.push(`only ${counts} succeeded in phase '${name}'; a verdict needs ${OK_MIN} of each`);
+      doubts.push(`only ${counts} succeeded in phase '${name}'; a verdict needs ${MIN_OK} of each`);
     }
   }
   return [

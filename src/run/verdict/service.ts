@@ -8,13 +8,13 @@ import type { Convergence } from './convergence.ts';
 const SERVES_WITHIN_MS = 5000;
 const SERVES_WITHIN_ELECTIONS = 5;
 /** With fewer failed writes, it could be a coincidence. */
-const FAILED_WRITES_MIN = 5;
+const MIN_FAILED_WRITES = 5;
 /** Clients sometimes only read. If the store answers that, so long a time without writes is not part of an outage. */
 const WITHOUT_WRITES_MS = 2000;
 
 /** An outage that is certainly the store's own. */
-const OUTAGE_MIN_MS = 30_000;
-const OUTAGE_MIN_ELECTIONS = 4;
+const MIN_OUTAGE_MS = 30_000;
+const MIN_OUTAGE_ELECTIONS = 4;
 
 /** What each node was doing at the end of a run. */
 export type NodeRoles = readonly {
@@ -87,7 +87,7 @@ export function endlessOutage(
   const countOk = (some: readonly PhaseRecord[]) =>
     some.reduce((sum, { okReads, okWrites }) => sum + okReads + okWrites, 0);
   const lastedMs = (final.endNs - healed.startNs) / 1e6;
-  const isLong = lastedMs >= Math.max(OUTAGE_MIN_MS, OUTAGE_MIN_ELECTIONS * electionTimeoutMs);
+  const isLong = lastedMs >= Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
   if (countOk([warmUp]) === 0 || countOk([healed, final]) > 0 || !isLong) return [];
   const errors = new Map<string, number>();
   for (const { process, type, error, time = 0 } of history) {
@@ -108,7 +108,7 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): st
   let unanswered = 0;
   let longestNs = 0;
   const end = (atNs: number) => {
-    if (unanswered >= FAILED_WRITES_MIN) longestNs = Math.max(longestNs, atNs - sinceNs);
+    if (unanswered >= MIN_FAILED_WRITES) longestNs = Math.max(longestNs, atNs - sinceNs);
     [sinceNs, unanswered] = [atNs, 0];
   };
   let lastWriteNs = startNs;

@@ -37,7 +37,7 @@ export function acknowledgedAlone(
 }
 
 /** More answers would hide what matters. */
-const ANSWERS_MAX = 6;
+const MAX_ANSWERS = 6;
 
 /** The answers to clients that contradict each other, if there are some. The last one in the list is wrong. */
 export function wrongAnswersOf(
@@ -49,7 +49,7 @@ export function wrongAnswersOf(
   if (first === undefined) return misordered?.answers ?? [];
   const { violatingOperation, conflictingOperations = [] } = first;
   const others = conflictingOperations.filter((call) => call !== violatingOperation);
-  return [...others.slice(0, ANSWERS_MAX), violatingOperation].flatMap((call) => {
+  return [...others.slice(0, MAX_ANSWERS), violatingOperation].flatMap((call) => {
     const { process, value } = history[call] ?? {};
     const answer = history.slice(call + 1).find((event) => event.process === process);
     // The answer to a write may not repeat its value.
@@ -86,7 +86,7 @@ function answerText({ process, f, key, value, logIndex }: HistoryEvent): string 
 }
 
 /** How many changes of the leader are told. */
-const LEADERS_MAX = 4;
+const MAX_LEADERS = 4;
 
 /** What became of a leader. Silence does not show that it has stepped down. */
 const FORMER = {
@@ -103,7 +103,7 @@ export function leadersBefore(
 ): readonly StoryLine[] {
   const changes = leaders
     .filter(({ node, atNs }, at) => atNs <= untilNs && node !== leaders[at - 1]?.node)
-    .slice(-LEADERS_MAX);
+    .slice(-MAX_LEADERS);
   return changes.flatMap(({ node, atNs, former }, at) => {
     const old = changes[at - 1]?.node ?? null;
     return [

@@ -4,14 +4,14 @@ import type { StreamRecord } from '../records/results.ts';
 
 /** The history is checked again when it has grown by this much. So all checks cost five times as much as the last. */
 const GROWTH = 1.25;
-const EVENTS_MIN = 200;
+const MIN_EVENTS = 200;
 
 /** `StreamCheck` for transactions: checks the history so far, now and then. */
 export class TransactionWatch {
   readonly #consistency: Consistency;
   readonly #onViolation: (foundNs: number) => void;
   readonly #events: HistoryEvent[] = [];
-  #nextLength = EVENTS_MIN;
+  #nextLength = MIN_EVENTS;
   #record: StreamRecord = {
     ...{ verdict: 'inconclusive', keys: 0, violation: null, givenUp: null, failure: null },
     detail: 'had too few transactions to check',

@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 
 /** Shorter gaps between two answers are normal when few clients work. */
-const GAP_MIN_NS = 1e9;
+const MIN_GAP_NS = 1e9;
 
 /**
  * How long clients got no answer, in ms: all gaps of at least a second between successful operations.
@@ -15,7 +15,7 @@ export function withoutServiceMs(
   let [lastNs, sumNs] = [0, 0];
   for (const { process, type, time: atNs = 0 } of history) {
     if (process === 'nemesis' || type !== 'ok' || atNs >= untilNs) continue;
-    if (atNs - lastNs >= GAP_MIN_NS) sumNs += atNs - lastNs;
+    if (atNs - lastNs >= MIN_GAP_NS) sumNs += atNs - lastNs;
     lastNs = atNs;
   }
   return Math.round(sumNs / 1e6);

@@ -6,9 +6,9 @@ import { definitionFile, isFile, problemIn, SHARED_FIELDS, textField } from '../
 import { serviceNames } from './compose-services.ts';
 import { OPTIONAL_MESSAGES, type SystemDefinition } from './definition.ts';
 
-const PORT_MAX = 65_535;
+const MAX_PORT = 65_535;
 const isPort = (text: string): boolean =>
-  /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= PORT_MAX;
+  /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= MAX_PORT;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {

@@ -14,7 +14,7 @@ import type { ProgramDefinition } from './program-definition.ts';
 
 const KEY = 'k0';
 const TIMEOUT_MS = 2000;
-const ATTEMPTS_MAX = 20;
+const MAX_ATTEMPTS = 20;
 
 interface Check {
   readonly name: string;
@@ -122,7 +122,7 @@ async function checkAnswers(
 async function invoke(session: Session, operation: Invocation): Promise<Completion> {
   for (let attempt = 1; ; attempt++) {
     const completion = await session.invoke(operation);
-    if (completion.isRefused !== true || attempt === ATTEMPTS_MAX) return completion;
+    if (completion.isRefused !== true || attempt === MAX_ATTEMPTS) return completion;
   }
 }
 

@@ -1,6 +1,6 @@
 import { checkCount } from '../../base/count.ts';
 import type { System } from '../../contract/system.ts';
-import { ELECTION_TIMEOUT_MS, NODE_COUNT, NODE_COUNT_MAX, nameOf } from './program-definition.ts';
+import { ELECTION_TIMEOUT_MS, MAX_NODE_COUNT, NODE_COUNT, nameOf } from './program-definition.ts';
 import { programSystem } from './program-system.ts';
 import { readProgramDefinition } from './read-program-definition.ts';
 
@@ -20,7 +20,7 @@ export async function loadProgram(
   workload?: string,
 ): Promise<System> {
   const folder = process.cwd();
-  const nodeCount = checkCount('--nodes', nodes, 1, NODE_COUNT_MAX);
+  const nodeCount = checkCount('--nodes', nodes, 1, MAX_NODE_COUNT);
   const definition = { command, folder, nodeCount, electionTimeoutMs: ELECTION_TIMEOUT_MS };
   return await programSystem(
     { ...definition, name: nameOf(command, folder), settings: {} },

@@ -19,7 +19,7 @@ export interface ProgramDefinition {
 }
 
 export const NODE_COUNT = 3;
-export const NODE_COUNT_MAX = 9;
+export const MAX_NODE_COUNT = 9;
 export const ELECTION_TIMEOUT_MS = 1000;
 
 /** The words of a command, if the shell need not do more than split it. */

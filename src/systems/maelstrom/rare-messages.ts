@@ -1,5 +1,5 @@
 /** Before so many messages, nobody knows what is rare. */
-const MESSAGES_MIN = 200;
+const MIN_MESSAGES = 200;
 /** A type of message is rare if it is less than one in so many. */
 const RARE = 50;
 /** How often an ambush hits a node that sends one, in percent. */
@@ -15,6 +15,6 @@ export class RareMessages {
     const count = (this.#counts.get(type) ?? 0) + 1;
     this.#counts.set(type, count);
     this.#total += 1;
-    return this.#total >= MESSAGES_MIN && count * RARE < this.#total ? PERCENT : 0;
+    return this.#total >= MIN_MESSAGES && count * RARE < this.#total ? PERCENT : 0;
   }
 }

@@ -3,17 +3,17 @@ import { z } from 'zod';
 import { durationMsOf } from '../../base/duration.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
-import { NODE_COUNT, NODE_COUNT_MAX, type ProgramDefinition } from './program-definition.ts';
+import { MAX_NODE_COUNT, NODE_COUNT, type ProgramDefinition } from './program-definition.ts';
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
   node: 'a command that starts one node, such as ./my-raft, or a .wasm file',
-  nodes: `the number of nodes, from 1 to ${NODE_COUNT_MAX}`,
+  nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
 } as const;
 
 const isNodeCount = (text: string): boolean => {
-  return /^\d$/.test(text) && Number(text) >= 1 && Number(text) <= NODE_COUNT_MAX;
+  return /^\d$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_NODE_COUNT;
 };
 
 const { name, ...sharedFields } = SHARED_FIELDS;

@@ -6,7 +6,7 @@ const READS: readonly ReadMode[] = ['index', 'index', 'lease', 'lease', 'log'];
 /** Clocks of real machines drift by less. */
 const DRIFT_PPM = 1000;
 /** If clocks may drift more, a lease is too short to be of any use. */
-const DRIFT_PPM_MAX = 500_000;
+const MAX_DRIFT_PPM = 500_000;
 
 /**
  * Entries between two snapshots; 0: no snapshots. With small numbers, nodes take many snapshots, and send them to
@@ -123,7 +123,7 @@ function drawReads(
   clockDriftPpm: number,
 ): Partial<StoreSettings> {
   if (chosen.maxClockDriftPpm !== undefined) return {};
-  const isLeaseUseful = clockDriftPpm <= DRIFT_PPM_MAX;
+  const isLeaseUseful = clockDriftPpm <= MAX_DRIFT_PPM;
   const limit = { maxClockDriftPpm: Math.max(DRIFT_PPM, clockDriftPpm) };
   if (chosen.reads !== undefined) return chosen.reads === 'lease' && isLeaseUseful ? limit : {};
   const reads = random.pick(READS);

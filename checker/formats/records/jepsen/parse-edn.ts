@@ -4,7 +4,7 @@ import { nameOf } from '../../../history/json.ts';
 import { characterOf, type EdnKind, EdnKinds, readAtom, unescapeEdn } from './edn-atom.ts';
 
 /** How many characters of the input an error shows. */
-const MOST_SHOWN = 20;
+const MAX_SHOWN = 20;
 const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
 /** Whitespace, commas and comments between forms. */
 const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
@@ -33,7 +33,7 @@ const TAG = /^#[a-zA-Z]/;
 export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
   const { value, rest } = parseFirstEdn(text, kinds);
   if (rest !== '')
-    throw new SyntaxError(`expected one form, got more: ${rest.slice(0, MOST_SHOWN)}`);
+    throw new SyntaxError(`expected one form, got more: ${rest.slice(0, MAX_SHOWN)}`);
   return value;
 }
 
@@ -161,7 +161,7 @@ class Parser {
     const atom = this.#match(ATOM)?.[0];
     if (atom === undefined) {
       throw new SyntaxError(
-        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MOST_SHOWN)}`,
+        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MAX_SHOWN)}`,
       );
     }
     if (/^#(?!#)/.test(atom)) return this.#tagged(atom);
@@ -190,7 +190,7 @@ class Parser {
   /** A value that is not compared may hold anything, such as `#object[Thread 0x1f "main"]`. */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;
-    throw new SyntaxError(`expected a value, got ${token.slice(0, MOST_SHOWN)}`);
+    throw new SyntaxError(`expected a value, got ${token.slice(0, MAX_SHOWN)}`);
   }
 
   #record(text: string, kind: EdnKind): string {

@@ -10,7 +10,7 @@ const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|[{}[\]]/g;
 /** The member that holds the list, if an object is around it. */
 const LIST_NAME = /"(?:events|operations|history)"\s*:\s*$/;
 const LONGEST_NAME = 40;
-const MOST_SHOWN = 40;
+const MAX_SHOWN = 40;
 
 /**
  * Finds the objects of a history in JSON of any layout: one after another or in a list, each on one
@@ -97,6 +97,6 @@ export class JsonObjects {
   /** @throws SyntaxError if there is more than commas and space between objects */
   #expectBlank(text: string): void {
     if (this.#outside === null || /^[\s,]*$/.test(text)) return;
-    throw new SyntaxError(text.trim().slice(0, MOST_SHOWN));
+    throw new SyntaxError(text.trim().slice(0, MAX_SHOWN));
   }
 }

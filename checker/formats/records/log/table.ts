@@ -3,7 +3,7 @@ import type { FileRecord } from '../records.ts';
 import type { Cells } from './cell.ts';
 
 const DELIMITERS = [',', ';', '\t'];
-const FEWEST_COLUMNS = 3;
+const MIN_COLUMNS = 3;
 /** In characters, for a row of several lines. Without a limit, a missing quote would swallow the whole file. */
 const MAX_ROW_LENGTH = 100_000;
 /** Such as `Start (ms)`. */
@@ -32,7 +32,7 @@ export function headerIn(line: string): Header | null {
     const columns = cellsIn(line.replace(/\r$/, ''), delimiter)?.map((cell) => cell.trim()) ?? [];
     const names = columns.filter((name) => name !== '');
     const areNames = names.every((name) => COLUMN.test(name) && Number.isNaN(Number(name)));
-    if (names.length >= FEWEST_COLUMNS && areNames && new Set(names).size === names.length) {
+    if (names.length >= MIN_COLUMNS && areNames && new Set(names).size === names.length) {
       return { columns, delimiter };
     }
   }

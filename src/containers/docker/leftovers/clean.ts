@@ -26,7 +26,7 @@ export interface Reason {
 }
 
 /** If a compose tool was killed, Docker may still be creating objects, so look for them more than once. */
-const PASSES_MAX = 5;
+const MAX_PASSES = 5;
 
 const NOTHING: Removed = { containers: [], networks: [], volumes: [] };
 
@@ -89,7 +89,7 @@ async function trySaveTraces(run: EngineRun): Promise<string | null> {
 
 async function removeRun(runId: string, withVolumes: boolean): Promise<Removed> {
   let removed = NOTHING;
-  for (let pass = 0; pass < PASSES_MAX; pass++) {
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
     const [run] = await findRuns(runId);
     const volumes = withVolumes ? (run?.volumes ?? []) : [];
     const found = {
@@ -100,7 +100,7 @@ async function removeRun(runId: string, withVolumes: boolean): Promise<Removed> 
     if (found.containers.length + found.networks.length + found.volumes.length === 0) break;
     removed = union(removed, found);
     // Only the last pass throws if something cannot be removed. Earlier passes leave it to the next one.
-    await removeFound(found, pass === PASSES_MAX - 1 ? docker : tryDocker);
+    await removeFound(found, pass === MAX_PASSES - 1 ? docker : tryDocker);
   }
   return removed;
 }

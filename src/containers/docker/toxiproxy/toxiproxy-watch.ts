@@ -2,7 +2,7 @@ import { HarnessError } from '../../../base/errors.ts';
 
 const PERIOD_MS = 1000;
 /** Failed checks in a row before Toxiproxy counts as dead. On a busy machine, a single check may fail. */
-const MISSES_MAX = 3;
+const MAX_MISSES = 3;
 
 /**
  * Checks regularly that Toxiproxy still answers. Without it every link is cut, and the run would record a
@@ -55,7 +55,7 @@ export class ToxiproxyWatch {
       this.#misses += 1;
     }
     if (this.#isStopped) return;
-    if (this.#misses < MISSES_MAX) return this.start();
+    if (this.#misses < MAX_MISSES) return this.start();
     const why = await this.#why();
     this.#error = new HarnessError(
       `Toxiproxy stopped during the run (${why}). Start the run again.`,

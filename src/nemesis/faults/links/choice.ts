@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { CLIENT_HOSTS_MAX } from '../../../base/network.ts';
+import { MAX_CLIENT_HOSTS } from '../../../base/network.ts';
 import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../contract/system.ts';
 import { aroundEach, isNode, oneWay } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
@@ -24,7 +24,7 @@ export const linkChoice: typeof linkEnds & {
   readonly target: z.ZodOptional<z.ZodType<Target>>;
 } = { target: target.optional(), ...linkEnds };
 
-const CLIENTS: readonly Endpoint[] = Array.from({ length: CLIENT_HOSTS_MAX }, (_, i) =>
+const CLIENTS: readonly Endpoint[] = Array.from({ length: MAX_CLIENT_HOSTS }, (_, i) =>
   clientHostOf(i),
 );
 

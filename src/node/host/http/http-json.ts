@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { REQUEST_BYTES_MAX } from '../../clients/request-check.ts';
+import { MAX_REQUEST_BYTES } from '../../clients/request-check.ts';
 import type { AdminErrorCode, AdminReply, ClientErrorCode, ClientReply } from '../../protocol.ts';
 import { MalformedRequest } from '../network/parse-request.ts';
 
@@ -67,10 +67,10 @@ export async function readJson(request: IncomingMessage): Promise<unknown> {
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     // Read to the end: the client would see an early answer as a broken connection.
-    if (bytes <= REQUEST_BYTES_MAX) chunks.push(chunk);
+    if (bytes <= MAX_REQUEST_BYTES) chunks.push(chunk);
   }
-  if (bytes > REQUEST_BYTES_MAX) {
-    throw new RangeError(`the body has ${bytes} bytes; the limit is ${REQUEST_BYTES_MAX}`);
+  if (bytes > MAX_REQUEST_BYTES) {
+    throw new RangeError(`the body has ${bytes} bytes; the limit is ${MAX_REQUEST_BYTES}`);
   }
   const text = Buffer.concat(chunks).toString('utf8');
   if (text.trim() === '') return undefined;

@@ -1,5 +1,5 @@
 import { createServer, type Server as Listener, type Socket } from 'node:net';
-import { REQUEST_BYTES_MAX } from '../../clients/request-check.ts';
+import { MAX_REQUEST_BYTES } from '../../clients/request-check.ts';
 import type { ClientReply, ClientRequest, NodeId } from '../../protocol.ts';
 import {
   encodeJsonFrame,
@@ -111,7 +111,7 @@ class ClientConnection {
         encodeJsonFrame(`{"id":${JSON.stringify(id)},${JSON.stringify(reply).slice(1)}`),
       );
     const node = this.#options.id;
-    if (bytes > REQUEST_BYTES_MAX) return sendReply(makeRefusal(node, 'too_large'));
+    if (bytes > MAX_REQUEST_BYTES) return sendReply(makeRefusal(node, 'too_large'));
     if (this.#inFlight >= IN_FLIGHT_LIMIT) return sendReply(makeRefusal(node, 'busy'));
     try {
       this.#ask(this.#clientHost, parseRequest(value), sendReply);

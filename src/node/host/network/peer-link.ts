@@ -4,7 +4,7 @@ import { FrameDecoder, FrameWriter, type Hello } from './frames.ts';
 
 /** Maximum number of messages that wait for a connection. The oldest is dropped first. */
 const QUEUE_LIMIT = 256;
-const BACK_OFF_MIN_MS = 10;
+const MIN_BACK_OFF_MS = 10;
 const CONNECT_TIMEOUT_MS = 1000;
 
 export interface Address {
@@ -118,7 +118,7 @@ export class PeerLink {
   }
 
   #connectLater(hello: Hello): void {
-    const ceilingMs = Math.min(this.#owner.backOffMaxMs, BACK_OFF_MIN_MS * 2 ** this.#failures);
+    const ceilingMs = Math.min(this.#owner.backOffMaxMs, MIN_BACK_OFF_MS * 2 ** this.#failures);
     this.#failures += 1;
     const delayMs = ceilingMs / 2 + this.#owner.randomInt(Math.ceil(ceilingMs / 2) + 1);
     this.#retry = setTimeout(() => this.#connect(hello), Math.min(delayMs, ceilingMs));

@@ -5,7 +5,7 @@ import type { Check } from './check.ts';
 import type { Trial } from './trial.ts';
 
 /** A transaction with one append needs fewer answers than this. */
-const REPLIES_MAX = 12;
+const MAX_REPLIES = 12;
 
 /** Checks of `transact`. */
 export const TRANSACTION_CHECKS: readonly Check[] = [
@@ -46,7 +46,7 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
   {
     name: 'a transaction that loses an answer is neither repeated nor wrongly called failed',
     async run(trial, key) {
-      for (let passed = 0; passed < REPLIES_MAX; passed++) {
+      for (let passed = 0; passed < MAX_REPLIES; passed++) {
         const own = `${key}-${passed}`;
         const append = () => trial.transact(['append', own, 1]);
         const outcome = await trial.during('cut-one-reply', append, passed);

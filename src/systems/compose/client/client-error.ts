@@ -1,6 +1,6 @@
 import { messageOf } from '../../../base/errors.ts';
 
-const LENGTH_MAX = 200;
+const MAX_LENGTH = 200;
 
 /** Whether the operation certainly was not done, and will not be. */
 export function isDefinite(error: unknown): boolean {
@@ -15,7 +15,7 @@ export function errorText(error: unknown): string {
   // The message of `fetch` is only `fetch failed`. The reason is in the cause.
   const reason = cause instanceof Error ? `: ${codeOf(cause) ?? cause.message}` : '';
   const [line = ''] = `${messageOf(error)}${reason}`.split('\n');
-  return `${line || 'unknown error'}${placeOf(error)}`.slice(0, LENGTH_MAX);
+  return `${line || 'unknown error'}${placeOf(error)}`.slice(0, MAX_LENGTH);
 }
 
 function codeOf(error: Error): string | undefined {

@@ -21,7 +21,7 @@ import {
 } from './user-client.ts';
 
 /** Conflicts abort many transactions. Only so many in a row are a reason to leave a connection. */
-const ABORTS_MAX = 8;
+const MAX_ABORTS = 8;
 
 export interface ClientSessionOptions {
   readonly client: UserClient;
@@ -63,7 +63,7 @@ export class ClientSession implements Session {
       const type = isRead || isDefinite(error) ? 'fail' : 'info';
       const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
       if (!isTransaction) this.#moveOn(isDefinite(error));
-      else if (!isRefused || ++this.#aborts % ABORTS_MAX === 0) this.#moveOn(false);
+      else if (!isRefused || ++this.#aborts % MAX_ABORTS === 0) this.#moveOn(false);
       return {
         type,
         value: operation.value,

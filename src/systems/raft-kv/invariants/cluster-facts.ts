@@ -9,7 +9,7 @@ import { COVERED_TERM, type TracedEntry } from './traced-log.ts';
 import { VoteFacts } from './vote-facts.ts';
 
 /** Terms stay below this, so that (index, term) fits into one number. */
-const TERMS_MAX = 2 ** 20;
+const MAX_TERMS = 2 ** 20;
 
 interface Election {
   readonly line: TraceLine;
@@ -58,7 +58,7 @@ export class ClusterFacts {
 
   /** Log matching: an index and a term identify one command and one preceding entry. */
   addEntry(index: number, entry: TracedEntry, prevTerm: number, line: TraceLine): void {
-    const key = index * TERMS_MAX + entry.term;
+    const key = index * MAX_TERMS + entry.term;
     const known = this.#entries.get(key);
     if (known === undefined) {
       this.#entries.set(key, { entry, prevTerm, line });

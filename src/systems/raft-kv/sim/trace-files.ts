@@ -5,7 +5,7 @@ import type { NodeId } from '../../../base/network.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
 import type { BrokenPromise } from '../invariants/finding.ts';
 
-const BUFFER_LENGTH_MAX = 256 * 1024;
+const MAX_BUFFER_LENGTH = 256 * 1024;
 
 /** Writes the nodes' traces, one file per node. Buffers them, because small writes would slow the simulator down. */
 export class TraceFiles {
@@ -20,7 +20,7 @@ export class TraceFiles {
     const line = JSON.stringify({ time: timeNs, node, ...record });
     const buffer = `${this.#buffers.get(node) ?? ''}${line}\n`;
     this.#buffers.set(node, buffer);
-    if (buffer.length > BUFFER_LENGTH_MAX) this.#flush(node, buffer);
+    if (buffer.length > MAX_BUFFER_LENGTH) this.#flush(node, buffer);
   }
 
   close(): void {

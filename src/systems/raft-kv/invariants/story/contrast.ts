@@ -38,7 +38,7 @@ const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine)
 };
 
 /** Among so many circumstances, one often fits by chance. It is named only if that is less likely than this. */
-const CHANCE_MAX = 0.01;
+const MAX_CHANCE = 0.01;
 
 interface Count {
   all: number;
@@ -91,5 +91,5 @@ function explains(group: Count, total: Count): boolean {
   if (group.wrong < total.wrong) return false;
   let chance = 1;
   for (let i = 0; i < total.wrong; i++) chance *= (group.all - i) / (total.all - i);
-  return chance <= CHANCE_MAX;
+  return chance <= MAX_CHANCE;
 }

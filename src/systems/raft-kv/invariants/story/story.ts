@@ -6,8 +6,8 @@ import { NodeState } from './node-state.ts';
 import { messageText, textOf } from './wording.ts';
 
 /** How many changes of roles, votes and snapshots are told, and how many steps of single entries. */
-const CHANGES_MAX = 16;
-const ENTRIES_MAX = 15;
+const MAX_CHANGES = 16;
+const MAX_ENTRIES = 15;
 /** For what one node does with several entries. */
 const AT_ONCE_NS = 5e6;
 /** What a node does a moment later may still belong to it. */
@@ -34,8 +34,8 @@ export function storyOf(
 ): readonly StoryEvent[] {
   const { needed, changes, entries, requests } = collect(traces, momentNs, contradicting);
   const last = (some: Told[], count: number) => inOrder(some).slice(-count);
-  const changed = withVotes(last(changes, CHANGES_MAX), changes);
-  const all = inOrder([...needed, ...changed, ...last(joined(entries), ENTRIES_MAX)]);
+  const changed = withVotes(last(changes, MAX_CHANGES), changes);
+  const all = inOrder([...needed, ...changed, ...last(joined(entries), MAX_ENTRIES)]);
   const wrongLine = wrongAmong(contradicting);
   const wrong = needed.find(({ line }) => wrongLine && keyOf(line) === keyOf(wrongLine));
   const states = statesAt(traces, all);
