@@ -3,6 +3,7 @@ import type { CommandModule } from 'yargs';
 import { forFile, forReader } from '../base/command-line.ts';
 import { checkCount } from '../base/count.ts';
 import { plural } from '../base/plural.ts';
+import { formatSeconds } from '../base/time.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
 import { type PlannedRun, planRun } from '../run/plan/plan.ts';
@@ -156,7 +157,7 @@ async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Pro
 }
 
 function violationText(foundNs: number): string {
-  const foundAt = `${(foundNs / 1e9).toFixed(1)} s`;
+  const foundAt = formatSeconds(foundNs, 1);
   return `Found a violation at ${foundAt}. Healing the faults and checking the whole history.`;
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../base/errors.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { ClockProfile, NodeId, Skew } from '../contract/system.ts';
 import type { Holders } from './network/holders.ts';
 
@@ -10,7 +11,6 @@ import type { Holders } from './network/holders.ts';
 export const CLOCK_FOLDER = '/splitbrain';
 
 const FILE = `${CLOCK_FOLDER}/clock`;
-const NS_PER_MS = 1_000_000;
 const POLL_MS = 20;
 /** How long to wait until a node uses a new offset. An idle node may do so only later. */
 const SKEW_TIMEOUT_MS = 1000;

@@ -4,6 +4,7 @@ import { valueText } from '../../checker/history/text.ts';
 import type { HistoryEvent } from '../../checker/index.ts';
 import type { Advice } from '../base/advice.ts';
 import { nodeName } from '../base/network.ts';
+import { formatSeconds } from '../base/time.ts';
 
 const READ_RULE = 'An answer includes every write that was acknowledged before the question.';
 const OLD_COPY =
@@ -66,13 +67,7 @@ interface Search extends Wording {
 
 /** What later answers show of a write that a read lacked, and who gave them. */
 function whereIs(write: HistoryEvent, search: Search): string {
-  const {
-    history,
-    wrong,
-    reads,
-    nodeNames,
-    momentOf = (ns) => `${(ns / 1e9).toFixed(3)} s`,
-  } = search;
+  const { history, wrong, reads, nodeNames, momentOf = (ns) => formatSeconds(ns) } = search;
   const value = writtenBy(write);
   const what = valueText(value);
   const isRead = ({ f }: HistoryEvent) => reads.includes(f);

@@ -1,4 +1,5 @@
 import { messageOf } from '../base/errors.ts';
+import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
 import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
@@ -26,7 +27,6 @@ export interface FaultContext extends ObservationContext {
   readonly record: (fault: FaultRecord) => void;
 }
 
-const NS_PER_MS = 1_000_000;
 /** Traffic and clocks are measured between two observations. */
 const MIN_LOOKS = 2;
 
@@ -243,7 +243,7 @@ function canElect({ leader }: Snapshot, nodes: readonly NodeId[], hit: readonly 
 }
 
 function withoutElection({ evidence }: Effect, lastedNs: number): Effect {
-  const lasted = `${(lastedNs / 1e9).toFixed(1)} s`;
+  const lasted = formatSeconds(lastedNs, 1);
   return {
     hadEffect: false,
     evidence: `${evidence}; not counted, because no other node was seen to take over within ${lasted}`,

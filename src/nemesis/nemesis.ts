@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
 import type { FaultRecord } from './fault-record.ts';
@@ -35,8 +36,6 @@ export interface NemesisOptions {
    */
   readonly stop?: StopSignal;
 }
-
-const NS_PER_MS = 1_000_000;
 
 /** The last record of each fault, in the order in which the faults began. */
 export function latestRecords(records: readonly FaultRecord[]): readonly FaultRecord[] {

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import type { Fault } from './fault-record.ts';
@@ -32,8 +33,6 @@ const LOOK_MS = 50;
 const RESTART_TIMEOUT_MS = 10_000;
 const STOPPED_RESTART_TIMEOUT_MS = 1000;
 const POLL_MS = 50;
-
-const NS_PER_MS = 1_000_000;
 
 /** Waits until a node matches the fault's target. Returns the reason if none did. */
 export async function findTarget(

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../base/time.ts';
 import type { Clock } from '../contract/system.ts';
 
 /** Asks the nemesis to end early. */
@@ -7,8 +8,6 @@ export interface StopSignal {
 
 /** How soon a stop is noticed. */
 const SLICE_MS = 100;
-
-const NS_PER_MS = 1_000_000;
 
 /** Waits until `untilNs` on `clock`, or until `stop` is set. */
 export async function sleepUntil(clock: Clock, untilNs: number, stop: StopSignal): Promise<void> {

@@ -3,11 +3,11 @@ import { nameOf } from '../../checker/history/json.ts';
 import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
 import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
+import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
 import type { ReportedOperation } from './data/operations.ts';
 
-const NS_PER_S = 1e9;
 const MAX_VALUE_LENGTH = 120;
 const groups = new Intl.NumberFormat('en-US');
 
@@ -27,7 +27,7 @@ export const EVENT_NS = 1e7;
 /** A time of the run, in milliseconds: `12.345 s`. If the history has no times, the position of an event: `event 4`. */
 export function moment(ns: number, areEvents = false): string {
   if (areEvents) return `event ${Math.round(ns / EVENT_NS)}`;
-  return `${(ns / NS_PER_S).toFixed(3)} s`;
+  return formatSeconds(ns);
 }
 
 /** A duration with three significant digits: `850 µs`, `12.3 ms`, `4.20 s`. */

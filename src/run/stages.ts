@@ -1,6 +1,7 @@
 import { workloadByName } from '../../workloads/index.ts';
 import { withNodeNames } from '../base/network.ts';
 import { Random } from '../base/random.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
@@ -24,8 +25,6 @@ const RESTORE_MS = 20_000;
 
 /** Healing may take this share of the time for recovery. If it takes more, the run is made longer. */
 const HEALING_SHARE = 0.25;
-
-const NS_PER_MS = 1_000_000;
 
 /** How far a run has got, for the progress display. */
 export interface Progress {

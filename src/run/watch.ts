@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId, Observation } from '../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import type { RunObservation } from './records/records.ts';
@@ -5,8 +6,6 @@ import type { LeaderRecord } from './records/results.ts';
 
 const INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
-
-const NS_PER_MS = 1_000_000;
 
 /** Observes the nodes at intervals, and records who leads and what their clocks show. */
 export class Watch {

@@ -1,4 +1,5 @@
 import type { HistoryEvent, Json } from '../../checker/history/event.ts';
+import { formatSeconds } from '../../src/base/time.ts';
 
 /** An operation of a client, and how it ended. */
 export interface Ended {
@@ -41,7 +42,7 @@ export function pairEvents(
     } else if (call !== undefined) {
       open.delete(process);
       const by = node === undefined ? call.by : nameOf(node);
-      const endedAt = `${(time / 1e9).toFixed(3)} s`;
+      const endedAt = formatSeconds(time);
       ended.push({ ...call, type, output: value, error, by, end: index, endedAt });
     }
   }

@@ -1,4 +1,5 @@
 import { plural } from '../../base/plural.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { Timed } from '../faults/timed.ts';
@@ -35,8 +36,6 @@ const POLL_MS = 100;
  * of a scenario should not wait too long.
  */
 const PATIENCE_MS = { least: 2000, openEnded: 3000, most: 5000 };
-
-const NS_PER_MS = 1_000_000;
 
 /** How long to keep giving orders for a fault. */
 export function patienceMsFor({ forMs, isOpenEnded }: Timed): number {

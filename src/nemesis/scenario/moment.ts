@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
@@ -5,7 +6,6 @@ import { type ConditionName, conditionOf } from './conditions.ts';
 
 /** This is short because some conditions hold only for a few ms. */
 const POLL_MS = 2;
-const NS_PER_MS = 1_000_000;
 
 /**
  * Waits until a condition holds. False if it did not hold before `untilNs` or a stop.

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
@@ -7,7 +8,6 @@ import type { Fault } from '../faults/list.ts';
 import type { Scene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
-const NS_PER_MS = 1_000_000;
 /** In a shorter time, even a link in use may carry no message that could be counted. */
 const CERTAIN_NS = 1e9;
 

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
@@ -41,7 +42,6 @@ export interface RoundRecord {
 
 /** How long to wait for a condition if the step has no limit. */
 const PATIENCE_MS = 10_000;
-const NS_PER_MS = 1_000_000;
 
 /** One round of a scenario: all of its steps once. */
 export class Round {

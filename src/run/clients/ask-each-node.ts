@@ -1,5 +1,6 @@
 import type { Invocation } from '../../../workloads/index.ts';
 import { nodeName } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Convergence } from '../verdict/convergence.ts';
@@ -7,7 +8,6 @@ import type { Client } from './client.ts';
 
 /** All faults have healed by then, so a node that works answers long before this. */
 const ANSWER_MS = 10_000;
-const NS_PER_MS = 1_000_000;
 
 export interface AskOptions {
   readonly cluster: Cluster;

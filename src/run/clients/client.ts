@@ -8,6 +8,7 @@ import type {
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { Recorder } from './recorder.ts';
@@ -26,8 +27,6 @@ export interface ClientContext {
 
 /** How long to wait before a failed final read is tried again. */
 const RETRY_MS = 100;
-
-const NS_PER_MS = 1_000_000;
 
 /**
  * One client. An operation that ends in `info` may still take effect later, so the client continues as a new

@@ -1,4 +1,5 @@
 import type { Generator, Guarantee, Workload } from '../../../workloads/index.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
@@ -9,7 +10,6 @@ import { readThroughEachNode } from './read-each-node.ts';
 
 /** How long the final reads may take, and then the comparison of the nodes. */
 const FINAL_MS = 30_000;
-const NS_PER_MS = 1_000_000;
 
 export interface FinalOptions {
   readonly cluster: Cluster;

@@ -1,7 +1,6 @@
+import { NS_PER_S } from '../../base/time.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { PhaseRecord } from '../records/results.ts';
-
-const NS_PER_S = 1e9;
 
 /** A shortfall is reported if the clients reached less than this share of the requested rate. */
 const SHORTFALL_SHARE = 0.75;

@@ -1,5 +1,6 @@
 import type { Invocation } from '../../../workloads/index.ts';
 import { plural } from '../../base/plural.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
@@ -12,7 +13,6 @@ const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
 const MAX_UNREAD = 3;
-const NS_PER_MS = 1_000_000;
 
 export interface EachNodeOptions {
   readonly cluster: Cluster;

@@ -1,5 +1,6 @@
 import { plural } from '../../base/plural.ts';
 import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
+import { formatSeconds } from '../../base/time.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { type DiskFailure, findingName } from '../../contract/trace-check.ts';
 import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
@@ -91,7 +92,7 @@ function violationsOf(facts: RunFacts): string[] {
   );
   const failedRestarts = [...facts.failedRestarts];
   for (const { invariant, message, atNs, isAtStart } of invariants?.findings ?? []) {
-    const when = atNs === null ? '' : ` (${(atNs / 1e9).toFixed(3)} s into the run)`;
+    const when = atNs === null ? '' : ` (${formatSeconds(atNs)} into the run)`;
     (isAtStart ? failedRestarts : found).push(`${findingName(invariant)}: ${message}${when}`);
   }
   if (convergence?.diverged) found.push(convergence.detail);
@@ -191,7 +192,7 @@ function agreementDoubts({ check, evidence, unreadKeys, convergence }: RunFacts)
 
 /** Says where the run ended, and the result for the part that was recorded. */
 function cutShort({ how, atNs, ofNs }: Ending, check: CheckSummary | null): string {
-  const cut = `the run was ${how} after ${(atNs / 1e9).toFixed(1)} s of ${ofNs / 1e9} s`;
+  const cut = `the run was ${how} after ${formatSeconds(atNs, 1)} of ${ofNs / 1e9} s`;
   if (check === null || check.operations === 0) return `${cut}; no operation was recorded`;
   if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
   if (check.guarantee !== undefined) return `${cut}; until then, no answer was wrong`;

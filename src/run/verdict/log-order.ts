@@ -1,5 +1,6 @@
 import { keyText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { formatSeconds } from '../../base/time.ts';
 
 /** An answer with its index in the replicated log. */
 type Indexed = HistoryEvent & { readonly logIndex: number };
@@ -89,5 +90,5 @@ function operationText({ process, f, key = '' }: HistoryEvent): string {
 }
 
 function secondsText({ time = 0 }: HistoryEvent): string {
-  return `${(time / 1e9).toFixed(3)} s`;
+  return formatSeconds(time);
 }

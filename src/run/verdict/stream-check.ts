@@ -6,13 +6,12 @@ import {
 } from '../../../checker/index.ts';
 import { messageOf } from '../../base/errors.ts';
 import { plural } from '../../base/plural.ts';
+import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 
 /** Low enough that the hardest event delays the run by a few hundredths of a second at most. */
 const CONFIGURATIONS_PER_EVENT = 32;
 const MEMORY_LIMIT_BYTES: number = 256 * 2 ** 20;
-
-const NS_PER_S = 1e9;
 
 export interface StreamCheckOptions {
   /** The name of the checker's model. */
@@ -91,8 +90,8 @@ export class StreamCheck {
     const { durationMs } = this.#options;
     const isFinalRead = foundNs / NS_PER_S > durationMs / 1000;
     const when = isFinalRead
-      ? `at ${seconds(foundNs)}, in the final reads,`
-      : `after ${seconds(foundNs)} of ${durationMs / 1000} s`;
+      ? `at ${formatSeconds(foundNs, 1)}, in the final reads,`
+      : `after ${formatSeconds(foundNs, 1)} of ${durationMs / 1000} s`;
     return `found ${what} ${when} and stopped the run`;
   }
 
@@ -101,13 +100,13 @@ export class StreamCheck {
     const givenUp = { keys: abandoned.length, sinceNs: this.#gaveUpNs ?? this.#lastNs };
     const why = abandoned[0]?.exhausted ?? 'unknown reason';
     const share = `${abandoned.length} of ${plural(partitions, 'key')}`;
-    const detail = `gave up on ${share}, first at ${seconds(givenUp.sinceNs)} (${why})`;
+    const detail = `gave up on ${share}, first at ${formatSeconds(givenUp.sinceNs, 1)} (${why})`;
     return { givenUp, detail: `${detail}; found no violation in the rest` };
   }
 
   #failed(): StreamRecord {
     const failure = this.#failure ?? '';
-    const detail = `failed at ${seconds(this.#lastNs)}: ${failure}`;
+    const detail = `failed at ${formatSeconds(this.#lastNs, 1)}: ${failure}`;
     return { verdict: 'inconclusive', keys: 0, violation: null, givenUp: null, failure, detail };
   }
 
@@ -119,8 +118,4 @@ export class StreamCheck {
       return null;
     }
   }
-}
-
-function seconds(ns: number): string {
-  return `${(ns / NS_PER_S).toFixed(1)} s`;
 }

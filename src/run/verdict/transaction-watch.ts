@@ -1,5 +1,6 @@
 import { type Consistency, checkTransactions, type HistoryEvent } from '../../../checker/index.ts';
 import { messageOf } from '../../base/errors.ts';
+import { formatSeconds } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 
 /** The history is checked again when it has grown by this much. So all checks cost five times as much as the last. */
@@ -35,7 +36,7 @@ export class TransactionWatch {
   }
 
   #check(foundNs: number): Partial<StreamRecord> {
-    const time = `${(foundNs / 1e9).toFixed(1)} s`;
+    const time = formatSeconds(foundNs, 1);
     try {
       // Without time for a search, the same seed stops at the same event on every machine.
       const options = { consistency: this.#consistency, timeLimitMs: 0 };

@@ -1,5 +1,6 @@
 import { keyText, valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { formatSeconds } from '../../base/time.ts';
 
 /**
  * Answers that no correct store gives, each as a sentence. Of each kind, only the first is listed.
@@ -47,5 +48,5 @@ function misplacedValue(
 }
 
 function answerText({ process, f, key = '', time = 0 }: HistoryEvent): string {
-  return `process ${process}'s ${f} of ${keyText(key)}, which ended at ${(time / 1e9).toFixed(3)} s,`;
+  return `process ${process}'s ${f} of ${keyText(key)}, which ended at ${formatSeconds(time)},`;
 }

@@ -1,4 +1,5 @@
 import type { Timer } from '../../base/clock.ts';
+import { formatSeconds } from '../../base/time.ts';
 import type { MachineEvents } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
@@ -151,7 +152,7 @@ export class ProgramRun {
   #fail({ what, why }: Failure): void {
     const { timeline, thread } = this.#parts;
     thread.end();
-    this.#end(`${what} at ${(timeline.nowNs() / 1e9).toFixed(1)} s of simulated time${why}`);
+    this.#end(`${what} at ${formatSeconds(timeline.nowNs(), 1)} of simulated time${why}`);
   }
 
   #end(how: string): void {

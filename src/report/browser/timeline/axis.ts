@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/time.ts';
 import { EVENT_NS, moment } from '../../format.ts';
 import type { View } from '../view.ts';
 
@@ -37,7 +38,7 @@ export function ticksOf(
   const digits = Math.max(0, 9 - Math.floor(Math.log10(stepNs) + 1e-9));
   const ticks: [number, string][] = [];
   for (let ns = Math.ceil(view.fromNs / stepNs) * stepNs; ns <= view.toNs; ns += stepNs) {
-    ticks.push([ns, areEvents ? moment(ns, true) : `${(ns / 1e9).toFixed(digits)} s`]);
+    ticks.push([ns, areEvents ? moment(ns, true) : formatSeconds(ns, digits)]);
   }
   return ticks;
 }

@@ -1,4 +1,5 @@
 import type { Random } from '../../../base/random.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { Refusal, Route } from './route.ts';
 import type { StoreClient, StoreReply, StoreRequest } from './store-client.ts';
 
@@ -8,8 +9,6 @@ const ATTEMPTS_PER_OPERATION = 4;
 /** The pause after a refusal doubles each time, up to the longest. Jitter then adds up to 100%. */
 const FIRST_PAUSE_MS = 20;
 const LONGEST_PAUSE_MS = 160;
-
-const NS_PER_MS = 1_000_000;
 
 export interface RetryOptions {
   readonly client: StoreClient;
