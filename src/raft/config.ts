@@ -1,3 +1,4 @@
+import { assert } from './assert.ts';
 import type { NodeId } from './messages.ts';
 import type { Rules } from './rules.ts';
 
@@ -46,4 +47,13 @@ export interface RaftConfig {
   readonly rules: Rules;
   /** Returns a random integer from 0 to `limit - 1`. */
   readonly randomInt: (limit: number) => number;
+}
+
+/** @throws RaftAssertionError if the settings cannot guarantee a lease */
+export function checkLeaseConfig({ lease, leaderStickiness }: RaftConfig): void {
+  if (lease === null) return;
+  const { maxClockDriftPpm } = lease;
+  assert(leaderStickiness, 'a lease requires leaderStickiness', () => ({}));
+  const isInRange = maxClockDriftPpm >= 0 && maxClockDriftPpm < 1e6;
+  assert(isInRange, 'maxClockDriftPpm must be from 0 to 999999', () => ({ maxClockDriftPpm }));
 }

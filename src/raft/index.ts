@@ -1,10 +1,8 @@
 export { RaftAssertionError } from './assert.ts';
-export type { Cause } from './cause.ts';
 export type { RaftConfig } from './config.ts';
-export type { Effect, HardState, RaftEvent, RaftTraceEvent, Role } from './effects.ts';
+export type { Cause, Effect, HardState, RaftEvent, RaftTraceEvent, Role } from './effects.ts';
 export type { TransferOutcome } from './elections/transfer.ts';
 export {
-  type Configuration,
   configurationOf,
   isJoint,
   isSameConfiguration,
@@ -14,7 +12,7 @@ export {
 export type { MembershipChange } from './membership/membership.ts';
 export type { ChangeOutcome } from './membership/reconfiguration.ts';
 export type { Entry, NodeId, RaftMessage, Snapshot } from './messages.ts';
-export { isReply } from './messages.ts';
+export { type Configuration, isReply } from './messages.ts';
 export { Raft } from './raft.ts';
 export type { Recovered } from './recovered.ts';
 export { RULE_SOURCES, RULES, type Rules } from './rules.ts';

@@ -1,7 +1,18 @@
-import type { Configuration } from './membership/configuration.ts';
-
 /** The id of a server, from 1. */
 export type NodeId = number;
+
+/**
+ * The members of the cluster (§6). A log entry holds the complete configuration, not the difference
+ * from the one before. Each list is in ascending order.
+ */
+export interface Configuration {
+  /** The servers that vote. In a joint configuration: the voters of C-new. */
+  readonly voters: readonly NodeId[];
+  /** In a joint configuration: the voters of C-old. Otherwise empty. */
+  readonly outgoing: readonly NodeId[];
+  /** Servers that receive the log but do not vote (thesis 4.2.1). */
+  readonly learners: readonly NodeId[];
+}
 
 /**
  * One entry of the replicated log. Raft does not interpret `command`. It is a string, so that
@@ -142,6 +153,18 @@ export interface SnapshotReply {
   /** The next part that the follower needs. */
   readonly part: number;
   readonly readRound: number;
+}
+
+/** A snapshot of which this server has received some parts. */
+export interface IncomingSnapshot {
+  /** The term of the leader that sends it. Another leader may cut its snapshot differently. */
+  readonly term: number;
+  readonly index: number;
+  readonly lastTerm: number;
+  readonly configuration: Configuration;
+  readonly parts: string[];
+  /** The total number of characters in `parts`. */
+  length: number;
 }
 
 export type RaftRequest =

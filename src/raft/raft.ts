@@ -1,6 +1,7 @@
 import type { RaftConfig } from './config.ts';
 import type { Effect, RaftEvent, Role } from './effects.ts';
 import {
+  checkQuorum,
   isIgnored,
   onElectionTimeout,
   onOwnVoteDurable,
@@ -10,14 +11,12 @@ import {
   onVoteReply,
   onVoteRequest,
 } from './elections/election.ts';
-import { checkQuorum } from './elections/quorum-check.ts';
 import { retryOrAbortTransfer, startTransfer, type TransferOutcome } from './elections/transfer.ts';
 import { appendEntries } from './log/log-changes.ts';
-import type { Configuration } from './membership/configuration.ts';
 import type { LoggedConfiguration } from './membership/configuration-history.ts';
 import type { MembershipChange } from './membership/membership.ts';
 import { type ChangeOutcome, changeMembership } from './membership/reconfiguration.ts';
-import type { NodeId, RaftMessage, Snapshot } from './messages.ts';
+import type { Configuration, NodeId, RaftMessage, Snapshot } from './messages.ts';
 import { onReadIndexReply, queueRead } from './reads/forwarded-reads.ts';
 import { finishReadRound, onReadIndexRequest, serveQueuedReads } from './reads/reads.ts';
 import type { Recovered } from './recovered.ts';

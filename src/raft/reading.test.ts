@@ -21,8 +21,8 @@ describe.each(['README.md', 'DIVERGENCE.md'])('%s', (document) => {
     const files = namesIn(document).filter((name) => /^[\w/.-]+\.(ts|txt|md)$/.test(name));
     expect(files.length).toBeGreaterThan(3);
     for (const file of files) {
-      const place = /^(src|bench)\//.test(file) ? new URL(file, ROOT) : new URL(file, HERE);
-      expect(existsSync(place), file).toBe(true);
+      const url = /^(src|bench)\//.test(file) ? new URL(file, ROOT) : new URL(file, HERE);
+      expect(existsSync(url), file).toBe(true);
     }
   });
 

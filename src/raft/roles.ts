@@ -3,7 +3,7 @@ import type { Role } from './effects.ts';
 import { appendEntries } from './log/log-changes.ts';
 import type { NodeId } from './messages.ts';
 import { refuseReads } from './reads/forwarded-reads.ts';
-import { trackFollowers } from './replication/track-followers.ts';
+import { trackFollowers } from './replication/replication.ts';
 import type { RaftState } from './state.ts';
 
 /** §5.1: adopts a higher term and becomes a follower that has not voted yet. */

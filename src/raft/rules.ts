@@ -1,8 +1,10 @@
 import type { HardState } from './effects.ts';
 import type { RaftLog } from './log/log.ts';
-import { type Configuration, isSameList } from './membership/configuration.ts';
+import { isSameList } from './membership/configuration.ts';
 import type {
   AppendReply,
+  Configuration,
+  IncomingSnapshot,
   NodeId,
   PreVoteReply,
   RaftMessage,
@@ -10,7 +12,6 @@ import type {
   SnapshotRequest,
   VoteReply,
 } from './messages.ts';
-import type { IncomingSnapshot } from './snapshots/snapshots.ts';
 
 /**
  * Raft's safety rules, each as a named function. The core calls these functions and never repeats a

@@ -1,22 +1,21 @@
 import { assert } from './assert.ts';
-import { causeOf } from './cause.ts';
-import type { RaftConfig } from './config.ts';
-import type { Effect, HardState, RaftTraceEvent, Role } from './effects.ts';
-import type { Transfer } from './elections/transfer.ts';
-import { lengthOf } from './log/entries.ts';
-import { RaftLog } from './log/log.ts';
-import { type Configuration, configurationOf } from './membership/configuration.ts';
+import { checkLeaseConfig, type RaftConfig } from './config.ts';
+import { type Effect, type HardState, type RaftTraceEvent, type Role, toCause } from './effects.ts';
+import { RaftLog, totalLength } from './log/log.ts';
+import { configurationOf } from './membership/configuration.ts';
 import { ConfigurationHistory } from './membership/configuration-history.ts';
-import { configurationInForce } from './membership/current-configuration.ts';
 import { Quorum } from './membership/quorum.ts';
-import type { Entry, NodeId, RaftMessage, Snapshot } from './messages.ts';
-import type { ForwardedReads } from './reads/forwarded-reads.ts';
-import { checkLeaseConfig } from './reads/lease.ts';
-import type { QueuedRead, ReadBatch } from './reads/reads.ts';
+import type {
+  Configuration,
+  Entry,
+  IncomingSnapshot,
+  NodeId,
+  RaftMessage,
+  Snapshot,
+} from './messages.ts';
 import { type Recovered, recoveredEntries, recoveredTerm } from './recovered.ts';
 import type { Progress } from './replication/progress.ts';
 import type { Rules } from './rules.ts';
-import type { IncomingSnapshot } from './snapshots/snapshots.ts';
 
 /**
  * Ids for read rounds and read requests of one incarnation: enough for 100,000 a second for 12
@@ -111,7 +110,7 @@ export class RaftState {
     this.log = new RaftLog(kept, snapshot ?? undefined);
     this.snapshot = snapshot;
     this.commitIndex = snapshot?.index ?? 0;
-    this.uncommittedLength = lengthOf(this.log.slice(this.commitIndex + 1, this.log.lastIndex));
+    this.uncommittedLength = totalLength(this.log.slice(this.commitIndex + 1, this.log.lastIndex));
     const { term, votedFor } = recoveredTerm(recovered);
     this.term = term;
     this.votedFor = votedFor;
@@ -121,7 +120,7 @@ export class RaftState {
       configuration: snapshot?.configuration ?? configurationOf(config.members),
     });
     this.configurations.appendFrom(kept);
-    this.configuration = configurationInForce(this);
+    this.configuration = this.configurations.inForce(this.commitIndex, this.rules);
     this.quorum = new Quorum(this.configuration, config.id, config.rules);
     this.durableIndex = this.log.lastIndex;
     this.durableTerm = this.term;
@@ -160,7 +159,7 @@ export class RaftState {
   }
 
   trace(event: RaftTraceEvent): void {
-    const cause = this.handling && causeOf(this.handling.from, this.handling.message);
+    const cause = this.handling && toCause(this.handling.from, this.handling.message);
     this.effects.push({ type: 'trace', event, cause });
   }
 
@@ -182,4 +181,35 @@ export class RaftState {
     this.writes.push({ seq, term: this.term, lastIndex: this.log.lastIndex });
     this.effects.push({ type: 'persist', seq, hardState, truncateFrom, entries });
   }
+}
+
+/** A read that waits for confirmation. */
+export interface QueuedRead {
+  /** The server whose client asked: this one, or a follower that requested a read index. */
+  readonly from: NodeId;
+  /** The id that this server gave to the read. */
+  readonly id: number;
+}
+
+/** Reads that share one round of heartbeats. */
+export interface ReadBatch {
+  readonly round: number;
+  /** The commit index at the start of the round. */
+  readonly index: number;
+  readonly reads: readonly QueuedRead[];
+}
+
+/** Reads for which a follower has requested a read index and has no reply yet. */
+export interface ForwardedReads {
+  /** The id of the request. */
+  readonly requestId: number;
+  readonly ids: readonly number[];
+  sentMs: number;
+}
+
+/** Thesis 3.10: a leadership transfer in progress. Meanwhile the leader accepts no commands. */
+export interface Transfer {
+  readonly to: NodeId;
+  /** When the leader gives up and accepts commands again. */
+  readonly deadlineMs: number;
 }

@@ -9,7 +9,7 @@ import type {
   VoteRequest,
 } from '../messages.ts';
 import { refuseReads } from '../reads/forwarded-reads.ts';
-import { becomeLeader, startElection } from '../roles.ts';
+import { becomeLeader, startElection, stepDown } from '../roles.ts';
 import type { RaftState } from '../state.ts';
 
 /**
@@ -48,7 +48,7 @@ function mayStartElection(state: RaftState): boolean {
 }
 
 /**
- * Thesis 9.6: tells whether this server would vote for the sender. Changes neither term nor vote.
+ * Thesis 9.6: replies whether this server would vote for the sender. Changes neither term nor vote.
  */
 export function onPreVoteRequest(state: RaftState, from: NodeId, request: PreVoteRequest): void {
   const { rules } = state;
@@ -119,4 +119,19 @@ export function onOwnVoteDurable(state: RaftState): void {
 function countVote(state: RaftState, voter: NodeId): void {
   state.votes.add(voter);
   if (state.quorum.elects(state.votes)) becomeLeader(state);
+}
+
+/**
+ * Thesis 6.2: once per election timeout, a leader checks that a majority has replied since the last
+ * check. If not, it steps down, so that its clients look for another leader. After a long pause of
+ * the process, replies from before the pause still count once. That is late, but safe.
+ */
+export function checkQuorum(state: RaftState): void {
+  if (state.nowMs < state.quorumDeadlineMs) return;
+  state.quorumDeadlineMs = state.nowMs + state.config.electionTimeoutMs;
+  const { progress, rules, quorum } = state;
+  const respondedSinceLastCheck = (id: NodeId) => progress.get(id)?.isActive === true;
+  const hasQuorum = quorum.isReached(respondedSinceLastCheck, rules.isQuorumActive);
+  for (const each of progress.values()) each.isActive = false;
+  if (!hasQuorum) stepDown(state);
 }

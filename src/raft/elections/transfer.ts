@@ -1,13 +1,6 @@
 import type { NodeId } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 
-/** Thesis 3.10: a leadership transfer in progress. Meanwhile the leader accepts no commands. */
-export interface Transfer {
-  readonly to: NodeId;
-  /** When the leader gives up and accepts commands again. */
-  readonly deadlineMs: number;
-}
-
 /** Whether a transfer has started, or why not. */
 export type TransferOutcome =
   | 'begun'

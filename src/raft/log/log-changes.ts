@@ -1,4 +1,5 @@
 import { assert } from '../assert.ts';
+import type { TracedAppend } from '../effects.ts';
 import {
   committedConfiguration,
   recordRemoval,
@@ -6,15 +7,15 @@ import {
 } from '../membership/current-configuration.ts';
 import type { Entry, Snapshot } from '../messages.ts';
 import type { RaftState } from '../state.ts';
-import { lengthOf, traceOf } from './entries.ts';
+import { totalLength } from './log.ts';
 
 /** Appends entries to the log in memory and writes them to disk. */
 export function appendEntries(state: RaftState, entries: readonly Entry[]): void {
   for (const entry of entries) state.log.append(entry);
   if (state.configurations.appendFrom(entries)) updateConfiguration(state);
-  state.uncommittedLength += lengthOf(entries);
+  state.uncommittedLength += totalLength(entries);
   state.persist(null, null, entries);
-  state.trace({ ev: 'append', entries: entries.map(traceOf) });
+  state.trace({ ev: 'append', entries: entries.map(toTracedAppend) });
 }
 
 /** Removes the entry at `from` and all after it, in memory and on disk. */
@@ -27,7 +28,7 @@ export function truncateFrom(state: RaftState, from: number): void {
     from,
     term: state.term,
   }));
-  state.uncommittedLength -= lengthOf(state.log.slice(from, state.log.lastIndex));
+  state.uncommittedLength -= totalLength(state.log.slice(from, state.log.lastIndex));
   state.log.truncateFrom(from);
   if (state.configurations.latest.index >= from && state.rules.rollsConfigurationBack) {
     state.configurations.truncateFrom(from);
@@ -55,7 +56,7 @@ export function installSnapshot(state: RaftState, snapshot: Snapshot, keepsSuffi
   }
   state.commitIndex = index;
   updateConfiguration(state);
-  state.uncommittedLength = lengthOf(state.log.slice(index + 1, state.log.lastIndex));
+  state.uncommittedLength = totalLength(state.log.slice(index + 1, state.log.lastIndex));
   const seq = ++state.persistSeq;
   if (!keepsSuffix) {
     state.durableIndex = Math.min(state.durableIndex, index);
@@ -80,7 +81,7 @@ export function commitUpTo(state: RaftState, index: number): void {
   const entries = state.log.slice(state.commitIndex + 1, index);
   const before = committedConfiguration(state);
   state.commitIndex = index;
-  state.uncommittedLength -= lengthOf(entries);
+  state.uncommittedLength -= totalLength(entries);
   // The log now contains everything in this snapshot, so its parts are no longer needed.
   if (state.incomingSnapshot !== null && state.incomingSnapshot.index <= index)
     state.incomingSnapshot = null;
@@ -90,4 +91,19 @@ export function commitUpTo(state: RaftState, index: number): void {
   if (last === undefined) return;
   updateConfiguration(state);
   recordRemoval(state, before, last.index);
+}
+
+/** Describes an entry in a trace. */
+function toTracedAppend({ index, term, command, configuration }: Entry): TracedAppend {
+  if (configuration === undefined) return [index, term, hashCommand(command)];
+  return [index, term, hashCommand(JSON.stringify(configuration)), configuration];
+}
+
+/** A short hash (FNV-1a, 32 bits) that represents a command in traces. */
+export function hashCommand(command: string): string {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < command.length; i++) {
+    hash = Math.imul(hash ^ command.charCodeAt(i), 0x01000193);
+  }
+  return (hash >>> 0).toString(16);
 }

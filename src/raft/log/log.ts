@@ -134,3 +134,8 @@ export class RaftLog {
     return this.termAt(low) === term ? low : 0;
   }
 }
+
+/** The total number of characters in the commands of these entries. */
+export function totalLength(entries: readonly Entry[]): number {
+  return entries.reduce((sum, { command }) => sum + command.length, 0);
+}

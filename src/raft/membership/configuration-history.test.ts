@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Configuration, configurationOf } from './configuration.ts';
+import type { Configuration } from '../messages.ts';
+import { configurationOf } from './configuration.ts';
 import { ConfigurationHistory } from './configuration-history.ts';
 
 const SEED = 20_260_612;

@@ -1,6 +1,6 @@
 import { assert } from '../assert.ts';
-import type { Entry } from '../messages.ts';
-import type { Configuration } from './configuration.ts';
+import type { Configuration, Entry } from '../messages.ts';
+import type { Rules } from '../rules.ts';
 
 /** A configuration and the index of its entry. The cluster's first configuration has index 0. */
 export interface LoggedConfiguration {
@@ -25,6 +25,11 @@ export class ConfigurationHistory {
   /** The last configuration in the log, committed or not. */
   get latest(): LoggedConfiguration {
     return this.#configurations.at(-1) as LoggedConfiguration;
+  }
+
+  /** §6: the configuration that this server must use: the last one in its log. */
+  inForce(commitIndex: number, rules: Rules): Configuration {
+    return rules.configurationInForce(this.latest.configuration, this.at(commitIndex));
   }
 
   /** The configuration after the entry at `index`. */

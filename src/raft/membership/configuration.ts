@@ -1,17 +1,4 @@
-import type { NodeId } from '../messages.ts';
-
-/**
- * The members of the cluster (§6). A log entry holds the complete configuration, not the difference
- * from the one before. Each list is in ascending order.
- */
-export interface Configuration {
-  /** The servers that vote. In a joint configuration: the voters of C-new. */
-  readonly voters: readonly NodeId[];
-  /** In a joint configuration: the voters of C-old. Otherwise empty. */
-  readonly outgoing: readonly NodeId[];
-  /** Servers that receive the log but do not vote (thesis 4.2.1). */
-  readonly learners: readonly NodeId[];
-}
+import type { Configuration, NodeId } from '../messages.ts';
 
 /** A configuration with these voters and no learners. */
 export function configurationOf(voters: readonly NodeId[]): Configuration {

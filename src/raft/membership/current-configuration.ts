@@ -1,20 +1,13 @@
+import type { Configuration } from '../messages.ts';
 import type { RaftState } from '../state.ts';
-import { type Configuration, isVoter } from './configuration.ts';
+import { isVoter } from './configuration.ts';
 import { Quorum } from './quorum.ts';
-
-type Known = Pick<RaftState, 'configurations' | 'commitIndex' | 'rules'>;
-
-/** §6: the configuration that this server must use: the last one in its log. */
-export function configurationInForce({ configurations, commitIndex, rules }: Known): Configuration {
-  const { latest } = configurations;
-  return rules.configurationInForce(latest.configuration, configurations.at(commitIndex));
-}
 
 /**
  * Must be called after each change to the log or commit index that can affect the configuration.
  */
 export function updateConfiguration(state: RaftState): void {
-  state.configuration = configurationInForce(state);
+  state.configuration = state.configurations.inForce(state.commitIndex, state.rules);
   state.quorum = new Quorum(state.configuration, state.config.id, state.rules);
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addedVoters, type MembershipChange, targetOf } from './membership.ts';
+import { addedVoters, applyChange, type MembershipChange } from './membership.ts';
 
 const THREE = { voters: [1, 2, 3], outgoing: [], learners: [4, 5] };
 
@@ -30,7 +30,7 @@ describe('a membership change', () => {
       { voters: [1, 4, 5], learners: [] },
     ],
   ])('%o is possible', (change, target) => {
-    expect(targetOf(THREE, change)).toEqual(target);
+    expect(applyChange(THREE, change)).toEqual(target);
   });
 
   it.each<[MembershipChange, string]>([
@@ -46,13 +46,13 @@ describe('a membership change', () => {
     [{ type: 'setVoters', voters: [3, 2, 1] }, 'unchanged'],
     [{ type: 'setVoters', voters: [] }, 'last_voter'],
   ])('%o is refused', (change, refusal) => {
-    expect(targetOf(THREE, change)).toBe(refusal);
+    expect(applyChange(THREE, change)).toBe(refusal);
   });
 
   it('never removes the last voter', () => {
     const one = { voters: [1], outgoing: [], learners: [2] };
-    expect(targetOf(one, { type: 'remove', node: 1 })).toBe('last_voter');
-    expect(targetOf(one, { type: 'replace', node: 1, by: 2 })).toEqual({
+    expect(applyChange(one, { type: 'remove', node: 1 })).toBe('last_voter');
+    expect(applyChange(one, { type: 'replace', node: 1, by: 2 })).toEqual({
       voters: [2],
       learners: [],
     });

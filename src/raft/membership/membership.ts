@@ -1,5 +1,5 @@
-import type { NodeId } from '../messages.ts';
-import { ascending, type Configuration, isSameList, isVoter } from './configuration.ts';
+import type { Configuration, NodeId } from '../messages.ts';
+import { ascending, isSameList, isVoter } from './configuration.ts';
 
 /** A membership change that an operator can request. */
 export type MembershipChange =
@@ -31,7 +31,7 @@ export interface Target {
 }
 
 /** The members after `change`, or why it is not possible. The configuration must not be joint. */
-export function targetOf(
+export function applyChange(
   { voters, learners }: Configuration,
   change: MembershipChange,
 ): Target | ChangeRefusal {

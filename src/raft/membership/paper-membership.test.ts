@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Configuration } from '../messages.ts';
 import { acknowledge, configurationsOf, makeLeader, settle } from '../testing/membership.ts';
 import {
   acceptedAppend,
@@ -9,7 +10,7 @@ import {
   voteRequest,
 } from '../testing/messages.ts';
 import { ELECTION_TIMEOUT_MS, TestServer } from '../testing/server.ts';
-import { type Configuration, configurationOf } from './configuration.ts';
+import { configurationOf } from './configuration.ts';
 
 const JOINT: Configuration = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
 

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Configuration } from '../messages.ts';
 import { RULES } from '../rules.ts';
-import { type Configuration, configurationOf } from './configuration.ts';
+import { configurationOf } from './configuration.ts';
 import { Quorum } from './quorum.ts';
 
 const SEED = 20_260_611;

@@ -1,6 +1,5 @@
-import type { NodeId } from '../messages.ts';
+import type { Configuration, NodeId } from '../messages.ts';
 import type { Rules } from '../rules.ts';
-import type { Configuration } from './configuration.ts';
 
 /** A set of voters of which a majority must agree. */
 interface Group {

@@ -1,24 +1,16 @@
 import { chooseSuccessor } from '../elections/transfer.ts';
 import { appendEntries } from '../log/log-changes.ts';
-import type { NodeId } from '../messages.ts';
-import { sendHeartbeat } from '../replication/replication.ts';
-import { trackFollowers } from '../replication/track-followers.ts';
+import type { Configuration, NodeId } from '../messages.ts';
+import { sendHeartbeat, trackFollowers } from '../replication/replication.ts';
 import { stepDown } from '../roles.ts';
 import type { RaftState } from '../state.ts';
-import {
-  type Configuration,
-  configurationOf,
-  isJoint,
-  isSameList,
-  isVoter,
-  membersOf,
-} from './configuration.ts';
+import { configurationOf, isJoint, isSameList, isVoter, membersOf } from './configuration.ts';
 import {
   addedVoters,
+  applyChange,
   type ChangeRefusal,
   type MembershipChange,
   type Target,
-  targetOf,
 } from './membership.ts';
 import { Quorum } from './quorum.ts';
 
@@ -49,7 +41,7 @@ export function changeMembership(state: RaftState, change: MembershipChange): Ch
   if (state.transfer !== null) return 'handing_over';
   if (!rules.mayChange(index, isJoint(configuration), commitIndex)) return 'change_in_progress';
   if (!rules.mayChangeInTerm(log.termAt(commitIndex), state.term)) return 'not_ready';
-  const target = targetOf(configuration, change);
+  const target = applyChange(configuration, change);
   if (typeof target === 'string') return target;
   if (!addedVoters(configuration, target).every((id) => isCaughtUp(state, id)))
     return 'not_caught_up';

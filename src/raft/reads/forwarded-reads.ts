@@ -1,14 +1,5 @@
 import type { NodeId, ReadIndexReply } from '../messages.ts';
-import type { RaftState } from '../state.ts';
-import type { QueuedRead } from './reads.ts';
-
-/** Reads for which a follower has requested a read index and has no reply yet. */
-export interface ForwardedReads {
-  /** The id of the request. */
-  readonly requestId: number;
-  readonly ids: readonly number[];
-  sentMs: number;
-}
+import type { QueuedRead, RaftState } from '../state.ts';
 
 /** Queues a read for the next flush. Returns false if this server knows of no leader. */
 export function queueRead(state: RaftState, id: number): boolean {

@@ -1,20 +1,6 @@
-import { assert } from '../assert.ts';
-import type { RaftConfig } from '../config.ts';
 import type { AppendReply, NodeId, SnapshotReply } from '../messages.ts';
-import type { Progress } from '../replication/progress.ts';
+import { NEVER_MS, type Progress } from '../replication/progress.ts';
 import type { RaftState } from '../state.ts';
-
-/** Earlier than any time, so that no lease starts from it. */
-export const NEVER_MS: number = Number.MIN_SAFE_INTEGER;
-
-/** @throws RaftAssertionError if the settings cannot guarantee a lease */
-export function checkLeaseConfig({ lease, leaderStickiness }: RaftConfig): void {
-  if (lease === null) return;
-  const { maxClockDriftPpm } = lease;
-  assert(leaderStickiness, 'a lease requires leaderStickiness', () => ({}));
-  const isInRange = maxClockDriftPpm >= 0 && maxClockDriftPpm < 1e6;
-  assert(isInRange, 'maxClockDriftPpm must be from 0 to 999999', () => ({ maxClockDriftPpm }));
-}
 
 /** Starts a round of heartbeats with a new number. With leases it also records the start time. */
 export function startRound(state: RaftState): void {

@@ -1,24 +1,8 @@
 import type { NodeId, ReadIndexRequest } from '../messages.ts';
 import { sendHeartbeat } from '../replication/replication.ts';
-import type { RaftState } from '../state.ts';
+import type { QueuedRead, RaftState } from '../state.ts';
 import { forwardReads, ownIds } from './forwarded-reads.ts';
 import { holdsLease, startRound } from './lease.ts';
-
-/** A read that waits for confirmation. */
-export interface QueuedRead {
-  /** The server whose client asked: this one, or a follower that requested a read index. */
-  readonly from: NodeId;
-  /** The id that this server gave to the read. */
-  readonly id: number;
-}
-
-/** Reads that share one round of heartbeats. */
-export interface ReadBatch {
-  readonly round: number;
-  /** The commit index at the start of the round. */
-  readonly index: number;
-  readonly reads: readonly QueuedRead[];
-}
 
 /** Serves the queued reads: under the lease, by a round of heartbeats, or by asking the leader. */
 export function serveQueuedReads(state: RaftState): void {

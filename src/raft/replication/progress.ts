@@ -1,9 +1,9 @@
 import type { RaftConfig } from '../config.ts';
-import { lengthOf } from '../log/entries.ts';
-import type { Entry } from '../messages.ts';
-import { NEVER_MS } from '../reads/lease.ts';
-import type { OutgoingSnapshot } from '../snapshots/outgoing-snapshot.ts';
-import { CatchUp } from './catch-up.ts';
+import { totalLength } from '../log/log.ts';
+import type { Entry, Snapshot } from '../messages.ts';
+
+/** Earlier than any time, so that no lease starts from it. */
+export const NEVER_MS: number = Number.MIN_SAFE_INTEGER;
 
 /** An unanswered request with entries. */
 interface Inflight {
@@ -64,7 +64,7 @@ export class Progress {
   recordRequest(entries: readonly Entry[], nowMs: number): void {
     const last = entries.at(-1);
     if (last === undefined) return;
-    const length = lengthOf(entries);
+    const length = totalLength(entries);
     this.#inflight.push({ lastIndex: last.index, length, sentMs: nowMs });
     this.#inflightLength += length;
     if (this.mode === 'replicate') this.nextIndex = last.index + 1;
@@ -125,5 +125,56 @@ export class Progress {
   hasTimedOut(nowMs: number, retryAfterMs: number): boolean {
     const oldest = this.#inflight[0];
     return oldest !== undefined && nowMs - oldest.sentMs >= retryAfterMs;
+  }
+}
+
+/**
+ * Measures how fast a follower catches up with the log (thesis 4.2.1). A round ends when the
+ * follower has all entries that the leader had when the round started. Then the next round starts.
+ * A slow follower has long rounds, and the round of a follower that does not reply never ends.
+ */
+class CatchUp {
+  #target: number;
+  #startMs: number;
+  #lastMs = Number.POSITIVE_INFINITY;
+
+  constructor(lastIndex: number, nowMs: number) {
+    this.#target = lastIndex;
+    this.#startMs = nowMs;
+  }
+
+  /** The follower has all entries up to `matchIndex`. The leader's log ends at `lastIndex`. */
+  recordReply(matchIndex: number, lastIndex: number, nowMs: number): void {
+    if (matchIndex < this.#target) return;
+    this.#lastMs = nowMs - this.#startMs;
+    this.#target = lastIndex;
+    this.#startMs = nowMs;
+  }
+
+  /** The duration of the last complete round or of the current one, whichever is longer. */
+  roundMs(nowMs: number): number {
+    return Math.max(this.#lastMs, nowMs - this.#startMs);
+  }
+}
+
+/**
+ * A snapshot that a leader sends to one follower, part by part. It is sent to the end even if a
+ * newer one is taken meanwhile. Otherwise a transfer that takes longer than the time between two
+ * snapshots would never finish.
+ */
+export class OutgoingSnapshot {
+  readonly snapshot: Snapshot;
+  /** The number of the current part, from 0. */
+  part = 0;
+  /** The `readRound` of the request that carried the current part. Later requests have higher ones. */
+  sentRound = 0;
+
+  constructor(snapshot: Snapshot) {
+    this.snapshot = snapshot;
+  }
+
+  /** The number of characters in the parts before the current one. */
+  get offset(): number {
+    return this.snapshot.parts.slice(0, this.part).reduce((sum, { length }) => sum + length, 0);
   }
 }

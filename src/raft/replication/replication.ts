@@ -1,9 +1,24 @@
 import { assert } from '../assert.ts';
+import { membersOf } from '../membership/configuration.ts';
 import type { Entry, NodeId } from '../messages.ts';
 import { startRound } from '../reads/lease.ts';
 import { sendSnapshotPart } from '../snapshots/snapshot-sending.ts';
 import type { RaftState } from '../state.ts';
-import type { Progress } from './progress.ts';
+import { Progress } from './progress.ts';
+
+/**
+ * Starts tracking the progress of every server that a leader replicates to: the latest members, and
+ * those of the last committed configuration. New ones are sent the log from `nextIndex` on.
+ */
+export function trackFollowers(state: RaftState, nextIndex: number): void {
+  const { configurations, commitIndex, progress, nowMs, config } = state;
+  const now = membersOf(configurations.latest.configuration);
+  const before = membersOf(configurations.at(commitIndex));
+  for (const id of [...now, ...before]) {
+    if (id === config.id || progress.has(id)) continue;
+    progress.set(id, new Progress(nextIndex, nowMs));
+  }
+}
 
 /** §5.3: sends each follower the entries that it lacks, as far as its window allows. */
 export function replicate(state: RaftState): void {

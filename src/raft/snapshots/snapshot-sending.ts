@@ -1,9 +1,8 @@
 import { assert } from '../assert.ts';
 import type { NodeId, SnapshotReply } from '../messages.ts';
 import { startRound } from '../reads/lease.ts';
-import type { Progress } from '../replication/progress.ts';
+import { OutgoingSnapshot, type Progress } from '../replication/progress.ts';
 import type { RaftState } from '../state.ts';
-import { OutgoingSnapshot } from './outgoing-snapshot.ts';
 
 /** §7: sends the next part of the snapshot that the follower is receiving, or starts the newest. */
 export function sendSnapshotPart(state: RaftState, to: NodeId, progress: Progress): void {

@@ -1,22 +1,10 @@
 import { assert } from '../assert.ts';
 import { installSnapshot } from '../log/log-changes.ts';
-import { type Configuration, isSameConfiguration } from '../membership/configuration.ts';
+import { isSameConfiguration } from '../membership/configuration.ts';
 import type { NodeId, Snapshot, SnapshotReply, SnapshotRequest } from '../messages.ts';
 import { retryForwardedReads } from '../reads/forwarded-reads.ts';
 import { follow } from '../roles.ts';
 import type { RaftState } from '../state.ts';
-
-/** A snapshot of which this server has received some parts. */
-export interface IncomingSnapshot {
-  /** The term of the leader that sends it. Another leader may cut its snapshot differently. */
-  readonly term: number;
-  readonly index: number;
-  readonly lastTerm: number;
-  readonly configuration: Configuration;
-  readonly parts: string[];
-  /** The total number of characters in `parts`. */
-  length: number;
-}
 
 /** §7: compacts the log up to `upTo`, now that this server's own snapshot is on disk. */
 export function compact(state: RaftState, snapshot: Snapshot, upTo: number): void {

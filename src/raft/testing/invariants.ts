@@ -1,5 +1,4 @@
-import type { Configuration } from '../membership/configuration.ts';
-import type { Entry, NodeId, RaftMessage } from '../messages.ts';
+import type { Configuration, Entry, NodeId, RaftMessage } from '../messages.ts';
 
 /** A violated invariant. */
 export class InvariantBroken extends Error {

@@ -1,9 +1,9 @@
 import type { RaftConfig } from '../config.ts';
 import type { Effect } from '../effects.ts';
-import { hashOf } from '../log/entries.ts';
-import { type Configuration, configurationOf } from '../membership/configuration.ts';
+import { hashCommand } from '../log/log-changes.ts';
+import { configurationOf } from '../membership/configuration.ts';
 import type { MembershipChange } from '../membership/membership.ts';
-import type { Entry, NodeId, RaftMessage, Snapshot } from '../messages.ts';
+import type { Configuration, Entry, NodeId, RaftMessage, Snapshot } from '../messages.ts';
 import { Raft } from '../raft.ts';
 import type { Recovered } from '../recovered.ts';
 import { applyWrite, TestDisk } from './disk.ts';
@@ -242,7 +242,7 @@ export class TestNode {
     for (const entry of entries) {
       if (entry.index !== this.#appliedIndex + 1) throw new Error(`${entry.index} out of order`);
       this.#appliedIndex = entry.index;
-      this.#state = hashOf(`${this.#state} ${entry.command}`);
+      this.#state = hashCommand(`${this.#state} ${entry.command}`);
       invariants.onState(this.id, entry.index, this.#state);
     }
     invariants.onApplied(this.id, this.raft.term, entries);

@@ -1,6 +1,5 @@
 import type { Effect } from '../../effects.ts';
-import type { Configuration } from '../../membership/configuration.ts';
-import type { Entry, NodeId, RaftMessage } from '../../messages.ts';
+import type { Configuration, Entry, NodeId, RaftMessage } from '../../messages.ts';
 import { IDS_PER_INCARNATION } from '../../state.ts';
 import { placeholderCommand } from '../messages.ts';
 
