@@ -10,7 +10,7 @@ export class Snapshot {
 
   /**
    * @param hasTraffic whether to include traffic counters
-   * @param hasState whether to include what tells if nodes have the same data
+   * @param hasState whether to include the state hashes, which show whether nodes have the same data
    */
   static async of(cluster: Cluster, hasTraffic = false, hasState = false): Promise<Snapshot> {
     return new Snapshot(await cluster.observe(hasTraffic, hasState));

@@ -3,16 +3,15 @@ import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
 import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
-import type { FaultRecord } from './fault-record.ts';
+import type { FaultRecord, NemesisNote } from './fault-record.ts';
+import type { Effect, FaultSnapshots, Plan } from './faults/fault-type.ts';
 import { type Fault, typeOf } from './faults/list.ts';
-import { type NemesisNote, noteOf, noteOfSkipped } from './history-notes.ts';
 import {
   findTarget,
   type ObservationContext,
   observeAfter,
   observeDuring,
 } from './observe-fault.ts';
-import type { Effect, FaultSnapshots, Plan } from './plan.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
 import { streamName, streamsOf } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
@@ -39,7 +38,7 @@ export class FaultInForce {
   readonly #during: Snapshot[] = [];
   /** Whether some of its links were healed before the others. */
   #isPartial = false;
-  /** When the first node was told. An order, such as a transfer, may then take seconds. */
+  /** When injection began. An order, such as a transfer, may then take seconds. */
   readonly #startNs: number;
   #inForceNs = 0;
   /** When healing began. A node then restarts, and links may heal one after the other. */
@@ -111,7 +110,8 @@ export class FaultInForce {
     const lastedNs = this.#healNs - this.#inForceNs;
     this.#record = {
       ...measuredRecord(this.#fault, this.#plan, seen, lastedNs, this.#context),
-      ...{ startNs: this.#startNs, endNs: this.#endNs },
+      startNs: this.#startNs,
+      endNs: this.#endNs,
     };
     this.#context.record(this.#record);
   }
@@ -129,7 +129,7 @@ export class FaultInForce {
   async #apply(): Promise<void> {
     await this.#plan.apply();
     this.#inForceNs = this.#nowNs();
-    this.#context.note(noteOf('start', this.#fault, this.#plan));
+    this.#context.note(toNote('start', this.#fault, this.#plan));
     this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), startNs: this.#startNs });
   }
 
@@ -153,7 +153,7 @@ export class FaultInForce {
     this.#endNs = this.#nowNs();
     const times = { startNs: this.#startNs, endNs: this.#endNs };
     this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), ...times });
-    this.#context.note(noteOf('end', this.#fault, this.#plan));
+    this.#context.note(toNote('end', this.#fault, this.#plan));
   }
 
   /** Once some links are healed, the nodes show nothing certain about the fault. */
@@ -184,8 +184,16 @@ export class FaultInForce {
 
 /** Records a fault that is not injected. */
 export function skipFault(fault: Fault, why: string, context: FaultContext): void {
-  context.note(noteOfSkipped(fault, why));
+  context.note({ f: fault.kind, value: { id: fault.id, phase: 'skipped', what: why, nodes: [] } });
   context.record(skippedRecord(fault, why));
+}
+
+/** The event for the start or the end of a fault. */
+function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
+  const { what, nodes } = plan;
+  const links = plan.links?.map(({ from, to, carries }) => ({ from, to, carries }));
+  const value = { id: fault.id, phase, what, nodes, ...(links === undefined ? {} : { links }) };
+  return { f: fault.kind, value };
 }
 
 /** What is known about an injected fault before its effect is measured. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../contract/system.ts';
+import type { Link, NodeId } from '../contract/system.ts';
 import type { FaultKind } from './faults/list.ts';
 
 export type { Fault, FaultKind } from './faults/list.ts';
@@ -36,3 +36,23 @@ export interface FaultRecord {
   /** Whether a leader with a higher term was observed during the fault. Null if unknown. */
   readonly leaderChanged: boolean | null;
 }
+
+/** An event of the nemesis in the history. `f` is the kind of fault. */
+export type NemesisNote = {
+  readonly f: FaultKind;
+  readonly value: {
+    readonly id: string;
+    readonly phase: 'start' | 'end' | 'skipped';
+    readonly what: string;
+    readonly nodes: readonly NodeId[];
+    /** The links that are cut, from `start` to `end`. */
+    readonly links?: readonly NotedLink[];
+  };
+};
+
+/** A link as plain JSON. It must be a type alias, because TypeScript does not accept interfaces as `Json`. */
+type NotedLink = {
+  readonly from: Link['from'];
+  readonly to: Link['to'];
+  readonly carries: Link['carries'];
+};

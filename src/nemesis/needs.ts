@@ -1,15 +1,15 @@
 import { PLACES } from '../base/place.ts';
 import type { Ability } from '../contract/system.ts';
+import type { SystemTraits } from './faults/fault-type.ts';
 import { type Body, FAULT_TYPES, type FaultKind, typeOf } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
-import type { Offer } from './offer.ts';
 import { isAimedAtLeader, targetsOf } from './targets/fault-aim.ts';
 
 /** The kinds of fault that a system supports. */
 export function possibleFaults({
   abilities,
   evidence,
-}: Omit<Offer, 'cluster'>): readonly FaultKind[] {
+}: Omit<SystemTraits, 'cluster'>): readonly FaultKind[] {
   return faultKinds.filter((kind) => {
     const needs = FAULT_TYPES[kind];
     return (
@@ -20,18 +20,18 @@ export function possibleFaults({
 }
 
 /** The kinds of fault that the seed can choose. */
-export function drawableFaults(system: Offer): readonly FaultKind[] {
+export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   const { uncertainAbilities = new Set(), abilitiesOnRequest = new Set() } = system;
   return possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]));
 }
 
-function possibleWithout(system: Offer, others: ReadonlySet<Ability>): readonly FaultKind[] {
+function possibleWithout(system: SystemTraits, others: ReadonlySet<Ability>): readonly FaultKind[] {
   const abilities = [...system.abilities].filter((ability) => !others.has(ability));
   return possibleFaults({ ...system, abilities: new Set(abilities) });
 }
 
 /** The kinds of fault that a system supports: `crash, pause, and perhaps skew (…)`. */
-export function possibleFaultsText(system: Offer): string {
+export function possibleFaultsText(system: SystemTraits): string {
   const certain = possibleWithout(system, system.uncertainAbilities ?? new Set());
   const uncertain = possibleFaults(system).filter((kind) => !certain.includes(kind));
   if (uncertain.length === 0) return certain.join(', ');
@@ -39,7 +39,7 @@ export function possibleFaultsText(system: Offer): string {
 }
 
 /** Why a system does not support a fault, in a sentence with the fix; null if it does. */
-export function whyUnsupported(fault: Body, system: Offer): string | null {
+export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
   const where = `${name} ${PLACES[cluster]}`;
   if (!possibleFaults(system).includes(fault.kind)) {

@@ -1,8 +1,7 @@
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
-import type { FaultRecord } from './fault-record.ts';
-import type { NemesisNote } from './history-notes.ts';
+import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { type ClientOrders, Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';

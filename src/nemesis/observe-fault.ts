@@ -2,7 +2,7 @@ import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import type { Fault } from './fault-record.ts';
-import type { Plan } from './plan.ts';
+import type { Plan } from './faults/fault-type.ts';
 import { isPossible } from './targets/fault-aim.ts';
 import type { Scene } from './targets/target.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';

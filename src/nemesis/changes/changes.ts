@@ -1,6 +1,4 @@
-import type { Cluster, NodeId, Skew } from '../../contract/system.ts';
-import { Ambushes } from './ambushes.ts';
-import { DiskChanges } from './disk-changes.ts';
+import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import { LinkChanges } from './link-changes.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
@@ -87,7 +85,7 @@ export class Changes {
   async unskew(fault: string): Promise<void> {
     await Promise.all(
       this.#skews.end(fault).map(({ item: node, effect, left }) => {
-        const skew = left.at(-1) ?? undone(effect);
+        const skew = left.at(-1) ?? undoSkew(effect);
         return this.#inTurn(`clock ${node}`, () => this.#cluster.skew(node, skew));
       }),
     );
@@ -113,6 +111,76 @@ export class Changes {
 }
 
 /** The skew that undoes this one. */
-function undone(skew: Skew): Skew {
+function undoSkew(skew: Skew): Skew {
   return skew.rate === undefined ? { offsetMs: 0 } : { rate: 1 };
+}
+
+/** What faults do to disks. Several faults can affect the same disk in different ways. */
+class DiskChanges {
+  readonly #cluster: Cluster;
+  readonly #problems = new Overlaps<NodeId, DiskProblem>(String);
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  async apply(fault: string, nodes: readonly NodeId[], problem: DiskProblem): Promise<void> {
+    this.#problems.begin(fault, nodes, problem);
+    await this.#update(nodes);
+  }
+
+  async end(fault: string): Promise<void> {
+    await this.#update(this.#problems.end(fault).map(({ item }) => item));
+  }
+
+  async #update(nodes: readonly NodeId[]): Promise<void> {
+    await Promise.all(
+      nodes.map((node) =>
+        this.#cluster.setDiskProblem?.(node, Object.assign({}, ...this.#problems.effectsOn(node))),
+      ),
+    );
+  }
+}
+
+/**
+ * The ambushes of several faults. A cluster supports only one at a time, so their union is set again whenever a fault begins or ends.
+ */
+class Ambushes {
+  readonly #cluster: Cluster;
+  /** The nodes that each fault is aimed at, and those that were hit. */
+  readonly #byFault = new Map<
+    string,
+    { readonly nodes: readonly NodeId[]; readonly hit: Set<NodeId> }
+  >();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  async begin(fault: string, nodes: readonly NodeId[]): Promise<void> {
+    await this.#interrupt();
+    this.#byFault.set(fault, { nodes, hit: new Set() });
+    await this.#arm();
+  }
+
+  /** Returns the nodes that were killed. */
+  async end(fault: string): Promise<readonly NodeId[]> {
+    await this.#interrupt();
+    const hit = this.#byFault.get(fault)?.hit ?? [];
+    this.#byFault.delete(fault);
+    await this.#arm();
+    return [...hit];
+  }
+
+  async #interrupt(): Promise<void> {
+    if (this.#byFault.size === 0) return;
+    for (const node of (await this.#cluster.endAmbush?.()) ?? []) {
+      for (const { nodes, hit } of this.#byFault.values()) if (nodes.includes(node)) hit.add(node);
+    }
+  }
+
+  async #arm(): Promise<void> {
+    const nodes = new Set([...this.#byFault.values()].flatMap((each) => each.nodes));
+    if (nodes.size > 0) await this.#cluster.ambush?.([...nodes]);
+  }
 }

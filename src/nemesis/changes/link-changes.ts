@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Link, Loss } from '../../contract/system.ts';
 import { type Stream, streamName, streamsOf } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
@@ -138,8 +139,8 @@ export class LinkChanges {
 
 /** How much later than usual a message may arrive. */
 function latestNs(effect: LinkEffect): number {
-  if (effect.kind === 'lossy') return 1e6 * effect.reorderMs;
-  return effect.kind === 'slow' ? 1e6 * (effect.latencyMs + effect.jitterMs) : 0;
+  if (effect.kind === 'lossy') return NS_PER_MS * effect.reorderMs;
+  return effect.kind === 'slow' ? NS_PER_MS * (effect.latencyMs + effect.jitterMs) : 0;
 }
 
 /** Whether two effects of this kind can differ, so that the later one changes something. */

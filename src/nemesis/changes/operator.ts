@@ -2,7 +2,6 @@ import { plural } from '../../base/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
-import type { Timed } from '../faults/timed.ts';
 import type { StopSignal } from '../wait.ts';
 
 /** An order for one node. */
@@ -38,8 +37,8 @@ const POLL_MS = 100;
 const PATIENCE_MS = { least: 2000, openEnded: 3000, most: 5000 };
 
 /** How long to keep giving orders for a fault. */
-export function patienceMsFor({ forMs, isOpenEnded }: Timed): number {
-  if (isOpenEnded === true) return PATIENCE_MS.openEnded;
+export function patienceMsFor(forMs: number, isOpenEnded = false): number {
+  if (isOpenEnded) return PATIENCE_MS.openEnded;
   return Math.min(Math.max(forMs, PATIENCE_MS.least), PATIENCE_MS.most);
 }
 

@@ -77,7 +77,7 @@ export class Roster {
       shownBy: (snapshot) => {
         const configuration = stableConfiguration(snapshot);
         if (configuration === null || !isReached(configuration)) return null;
-        return evidenceOf(configuration);
+        return describeConfiguration(configuration);
       },
       orders: ({ leaders }) =>
         leaders.flatMap(({ node, configuration }) => {
@@ -103,7 +103,7 @@ export function restoreMembers(
 }
 
 /** Names the configuration that shows a change. */
-export function evidenceOf({ index }: Members): string {
+export function describeConfiguration({ index }: Members): string {
   return index === undefined ? 'the members that the leader reports' : `log entry ${index}`;
 }
 
@@ -114,11 +114,11 @@ export function isMember({ voters, outgoing, learners }: Members, node: NodeId):
 
 /** The leader's configuration. Null while nobody leads, or while a change is in progress. */
 export function stableConfiguration({ leader }: Snapshot): Members | null {
-  return leader === null ? null : stableConfigurationOf(leader);
+  return leader === null ? null : readStableConfiguration(leader);
 }
 
 /** A node's configuration. Null while a change is in progress, or if the node does not report it. */
-function stableConfigurationOf({ configuration }: NodeStatus): Members | null {
+function readStableConfiguration({ configuration }: NodeStatus): Members | null {
   const isStable = configuration?.isCommitted === true && configuration.outgoing.length === 0;
   return isStable ? configuration : null;
 }

@@ -1,15 +1,15 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import { type Body, FAULT_TYPES, type Fault } from '../faults/list.ts';
+import type { NodeId } from '../../contract/system.ts';
+import { type Body, FAULT_TYPES, type Fault, type FaultKind, typeOf } from '../faults/list.ts';
 import { type Scenario, timedScenario } from '../scenario/scenario.ts';
-import { aimByNumber } from './aim.ts';
-import { type FaultGroup, kindsIn } from './fault-group.ts';
+import { TARGET_FIELDS } from '../targets/fault-aim.ts';
+import { type FaultGroup, faultSourceFor, fill, kindsIn, placeGroups } from './fault-group.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
 import { drawOutages } from './outages.ts';
-import { drawParallel, parallelSpans } from './parallel.ts';
-import { leastMs, type Placed, type Span, timingFor } from './timing.ts';
+import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.ts';
 
 /** The percentage of partitions and holds after which each connection comes back at a time of its own. */
 const JITTER_PERCENT = 30;
@@ -30,7 +30,7 @@ const JITTER_PERCENT = 30;
  */
 export function drawScenario(random: Random, options: DrawOptions): Scenario {
   const timing = timingFor(options.faultPhaseMs, options.electionTimeoutMs, options.pace);
-  refuse(options);
+  checkNodeCount(options);
   const outages = drawOutages(random.fork('outages'), options, timing);
   const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
     drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
@@ -41,10 +41,10 @@ export function drawScenario(random: Random, options: DrawOptions): Scenario {
     .sort((a, b) => a.atMs - b.atMs)
     .map((fault, i): Fault => ({ id: `f${i + 1}`, ...fault }));
   const aim = random.fork('aim');
-  const canTellLeader = options.system?.evidence.has('leader') !== false;
+  const reportsLeader = options.system?.evidence.has('leader') !== false;
   const jitter = random.fork('jitter');
   const aimed = withBlackout(faults, options)
-    .map((fault) => (canTellLeader ? fault : aimByNumber(aim, fault, options.nodes)))
+    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, options.nodes)))
     .map((fault) => withJitter(jitter, fault, options));
   const moments = aimAtMoments(random.fork('moments'), aimed, options);
   const scenario = timedScenario('drawn', aimed);
@@ -72,6 +72,52 @@ export function shortestFaultPhaseMs({
   return Math.max(...[spans, ...parallel, orders].map((each) => leastMs(each, timing)));
 }
 
+/**
+ * Draws long faults of one kind, one after the other, in parallel with all other kinds. Without outages, at
+ * least two of them hit the leader.
+ */
+function drawParallel(
+  kind: FaultKind,
+  random: Random,
+  options: DrawOptions,
+  timing: Timing,
+  isAlone: boolean,
+): readonly Slot<FaultGroup>[] {
+  const phase = { ...options, timing };
+  const source = faultSourceFor(kind, random, options, timing, () => parallelSpan(timing, isAlone));
+  const draw = () => source.draw(random, 'any');
+  const groups = isAlone
+    ? [source.draw(random, 'leader'), source.draw(random, 'leader')]
+    : [draw()];
+  fill(groups, phase, draw);
+  return placeGroups(random, random.shuffle(groups), phase);
+}
+
+/** The shortest spans for which `drawParallel` needs time. */
+function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
+  return Array<Span>(isAlone ? 2 : 1).fill(parallelSpan(timing, isAlone));
+}
+
+/**
+ * If there are outages, the fault must last longer than the shortest of them. Its effect could not be
+ * measured on a node that is down all the time.
+ */
+function parallelSpan(timing: Timing, isAlone: boolean): Span {
+  const minMs = isAlone ? timing.leaderFaultMs : timing.leaderFaultMs + 2 * timing.gapMs;
+  return { minMs, maxMs: 2 * timing.longestFaultMs };
+}
+
+/** Replaces `leader` and `follower` by random nodes, for systems that do not report their leader. */
+function aimByNumber(random: Random, fault: Fault, nodes: readonly NodeId[]): Fault {
+  const other = typeOf(fault).drawing.withoutRoles?.(fault, nodes) ?? fault;
+  const fields: Readonly<Record<string, unknown>> = { ...other };
+  const aimed = TARGET_FIELDS.filter((field) =>
+    ['leader', 'follower'].includes(String(fields[field])),
+  );
+  const numbered = aimed.map((field) => [field, { node: random.pick(nodes) }] as const);
+  return { ...other, ...Object.fromEntries(numbered) };
+}
+
 /** Makes the connections of some links come back one by one. */
 function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOptions): Fault {
   if (fault.kind !== 'partition' && fault.kind !== 'hold') return fault;
@@ -80,8 +126,7 @@ function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOpt
 }
 
 /**
- * Makes sure that one power cut hits all nodes. After any other, some node has a copy of what a node lost. The simulator
- * needs no long ones: its blackouts are short, and often.
+ * Makes sure that one power cut hits all nodes. Otherwise another node always has a copy of the lost data. The simulator does not need this, because it has many short blackouts.
  */
 function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readonly Fault[] {
   const isBlackout = (fault: Fault) => fault.kind === 'power-cut' && fault.target === 'all';
@@ -92,7 +137,7 @@ function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readon
   });
 }
 
-function refuse({ kinds, nodes }: DrawOptions): void {
+function checkNodeCount({ kinds, nodes }: DrawOptions): void {
   for (const kind of kinds) {
     const { nodesMin = 1 } = FAULT_TYPES[kind].drawing;
     if (nodes.length >= nodesMin) continue;
@@ -103,7 +148,7 @@ function refuse({ kinds, nodes }: DrawOptions): void {
 }
 
 /** The faults of a group, with their times. */
-function spread({ item, atMs, forMs }: Placed<FaultGroup>): readonly (Body & {
+function spread({ item, atMs, forMs }: Slot<FaultGroup>): readonly (Body & {
   readonly atMs: number;
   readonly forMs: number;
 })[] {

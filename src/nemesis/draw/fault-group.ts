@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import type { Aim, DrawContext, Drawing } from '../faults/fault-type.ts';
 import { type Body, FAULT_TYPES, type Fault, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
-import type { Span, Timing } from './timing.ts';
+import { averageMs, layOut, leastMs, type Slot, type Span, type Timing } from './timing.ts';
 
 /** An entry of a schedule: one fault, or several that belong together. */
 export interface FaultGroup extends Span {
@@ -32,13 +32,13 @@ export function kindsIn(
   );
 }
 
-/** @param spanOf how long a fault lasts if its kind does not define that */
+/** @param chooseSpan how long a fault lasts if its kind does not define that */
 export function faultSourceFor(
   kind: FaultKind,
   random: Random,
   context: DrawContext,
   timing: Timing,
-  spanOf: (body: Body, aim: Aim, random: Random) => Span,
+  chooseSpan: (body: Body, aim: Aim, random: Random) => Span,
 ): FaultSource {
   const { drawing } = FAULT_TYPES[kind];
   const draw = drawing.begin(random, context);
@@ -46,7 +46,38 @@ export function faultSourceFor(
     kind,
     draw: (each, aim) => {
       const body = draw(each, aim);
-      return { parts: [{ body }], ...(drawing.span?.(timing, aim) ?? spanOf(body, aim, each)) };
+      return { parts: [{ body }], ...(drawing.span?.(timing, aim) ?? chooseSpan(body, aim, each)) };
     },
   };
+}
+
+/** The time for a schedule. */
+export interface Phase {
+  readonly faultPhaseMs: number;
+  readonly timing: Timing;
+}
+
+/** Adds groups until one more of average length would not fit. */
+export function fill(
+  groups: FaultGroup[],
+  { faultPhaseMs, timing }: Phase,
+  draw: () => FaultGroup,
+): void {
+  let [average, least] = [averageMs(groups, timing), leastMs(groups, timing)];
+  for (;;) {
+    const group = draw();
+    average += averageMs([group], timing) - timing.leadInMs;
+    least += leastMs([group], timing) - timing.leadInMs;
+    if (Math.max(average, least) > faultPhaseMs) return;
+    groups.push(group);
+  }
+}
+
+/** Places the groups one after the other at random times. */
+export function placeGroups(
+  random: Random,
+  groups: readonly FaultGroup[],
+  { faultPhaseMs, timing }: Phase,
+): readonly Slot<FaultGroup>[] {
+  return layOut(groups, faultPhaseMs, timing, (mostMs) => random.int(mostMs + 1));
 }

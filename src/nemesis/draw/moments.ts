@@ -27,7 +27,7 @@ export function aimAtMoments(
   faults: readonly Fault[],
   { system, electionTimeoutMs }: DrawContext,
 ): ReadonlyMap<Fault, Moment> {
-  const canTell = (name: ConditionName) =>
+  const canObserve = (name: ConditionName) =>
     conditionOf(name).evidence.every((each) => system?.evidence.has(each) ?? true);
   const moments = new Map<Fault, Moment>();
   const outages = faults.filter((fault) => typeOf(fault).drawing.schedule === 'outages');
@@ -37,14 +37,14 @@ export function aimAtMoments(
     freeMs = Math.max(freeMs, fault.atMs + fault.forMs);
     const before = outages[i - 1];
     if (before !== undefined && fault.atMs === fromMs) {
-      if (canTell(NEXT_LEADER)) moments.set(fault, untilNextLeader(before, electionTimeoutMs));
+      if (canObserve(NEXT_LEADER)) moments.set(fault, untilNextLeader(before, electionTimeoutMs));
       continue;
     }
     // The first outage must not wait, and a fault within another one keeps its time.
     const isFree = fromMs > 0 && fault.atMs > fromMs && targetOf(fault) !== 'all';
     if (!isFree || !random.chance(WAITING_PERCENT)) continue;
     const moment = pickMoment(random, faults, fromMs, fault.atMs);
-    if (canTell(moment.waitUntil)) {
+    if (canObserve(moment.waitUntil)) {
       moments.set(fault, { ...moment, limitMs: fault.atMs - moment.atMs });
     }
   }

@@ -5,9 +5,15 @@ import type { Aim, DrawContext } from '../faults/fault-type.ts';
 import { FAULT_TYPES, type FaultKind, typeOf } from '../faults/list.ts';
 import { isAimedAtLeader, targetOf } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
-import { type FaultGroup, faultSourceFor, kindsIn } from './fault-group.ts';
-import { fill, type Phase, place } from './schedule.ts';
-import type { Placed, Span, Timing } from './timing.ts';
+import {
+  type FaultGroup,
+  faultSourceFor,
+  fill,
+  kindsIn,
+  type Phase,
+  placeGroups,
+} from './fault-group.ts';
+import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of removals that last until the next one, so that one change swaps the nodes. */
 const SWAP_PERCENT = 50;
@@ -27,13 +33,13 @@ interface OrdersPhase extends Phase, DrawContext {
 export function drawOrders(
   random: Random,
   phase: OrdersPhase,
-  outages: readonly Placed<FaultGroup>[],
-): readonly Placed<FaultGroup>[] {
+  outages: readonly Slot<FaultGroup>[],
+): readonly Slot<FaultGroup>[] {
   const { timing } = phase;
   const sources = random
     .shuffle(kindsIn('orders', phase.kinds))
     .map((kind) =>
-      faultSourceFor(kind, random, phase, timing, (_, aim) => spanOf(kind, timing, aim)),
+      faultSourceFor(kind, random, phase, timing, (_, aim) => chooseSpan(kind, timing, aim)),
     );
   const [first, second = first] = sources;
   if (first === undefined || second === undefined) return [];
@@ -42,7 +48,7 @@ export function drawOrders(
       ? [first.draw(random, 'leader'), second.draw(random, 'leader')]
       : sources.map((source) => source.draw(random, 'any'));
   fill(groups, phase, () => random.pick(sources).draw(random, 'any'));
-  const placed = place(random, random.shuffle(groups), phase);
+  const placed = placeGroups(random, random.shuffle(groups), phase);
   return makeSwaps(random, moveToOutages(random, placed, outages, phase));
 }
 
@@ -53,10 +59,10 @@ export function drawOrders(
  */
 function moveToOutages(
   random: Random,
-  placed: readonly Placed<FaultGroup>[],
-  outages: readonly Placed<FaultGroup>[],
+  placed: readonly Slot<FaultGroup>[],
+  outages: readonly Slot<FaultGroup>[],
   { timing, electionTimeoutMs, nodes }: OrdersPhase,
-): readonly Placed<FaultGroup>[] {
+): readonly Slot<FaultGroup>[] {
   const isolations = outages.filter(({ item }) => isolatesLeader(item));
   return placed.map((group, i) => {
     const before = placed[i - 1];
@@ -98,11 +104,11 @@ export function orderSpans(
   const [first, second = first] = ordered;
   if (first === undefined || second === undefined) return [];
   return isAlone
-    ? [first, second].map((kind) => spanOf(kind, timing, 'leader'))
-    : ordered.map((kind) => spanOf(kind, timing, 'any'));
+    ? [first, second].map((kind) => chooseSpan(kind, timing, 'leader'))
+    : ordered.map((kind) => chooseSpan(kind, timing, 'any'));
 }
 
-function spanOf(kind: FaultKind, timing: Timing, aim: Aim): Span {
+function chooseSpan(kind: FaultKind, timing: Timing, aim: Aim): Span {
   const usual = { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
   return FAULT_TYPES[kind].drawing.span?.(timing, aim) ?? usual;
 }
@@ -110,8 +116,8 @@ function spanOf(kind: FaultKind, timing: Timing, aim: Aim): Span {
 /** Makes some removals last until the next one, if that removes other nodes. One change then swaps them. */
 function makeSwaps(
   random: Random,
-  placed: readonly Placed<FaultGroup>[],
-): readonly Placed<FaultGroup>[] {
+  placed: readonly Slot<FaultGroup>[],
+): readonly Slot<FaultGroup>[] {
   return placed.map((group, i) => {
     const next = placed[i + 1];
     const canSwap = next !== undefined && removeDifferentNodes(group.item, next.item);

@@ -7,12 +7,13 @@ import {
   type FaultGroup,
   type FaultSource,
   faultSourceFor,
+  fill,
   kindsIn,
   type Part,
+  placeGroups,
 } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
-import { fill, place } from './schedule.ts';
-import type { Placed, Span, Timing } from './timing.ts';
+import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of further outages that are pairs, if pairs are possible. */
 const PAIR_PERCENT = 20;
@@ -20,7 +21,7 @@ const PAIR_PERCENT = 20;
 const SERIES_PERCENT = 30;
 /** The percentage of crashes and power cuts after which the node is back before anybody misses it. */
 const SHORT_PERCENT = 30;
-/** At a relentless pace, one of so many outages is followed by a rest. Without any, some clusters would never serve. */
+/** At a relentless pace, one in this many outages is followed by a rest. Without rests, some clusters would never serve. */
 const OUTAGES_PER_REST = 8;
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
@@ -28,13 +29,13 @@ export function drawOutages(
   random: Random,
   options: DrawOptions,
   timing: Timing,
-): readonly Placed<FaultGroup>[] {
+): readonly Slot<FaultGroup>[] {
   const phase = { ...options, timing };
   const sources = random
     .shuffle(kindsIn('outages', options.kinds))
     .map((kind) =>
       faultSourceFor(kind, random, options, timing, (body, aim, each) =>
-        spanOf(body, aim, timing, each),
+        chooseSpan(body, aim, timing, each),
       ),
     );
   const [first, second = first, ...rest] = sources;
@@ -56,11 +57,11 @@ export function drawOutages(
       : null;
     return pair ?? random.pick(sources).draw(random, 'any');
   });
-  return place(random, random.shuffle(groups), phase);
+  return placeGroups(random, random.shuffle(groups), phase);
 }
 
 /** A fault of the leader must outlast an election; a blackout of all nodes is kept short. */
-function spanOf(body: Body, aim: Aim, timing: Timing, random: Random): Span {
+function chooseSpan(body: Body, aim: Aim, timing: Timing, random: Random): Span {
   if (aim === 'leader') return { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
   const isShort = typeOf(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
   if (isShort) return { minMs: timing.shortestOutageMs, maxMs: timing.blackoutMs };

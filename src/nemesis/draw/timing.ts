@@ -63,8 +63,8 @@ export interface Span {
   readonly maxMs: number;
 }
 
-/** An item with its place in a schedule. */
-export interface Placed<T> {
+/** An item with its start time and length in a schedule. */
+export interface Slot<T> {
   readonly item: T;
   readonly atMs: number;
   readonly forMs: number;
@@ -95,7 +95,7 @@ export function layOut<T extends Span>(
   phaseMs: number,
   timing: Timing,
   drawExtra: (mostMs: number) => number,
-): readonly Placed<T>[] {
+): readonly Slot<T>[] {
   const wishes = items.map(({ minMs, maxMs }) => ({
     lengthMs: drawExtra(Math.max(0, maxMs - minMs)),
     gapMs: drawExtra(timing.longestGapMs - timing.gapMs),

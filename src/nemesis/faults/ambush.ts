@@ -2,16 +2,15 @@ import { z } from 'zod';
 import type { NodeId } from '../../contract/system.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
-import type { FaultType } from './fault-type.ts';
+import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import type { Timed } from './timed.ts';
 
 export interface AmbushFault extends Timed {
   readonly kind: 'ambush';
   readonly target: Target;
 }
 
-/** Some bugs need a crash within a few milliseconds that come only after other faults. Random times hardly ever hit them. */
+/** Some bugs need a crash within a window of a few milliseconds, which opens only after other faults. A crash at a random time rarely hits it. */
 export const ambush: FaultType<AmbushFault> = {
   describe:
     'Nodes are killed just when they do something rare, such as to begin to lead, and restart at once.',

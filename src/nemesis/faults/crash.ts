@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import type { Target } from '../targets/target.ts';
-import type { FaultType } from './fault-type.ts';
+import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 import { planOutage } from './outage.ts';
-import type { Timed } from './timed.ts';
 
 export interface CrashFault extends Timed {
   readonly kind: 'crash';

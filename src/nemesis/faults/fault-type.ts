@@ -1,23 +1,10 @@
 import type { z } from 'zod';
 import type { Random } from '../../base/random.ts';
-import type { Ability, Endpoint, Evidence, NodeId } from '../../contract/system.ts';
+import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';
-import type { Offer } from '../offer.ts';
-import type { Plan } from '../plan.ts';
-import type { Scene } from '../targets/target.ts';
-import type { Timed } from './timed.ts';
-
-interface AnyFault extends Timed {
-  readonly kind: string;
-}
-
-/** A fault without its name and time. */
-export type BodyOf<F> = F extends AnyFault ? Omit<F, keyof Timed> : never;
-
-/** The fields that are specific to one kind of fault. */
-export type FieldsOf<F> = Omit<F, keyof Timed | 'kind'>;
+import type { Scene, Target } from '../targets/target.ts';
 
 /** Everything that the suite knows about one kind of fault. To add a kind, write one and list it in `list.ts`. */
 export interface FaultType<F extends AnyFault> {
@@ -38,8 +25,7 @@ export interface FaultType<F extends AnyFault> {
   /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
   /**
-   * For a kind with two abilities: the one that this fault needs, the field because of which it does, and what to do
-   * if the system lacks it, as a sentence.
+   * For a kind with two abilities: the ability that this fault needs, the field that requires it, and a sentence on what to do if the system lacks it.
    */
   variantOf?(fault: BodyOf<F>): {
     readonly ability: Ability;
@@ -62,12 +48,84 @@ export interface FaultType<F extends AnyFault> {
   readonly drawing: Drawing<F>;
 }
 
+/** What every fault has, whatever its kind. */
+export interface Timed {
+  /** Unique within the scenario: `f1`, `f2`, … */
+  readonly id: string;
+  /** When it begins, in ms from the start of the fault phase. */
+  readonly atMs: number;
+  /** How long it lasts. */
+  readonly forMs: number;
+  /** Whether a later step ends it, so that `forMs` is only a limit. */
+  readonly isOpenEnded?: boolean;
+}
+
+interface AnyFault extends Timed {
+  readonly kind: string;
+}
+
+/** A fault without its name and time. */
+export type BodyOf<F> = F extends AnyFault ? Omit<F, keyof Timed> : never;
+
+/** The fields that are specific to one kind of fault. */
+export type FieldsOf<F> = Omit<F, keyof Timed | 'kind'>;
+
+/** A fault with its targets resolved, ready to be injected. */
+export interface Plan {
+  /** What is done, as a phrase: `isolated n3 (leader)`. */
+  readonly what: string;
+  readonly nodes: readonly NodeId[];
+  /** The links that it cuts. */
+  readonly links?: readonly Link[];
+  /** See `FaultRecord`. */
+  readonly withoutMajority?: readonly NodeId[];
+  /** Whether the fault stops the current leader from leading, so that another one must be elected. */
+  readonly unseatsLeader: boolean;
+  /** Who leads because of the fault, once it is applied. */
+  readonly elected?: NodeId | undefined;
+  apply(): Promise<void>;
+  heal(): Promise<void>;
+  effect(seen: FaultSnapshots): Effect;
+  /**
+   * For effects that show only after healing: whether `now` shows the effect. `held` means that it cannot
+   * show yet, because another fault is still in force.
+   */
+  hasShown?(before: Snapshot, now: Snapshot): 'yes' | 'no' | 'held';
+}
+
+/** Whether a fault had an effect, and the evidence. */
+export interface Effect {
+  /** Null if it could not be measured. */
+  readonly hadEffect: boolean | null;
+  readonly evidence: string;
+}
+
+/** What was observed before, during and after one fault. */
+export interface FaultSnapshots {
+  /** Just before it was applied. */
+  readonly before: Snapshot;
+  /**
+   * In order, from shortly after the fault was applied, when messages in flight had arrived, until just
+   * before it was healed. There is at least one. Several are needed because another fault may make a node
+   * unreachable for a while.
+   */
+  readonly during: readonly Snapshot[];
+  /** After healing. Null if the plan has no `hasShown`. */
+  readonly after: Snapshot | null;
+}
+
+/** The properties of a system that decide which faults it supports. */
+export type SystemTraits = Pick<
+  System,
+  'name' | 'cluster' | 'abilities' | 'evidence' | 'uncertainAbilities' | 'abilitiesOnRequest'
+>;
+
 /** The cluster that faults are drawn for. */
 export interface DrawContext {
   readonly nodes: readonly NodeId[];
   readonly electionTimeoutMs: number;
   /** Default: a system that supports everything. */
-  readonly system?: Offer;
+  readonly system?: SystemTraits;
 }
 
 /** `leader`: a fault that hits the leader, and if this kind can do it, makes the others elect a new one. */
@@ -88,6 +146,11 @@ export interface Drawing<F> {
   begin(random: Random, context: DrawContext): (random: Random, aim: Aim) => BodyOf<F>;
   /** How long the fault lasts. Default: depends on the schedule. */
   span?(timing: Timing, aim: Aim): Span;
-  /** The same fault for a system that cannot tell who leads. Default: its `target` becomes a random node. */
+  /** The same fault for a system that does not report its leader. Default: its `target` becomes a random node. */
   withoutRoles?(fault: F, nodes: readonly NodeId[]): F;
+}
+
+/** Draws the leader, or half of the time a random node if the aim allows it. */
+export function drawLeaderOrNode(random: Random, aim: Aim, nodes: readonly NodeId[]): Target {
+  return aim === 'leader' || random.chance(50) ? 'leader' : { node: random.pick(nodes) };
 }

@@ -1,18 +1,17 @@
 import { ambush } from './ambush.ts';
 import { crash } from './crash.ts';
-import { diskError } from './disks/disk-error.ts';
-import { fullDisk } from './disks/full-disk.ts';
+import { diskError, fullDisk } from './disks/disk-failures.ts';
 import { slowDisk } from './disks/slow-disk.ts';
 import { stalledDisk } from './disks/stalled-disk.ts';
 import type { BodyOf, FaultType } from './fault-type.ts';
-import { hold } from './hold.ts';
-import { lossy } from './lossy.ts';
+import { hold } from './links/hold.ts';
+import { lossy } from './links/lossy.ts';
+import { partition } from './links/partition.ts';
+import { slow } from './links/slow.ts';
 import { membership } from './membership.ts';
-import { partition } from './partition/partition.ts';
 import { pause } from './pause.ts';
 import { powerCut } from './power-cut.ts';
 import { skew } from './skew.ts';
-import { slow } from './slow.ts';
 import { transfer } from './transfer.ts';
 
 /**

@@ -3,13 +3,16 @@ import type { Random } from '../../base/random.ts';
 import type { Members, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import { type Attempt, patienceMsFor } from '../changes/operator.ts';
-import { evidenceOf, isMember, maxRemoved, stableConfiguration } from '../changes/roster.ts';
-import type { Effect, FaultSnapshots, Plan } from '../plan.ts';
+import {
+  describeConfiguration,
+  isMember,
+  maxRemoved,
+  stableConfiguration,
+} from '../changes/roster.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
-import type { BodyOf, FaultType } from './fault-type.ts';
+import type { BodyOf, Effect, FaultSnapshots, FaultType, Plan, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import type { Timed } from './timed.ts';
 
 /** Removes nodes from the configuration in one change, and adds them back at the end. */
 export interface MembershipFault extends Timed {
@@ -55,7 +58,11 @@ function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
     // A leader that is removed steps down (§6).
     unseatsLeader: fault.target === 'leader',
     apply: async () => {
-      out = await changes.roster.remove(fault.id, nodes, patienceMsFor(fault));
+      out = await changes.roster.remove(
+        fault.id,
+        nodes,
+        patienceMsFor(fault.forMs, fault.isOpenEnded),
+      );
     },
     heal: async () => {
       back = await changes.roster.addBack(fault.id, nodes);
@@ -91,7 +98,7 @@ function membershipEffect(
     };
   }
   const late = during.map(stableConfiguration).find((each) => each && areOut(nodes, each));
-  const shownBy = out?.shownBy ?? (late ? evidenceOf(late) : null);
+  const shownBy = out?.shownBy ?? (late ? describeConfiguration(late) : null);
   if (shownBy === null)
     return { hadEffect: false, evidence: `${names} not seen to be removed in time (${out})` };
   const left = `${names} removed as of ${shownBy} (${out})`;

@@ -1,10 +1,9 @@
 import type { NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
-import type { Effect, Plan } from '../plan.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
-import type { Timed } from './timed.ts';
+import type { Effect, Plan, Timed } from './fault-type.ts';
 
 /** How a kind of outage is done and described. */
 export interface OutageMethod {

@@ -1,11 +1,15 @@
 import { z } from 'zod';
 import type { NodeId } from '../../contract/system.ts';
-import type { Effect, FaultSnapshots } from '../plan.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
-import type { FaultType } from './fault-type.ts';
+import {
+  drawLeaderOrNode,
+  type Effect,
+  type FaultSnapshots,
+  type FaultType,
+  type Timed,
+} from './fault-type.ts';
 import { target } from './fields.ts';
-import type { Timed } from './timed.ts';
 
 export interface PauseFault extends Timed {
   readonly kind: 'pause';
@@ -33,10 +37,7 @@ export const pause: FaultType<PauseFault> = {
     schedule: 'outages',
     begin:
       (_, { nodes }) =>
-      (random, aim) => {
-        const isLeader = aim === 'leader' || random.chance(50);
-        return { kind: 'pause', target: isLeader ? 'leader' : { node: random.pick(nodes) } };
-      },
+      (random, aim) => ({ kind: 'pause', target: drawLeaderOrNode(random, aim, nodes) }),
   },
 };
 

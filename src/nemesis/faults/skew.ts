@@ -1,13 +1,12 @@
 import { z } from 'zod';
 import type { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { windows } from '../cluster-snapshot.ts';
-import type { Effect, FaultSnapshots } from '../plan.ts';
 import { endpointName } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
-import type { DrawContext, FaultType } from './fault-type.ts';
+import type { DrawContext, Effect, FaultSnapshots, FaultType, Timed } from './fault-type.ts';
 import { signedDuration, target } from './fields.ts';
-import type { Timed } from './timed.ts';
 
 /** Either the wall clock jumps by `offset` ms, or both clocks run at `rate` times their speed. */
 export interface SkewFault extends Timed {
@@ -69,7 +68,7 @@ export const skew: FaultType<SkewFault> = {
     schedule: 'parallel',
     begin: (schedule, context) => {
       // A node's clock can only be skewed in one way during a run.
-      const profile = schedule.pick(profilesOf(context));
+      const profile = schedule.pick(listProfiles(context));
       return (random, aim) => {
         const target = aim === 'leader' ? 'leader' : drawTarget(random, context.nodes);
         return { kind: 'skew', target, ...drawOrder(random, profile) };
@@ -85,18 +84,18 @@ export const skew: FaultType<SkewFault> = {
 function judge(
   nodes: readonly NodeId[],
   ordered: number,
-  textOf: (off: number) => string,
+  format: (off: number) => string,
   measure: (node: NodeId) => number | null,
 ): Effect {
   const measured = nodes.map((node) => ({ node, off: measure(node) }));
   const results = measured.map(
-    ({ node, off }) => `${endpointName(node)} ${off === null ? 'not measured' : textOf(off)}`,
+    ({ node, off }) => `${endpointName(node)} ${off === null ? 'not measured' : format(off)}`,
   );
   const known = measured.flatMap(({ off }) => off ?? []);
   const hadEffect = known.length > 0 && known.every((off) => off / ordered >= 0.5);
   return {
     hadEffect,
-    evidence: `${results.join(', ')} (requested ${textOf(ordered)})`,
+    evidence: `${results.join(', ')} (requested ${format(ordered)})`,
   };
 }
 
@@ -131,13 +130,13 @@ function rateOff(node: NodeId, { during }: FaultSnapshots): number | null {
     const is = second.observation(node);
     if (!was?.status?.clock || !is?.status?.clock) continue;
     if (was.status.incarnation !== is.status.incarnation) continue;
-    trueMs += (is.atNs - was.atNs) / 1_000_000;
+    trueMs += (is.atNs - was.atNs) / NS_PER_MS;
     clockMs += is.status.clock.monotonicMs - was.status.clock.monotonicMs;
   }
   return trueMs > 0 ? clockMs / trueMs - 1 : null;
 }
 
-function profilesOf({ system }: DrawContext): readonly ('wall' | 'rate')[] {
+function listProfiles({ system }: DrawContext): readonly ('wall' | 'rate')[] {
   const able = (['wall', 'rate'] as const).filter(
     (each) => system?.abilities.has(`skew-${each}`) ?? true,
   );

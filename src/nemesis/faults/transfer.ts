@@ -3,13 +3,11 @@ import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import { type Attempt, type Goal, Operator, patienceMsFor } from '../changes/operator.ts';
 import { Snapshot, successorIn } from '../cluster-snapshot.ts';
-import type { Plan } from '../plan.ts';
 import { endpointName } from '../targets/links.ts';
 import type { Scene } from '../targets/target.ts';
 import type { StopSignal } from '../wait.ts';
-import type { FaultType } from './fault-type.ts';
+import type { FaultType, Plan, Timed } from './fault-type.ts';
 import { nodeId } from './fields.ts';
-import type { Timed } from './timed.ts';
 
 const EXPECTED_ORDER = 'expected a list of nodes, such as [n2, n3]';
 
@@ -67,7 +65,11 @@ function plan(fault: TransferFault, { snapshot }: Scene, changes: Changes): Plan
       return done?.isDone === true ? to : undefined;
     },
     apply: async () => {
-      done = await changes.operator.pursue(handOver(to), patienceMsFor(fault), 0);
+      done = await changes.operator.pursue(
+        handOver(to),
+        patienceMsFor(fault.forMs, fault.isOpenEnded),
+        0,
+      );
     },
     heal: async () => {},
     effect: () =>

@@ -1,13 +1,12 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
 import { type Body, typeOf } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
-import type { Offer } from '../offer.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
-import { targetsOf } from '../targets/fault-aim.ts';
-import { endpointName, isNode } from '../targets/links.ts';
-import { overlapWith, type TimedFault, timesOf } from './check-overlaps.ts';
+import { targetOf, targetsOf } from '../targets/fault-aim.ts';
+import { endpointName, endpointNames, isNode } from '../targets/links.ts';
 import { type ConditionName, conditionOf, nodeIn } from './conditions.ts';
 import {
   type ClientsAction,
@@ -19,19 +18,19 @@ import {
 
 /** What a scenario will run on. */
 export interface Environment {
-  readonly system: Offer;
+  readonly system: SystemTraits;
   readonly nodes: readonly NodeId[];
   /** The hosts that clients run on. Default: any. */
   readonly clientHosts?: readonly string[];
   readonly faultPhaseMs?: number;
-  /** Creates an error that points to a place in the scenario's file. */
+  /** Creates an error that points to a path in the scenario's file. */
   readonly error?: (path: readonly PropertyKey[], message: string) => UsageError;
 }
 
 /**
  * Refuses, before anything starts, a scenario that is ambiguous or that this system cannot do.
  *
- * @throws UsageError that names the place, what is wrong with it, and the fix
+ * @throws UsageError that names the location, what is wrong with it, and the fix
  */
 export function checkScenario(scenario: Scenario, environment: Environment): void {
   const refuse = (path: readonly PropertyKey[], message: string | null): void => {
@@ -54,9 +53,9 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
     refuse([...path, action.fault.kind], faultProblem(action.fault, environment));
     refuse(path, timeProblem(step, environment) ?? idProblem(action.id, ids));
     ids.set(action.id, number);
-    const times = timesOf(step);
+    const times = toTimedFault(step);
     if (times === null) continue;
-    refuse(path, overlapWith(timed, times, environment.nodes));
+    refuse(path, overlapProblem(timed, times, environment.nodes));
     timed.push(times);
   }
   for (const name of scenario.expect) refuse(['expect'], conditionProblem(name, environment));
@@ -98,7 +97,7 @@ function faultProblem(fault: Body, environment: Environment): string | null {
   const { nodes, clientHosts, system } = environment;
   const obstacle = whyUnsupported(fault, system);
   if (obstacle !== null) return `'${fault.kind}' ${obstacle}`;
-  const unknown = endpointsOf(fault).find((each) =>
+  const unknown = listEndpoints(fault).find((each) =>
     isNode(each) ? !nodes.includes(each) : clientHosts?.includes(each) === false,
   );
   if (unknown !== undefined) {
@@ -112,7 +111,7 @@ function faultProblem(fault: Body, environment: Environment): string | null {
 }
 
 /** Every node and client host that a fault names. */
-function endpointsOf(fault: Body): readonly Endpoint[] {
+function listEndpoints(fault: Body): readonly Endpoint[] {
   const named = targetsOf(fault).flatMap((target) =>
     typeof target === 'string' ? [] : mayHit(target, []),
   );
@@ -128,4 +127,57 @@ function timeProblem({ atMs }: Step, { faultPhaseMs }: Environment): string | nu
 function idProblem(id: string, ids: ReadonlyMap<string, string>): string | null {
   const first = ids.get(id);
   return first === undefined ? null : `step ${first} also has the id '${id}'. Rename one.`;
+}
+
+/** A fault that lasts from one fixed time to another. */
+interface TimedFault {
+  readonly id: string;
+  readonly fault: Body;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Null if the step has no fault with fixed times. */
+function toTimedFault({ atMs, limitMs = 0, action }: Step): TimedFault | null {
+  if (atMs === undefined || action?.type !== 'fault' || action.forMs === undefined) return null;
+  return { id: action.id, fault: action.fault, fromMs: atMs, toMs: atMs + limitMs + action.forMs };
+}
+
+/**
+ * Why a fault must not overlap with one of the earlier ones; null if it may. Partitions may overlap: a link stays cut
+ * until both end. But two faults that stop a node, remove it, or skew its clock at the same time could not be
+ * measured. Only steps with a time and a length are compared.
+ */
+function overlapProblem(
+  earlierFaults: readonly TimedFault[],
+  later: TimedFault,
+  nodes: readonly NodeId[],
+): string | null {
+  for (const earlier of earlierFaults) {
+    if (later.fromMs >= earlier.toMs || earlier.fromMs >= later.toMs) continue;
+    const common = describeCommonNodes(earlier.fault, later.fault, nodes);
+    if (common === null) continue;
+    return (
+      `'${later.fault.kind}' (${later.id}) overlaps in time with '${earlier.fault.kind}' (${earlier.id}), and both may ` +
+      `hit ${common}. Move one, or choose different targets.`
+    );
+  }
+  return null;
+}
+
+/**
+ * The nodes that both faults may hit. A fault aimed at the leader or at a follower finds a node that is up
+ * and votes, so it never hits one that is down or removed. But it can hit one whose clock is already skewed.
+ */
+function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string | null {
+  const { takes } = typeOf(a);
+  if (takes === null || takes !== typeOf(b).takes) return null;
+  const [first, second] = [targetOf(a), targetOf(b)];
+  if (first === null || second === null) return null;
+  const isByRole = [first, second].some((target) => target === 'leader' || target === 'follower');
+  const hitsAll = [first, second].includes('all');
+  if (isByRole && !hitsAll && takes !== 'clock') return null;
+  const hit = mayHit(second, nodes);
+  const common = mayHit(first, nodes).filter((node) => hit.includes(node));
+  return common.length === 0 ? null : endpointNames(common);
 }

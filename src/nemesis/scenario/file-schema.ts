@@ -90,36 +90,36 @@ export function parseFile(value: unknown): Scenario {
   const { every, steps, run, ...rest } = scenarioFile.parse(value, { reportInput: true });
   return {
     ...rest,
-    run: run && needsOf(run),
+    run: run && toRunNeeds(run),
     everyMs: every,
     expect: rest.expect ?? [],
-    steps: stepsOf(steps, { count: 0 }),
+    steps: toSteps(steps, { count: 0 }),
   };
 }
 
-function needsOf({ duration: durationMs, ...needs }: z.output<typeof run>): RunNeeds {
+function toRunNeeds({ duration: durationMs, ...needs }: z.output<typeof run>): RunNeeds {
   return { ...needs, durationMs };
 }
 
 /** @param numbers counts all steps, also repeated ones, because they name faults without an `id` */
-function stepsOf(steps: readonly FileStep[], numbers: { count: number }): readonly Step[] {
-  return steps.map((step) => stepOf(step, numbers));
+function toSteps(steps: readonly FileStep[], numbers: { count: number }): readonly Step[] {
+  return steps.map((step) => toStep(step, numbers));
 }
 
-function stepOf(step: FileStep, numbers: { count: number }): Step {
+function toStep(step: FileStep, numbers: { count: number }): Step {
   numbers.count += 1;
   return {
     atMs: step.at,
     waitUntil: step['wait-until'],
     limitMs: step.limit,
     waitMs: step.wait,
-    action: actionOf(step, numbers),
+    action: toAction(step, numbers),
   };
 }
 
-function actionOf(step: FileStep, numbers: { count: number }): Action | undefined {
+function toAction(step: FileStep, numbers: { count: number }): Action | undefined {
   if (step.repeat !== undefined) {
-    return { type: 'repeat', times: step.repeat, steps: stepsOf(step.steps ?? [], numbers) };
+    return { type: 'repeat', times: step.repeat, steps: toSteps(step.steps ?? [], numbers) };
   }
   if (typeof step.heal === 'string') return { type: 'heal', what: step.heal };
   if (step.heal !== undefined) {
@@ -137,34 +137,34 @@ function actionOf(step: FileStep, numbers: { count: number }): Action | undefine
 export function fileOf({ everyMs, steps, expect, run, ...rest }: Scenario): unknown {
   const file: ScenarioFile = {
     ...rest,
-    run: run && fileRunOf(run),
+    run: run && toFileRun(run),
     every: everyMs,
-    steps: steps.map(fileStepOf),
+    steps: steps.map(toFileStep),
     expect: expect.length === 0 ? undefined : [...expect],
   };
   return withoutUndefined(z.encode(scenarioFile, file));
 }
 
-function fileRunOf({ durationMs: duration, ...needs }: RunNeeds): ScenarioFile['run'] {
+function toFileRun({ durationMs: duration, ...needs }: RunNeeds): ScenarioFile['run'] {
   return { ...needs, duration } as ScenarioFile['run'];
 }
 
-function fileStepOf({ atMs, waitUntil, limitMs, waitMs, action }: Step): FileStep {
+function toFileStep({ atMs, waitUntil, limitMs, waitMs, action }: Step): FileStep {
   const timing = { at: atMs, 'wait-until': waitUntil, limit: limitMs, wait: waitMs };
   if (action === undefined) return timing;
   if (action.type === 'heal') {
     const { what, links } = action;
     return { ...timing, heal: links === undefined ? what : { fault: what, ...links } };
   }
-  if (action.type === 'clients') return { ...timing, clients: clientsOf(action) };
+  if (action.type === 'clients') return { ...timing, clients: toFileClients(action) };
   if (action.type === 'repeat') {
-    return { ...timing, repeat: action.times, steps: action.steps.map(fileStepOf) };
+    return { ...timing, repeat: action.times, steps: action.steps.map(toFileStep) };
   }
   const { kind, ...fields } = action.fault;
   return { ...timing, id: action.id, for: action.forMs, [kind]: fields };
 }
 
-function clientsOf({ type, ...clients }: ClientsAction): FileStep['clients'] {
+function toFileClients({ type, ...clients }: ClientsAction): FileStep['clients'] {
   return clients;
 }
 
@@ -201,7 +201,7 @@ interface FieldsSchema {
   readonly [key: string]: unknown;
 }
 
-/** The keys that a file may have at this place. */
+/** The keys that a file may have at this path. */
 export function keysAt(path: readonly PropertyKey[]): readonly string[] {
   const [first, , third] = path;
   if (first === undefined) return Object.keys(scenarioFile.shape);

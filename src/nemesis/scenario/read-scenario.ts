@@ -11,7 +11,7 @@ import { generalConditions } from './conditions.ts';
 import { ACTION_KEYS, keysAt, parseFile } from './file-schema.ts';
 import type { Scenario } from './scenario.ts';
 
-/** A scenario, with a function that creates errors about a place in its file. */
+/** A scenario, with a function that creates errors about a path in its file. */
 export interface ScenarioSource {
   readonly scenario: Scenario;
   error(path: readonly PropertyKey[], message: string): UsageError;
@@ -28,8 +28,8 @@ const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: '
 export function readScenario(path: string, nodeNames: readonly string[] = []): ScenarioSource {
   const yaml = new YamlFile(path);
   const file = withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames);
-  const error = (place: readonly PropertyKey[], message: string) =>
-    yaml.error(place, withNodeNames(message, nodeNames));
+  const error = (keys: readonly PropertyKey[], message: string) =>
+    yaml.error(keys, withNodeNames(message, nodeNames));
   try {
     const scenario = parseFile(withLongForms(file));
     refuseContradictions(file as FileSteps, [], error);
@@ -45,7 +45,7 @@ export function readSeed(path: string): unknown {
   return isRecord(value) && isRecord(value.run) ? value.run.seed : undefined;
 }
 
-/** Keys whose values are no nodes. */
+/** Keys whose values never name a node. */
 const WITHOUT_NODES = ['name', 'about', 'run', 'id', 'fault'];
 
 /** Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Words of scenario files keep their meaning. */
@@ -72,12 +72,12 @@ interface FileSteps {
 
 function refuseContradictions(
   { steps = [] }: FileSteps,
-  place: readonly PropertyKey[],
+  parent: readonly PropertyKey[],
   error: ScenarioSource['error'],
 ): void {
   for (const [i, step] of steps.entries()) {
-    const path = [...place, 'steps', i];
-    const isRepeated = place.length > 0;
+    const path = [...parent, 'steps', i];
+    const isRepeated = parent.length > 0;
     const problem =
       isRepeated && 'at' in step
         ? "'at' does not work in repeated steps. Use 'wait'."
@@ -145,7 +145,7 @@ function explain(error: ScenarioSource['error'], { issues }: z.ZodError): UsageE
   const name = fieldName(issue.path);
   if (issue.input === undefined) return error(issue.path, `'${name}' is missing`);
   const got = issue.input === null ? 'nothing' : JSON.stringify(issue.input);
-  return error(issue.path, `${name}: ${expectationOf(issue)}, got ${got}${suggestion(issue)}`);
+  return error(issue.path, `${name}: ${describeExpected(issue)}, got ${got}${suggestion(issue)}`);
 }
 
 /** The last name in a path. For `crash: boss` it is `crash`, because the file does not contain `target`. */
@@ -164,7 +164,7 @@ const EXPECTED: Readonly<Record<string, string>> = {
   object: 'expected keys and values',
 };
 
-function expectationOf({ message }: z.core.$ZodIssue): string {
+function describeExpected({ message }: z.core.$ZodIssue): string {
   const type = /expected (\w+)(, received| to have >=1 char)/.exec(message)?.[1] ?? '';
   return EXPECTED[type] ?? message.replace(/^[A-Z][a-z ]+: /, '').replaceAll('"', "'");
 }

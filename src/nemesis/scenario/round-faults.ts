@@ -1,4 +1,4 @@
-import { NS_PER_MS } from '../../base/time.ts';
+import { NS_PER_MS, NS_PER_S } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
@@ -9,7 +9,7 @@ import type { Scene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
 /** In a shorter time, even a link in use may carry no message that could be counted. */
-const CERTAIN_NS = 1e9;
+const CERTAIN_NS = NS_PER_S;
 
 export interface RoundFaultsContext extends Omit<FaultContext, 'oldLeader'> {
   readonly startNs: number;

@@ -4,7 +4,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
-import { waitForCondition } from './moment.ts';
+import { waitForCondition } from './conditions.ts';
 import { RoundFaults } from './round-faults.ts';
 import {
   type ClientsAction,

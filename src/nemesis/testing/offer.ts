@@ -1,6 +1,6 @@
 import type { Ability, Evidence } from '../../contract/system.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
 import { FAULT_TYPES } from '../faults/list.ts';
-import type { Offer } from '../offer.ts';
 
 /** A system that supports everything, or only what is given. */
 export function offerOf({
@@ -9,7 +9,7 @@ export function offerOf({
 }: {
   readonly abilities?: readonly Ability[];
   readonly evidence?: readonly Evidence[];
-} = {}): Offer {
+} = {}): SystemTraits {
   return {
     ...{ name: 'teststore', cluster: 'docker' },
     ...{ abilities: new Set(abilities), evidence: new Set(evidence) },

@@ -1,10 +1,10 @@
 import { plural } from '../../../base/plural.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import type { Effect, FaultSnapshots } from '../../plan.ts';
 import { endpointName } from '../../targets/links.ts';
+import type { Effect, FaultSnapshots } from '../fault-type.ts';
 
 /** A disk fault had an effect if it delayed or refused at least one disk call of a node. */
-export function affectedEffect(
+export function measureDiskEffect(
   nodes: readonly NodeId[],
   { before, during }: FaultSnapshots,
   word: string,

@@ -1,10 +1,9 @@
 import { z } from 'zod';
 import { minoritySize } from '../../changes/roster.ts';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
-import type { FaultType } from '../fault-type.ts';
+import type { FaultType, Timed } from '../fault-type.ts';
 import { duration, target } from '../fields.ts';
-import type { Timed } from '../timed.ts';
-import { affectedEffect } from './effect.ts';
+import { measureDiskEffect } from './effect.ts';
 
 export interface SlowDiskFault extends Timed {
   readonly kind: 'slow-disk';
@@ -29,7 +28,7 @@ export const slowDisk: FaultType<SlowDiskFault> = {
       unseatsLeader: false,
       apply: () => changes.disks.apply(fault.id, nodes, { latencyMs }),
       heal: () => changes.disks.end(fault.id),
-      effect: (seen) => affectedEffect(nodes, seen, 'took longer'),
+      effect: (seen) => measureDiskEffect(nodes, seen, 'took longer'),
     };
   },
   drawing: {

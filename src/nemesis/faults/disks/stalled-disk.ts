@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
-import type { FaultType } from '../fault-type.ts';
+import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
-import type { Timed } from '../timed.ts';
-import { drawLeaderOrNode } from './disk-failure.ts';
-import { affectedEffect } from './effect.ts';
+import { measureDiskEffect } from './effect.ts';
 
 export interface StalledDiskFault extends Timed {
   readonly kind: 'stalled-disk';
@@ -27,7 +25,7 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
       unseatsLeader: false,
       apply: () => changes.disks.apply(fault.id, nodes, { isStalled: true }),
       heal: () => changes.disks.end(fault.id),
-      effect: (seen) => affectedEffect(nodes, seen, 'had to wait'),
+      effect: (seen) => measureDiskEffect(nodes, seen, 'had to wait'),
     };
   },
   drawing: {

@@ -42,8 +42,8 @@ export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): Cho
     const phrase = `from and to ${nodesPhrase(nodes, target)}`;
     return { links: aroundEach(nodes, scene.nodes), nodes, phrase };
   }
-  const senders = from && endpointsOf(from, scene);
-  const receivers = to && endpointsOf(to, scene);
+  const senders = from && resolveEnd(from, scene);
+  const receivers = to && resolveEnd(to, scene);
   const others = (ends: readonly Endpoint[] = []) =>
     scene.nodes.filter((node) => !ends.includes(node));
   const phrases = [
@@ -57,7 +57,7 @@ export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): Cho
   };
 }
 
-function endpointsOf(end: LinkEnd, scene: Scene): readonly Endpoint[] {
+function resolveEnd(end: LinkEnd, scene: Scene): readonly Endpoint[] {
   return end === 'clients' ? CLIENTS : resolve(end, scene);
 }
 

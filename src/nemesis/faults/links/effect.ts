@@ -1,8 +1,8 @@
 import { plural } from '../../../base/plural.ts';
 import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
 import { type Snapshot, windows } from '../../cluster-snapshot.ts';
-import type { Effect } from '../../plan.ts';
 import { endpointName, isNode, type Stream } from '../../targets/links.ts';
+import type { Effect } from '../fault-type.ts';
 
 /** Messages on one stream while a fault was in force; null if unknown. */
 interface Traffic {
@@ -32,7 +32,7 @@ export function stoppedEffect(
       evidence: 'not measured: the links were slow, so older messages still arrived',
     };
   }
-  const traffic = trafficOf(streams, during);
+  const traffic = measureTraffic(streams, during);
   // What arrived although nothing was sent had been on its way when the fault began.
   const leaks = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
   if (leaks.length > 0) return { hadEffect: false, evidence: leakPhrase(leaks) };
@@ -53,7 +53,7 @@ export function passedEffect(
   during: readonly Snapshot[],
   word: string,
 ): Effect {
-  const sent = trafficOf(streams, during).flatMap(({ offered }) => offered ?? []);
+  const sent = measureTraffic(streams, during).flatMap(({ offered }) => offered ?? []);
   if (sent.length === 0) return notMeasured(word);
   const total = sent.reduce((sum, offered) => sum + offered, 0);
   return { hadEffect: total > 0, evidence: `${plural(total, 'message')} sent on ${word} links` };
@@ -66,7 +66,10 @@ function notMeasured(word: string): Effect {
   };
 }
 
-function trafficOf(streams: readonly Stream[], during: readonly Snapshot[]): readonly Traffic[] {
+function measureTraffic(
+  streams: readonly Stream[],
+  during: readonly Snapshot[],
+): readonly Traffic[] {
   return streams.map((stream) => ({
     stream,
     offered: countOffered(stream, during),
@@ -81,17 +84,17 @@ function trafficOf(streams: readonly Stream[], during: readonly Snapshot[]): rea
 function countOffered({ from, to, carries }: Stream, during: readonly Snapshot[]): number | null {
   if (!isNode(to)) return isNode(from) ? countFromClient(to, from, during) : null;
   if (!isNode(from)) {
-    return increaseOf(to, during, (seen) => seen.observation(to)?.offeredByClients[from] ?? 0);
+    return measureIncrease(to, during, (seen) => seen.observation(to)?.offeredByClients[from] ?? 0);
   }
   const field = carries === 'requests' ? 'requestsOffered' : 'repliesOffered';
-  return increaseOf(from, during, (seen) => countOf(seen.status(from)?.links, to, field));
+  return measureIncrease(from, during, (seen) => readCounter(seen.status(from)?.links, to, field));
 }
 
 function countArrived({ from, to, carries }: Stream, during: readonly Snapshot[]): number | null {
   if (!isNode(to)) return null;
   if (!isNode(from)) return countFromClient(from, to, during);
   const field = carries === 'requests' ? 'requestsReceived' : 'repliesReceived';
-  return increaseOf(to, during, (seen) => countOf(seen.status(to)?.links, from, field));
+  return measureIncrease(to, during, (seen) => readCounter(seen.status(to)?.links, from, field));
 }
 
 /** The requests that a node received from a client host. It answers as many. */
@@ -100,14 +103,14 @@ function countFromClient(
   node: NodeId,
   during: readonly Snapshot[],
 ): number | null {
-  return increaseOf(node, during, (seen) => {
+  return measureIncrease(node, during, (seen) => {
     const { clients } = seen.status(node) ?? {};
     return clients === undefined ? null : (clients[client] ?? 0);
   });
 }
 
 /** A link that was never used may be missing. Null if the node does not count its traffic. */
-function countOf(
+function readCounter(
   links: NodeStatus['links'],
   peer: NodeId,
   field: keyof TrafficCounters,
@@ -116,7 +119,7 @@ function countOf(
 }
 
 /** How far a counter rose while `node` answered. Null if it could not be compared. */
-function increaseOf(
+function measureIncrease(
   node: NodeId,
   during: readonly Snapshot[],
   count: (seen: Snapshot) => number | null,

@@ -1,6 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, it, test } from 'vitest';
+import { between, oneWay } from '../../targets/links.ts';
 import type { FlawedCluster } from '../../testing/flawed-cluster.ts';
 import { at, crash, isolate, isolateLeader, runFaults } from '../../testing/run-faults.ts';
+import { type PartitionShape, partitionProblem, withoutMajority } from './partition.ts';
 
 /**
  * When a client sends requests, if a fault cuts its links after 500 ms. An earlier request could still arrive: a lost
@@ -189,5 +191,98 @@ describe('a partition', () => {
     ]);
     expect(records[1]).toMatchObject({ hadEffect: true });
     expect(records[1]?.evidence).toMatch(/; some links not measured$/);
+  });
+});
+
+const NODES = [1, 2, 3, 4, 5];
+
+test('a smaller side has no majority, and two halves have none', () => {
+  expect(withoutMajority(between([[1], [2, 3, 4, 5]]), NODES)).toEqual([1]);
+  expect(
+    withoutMajority(
+      between([
+        [1, 2],
+        [3, 4, 5],
+      ]),
+      NODES,
+    ),
+  ).toEqual([1, 2]);
+  expect(
+    withoutMajority(
+      between([
+        [1, 2],
+        [3, 4],
+      ]),
+      [1, 2, 3, 4],
+    ),
+  ).toEqual([1, 2, 3, 4]);
+});
+
+test('messages in one direction are not enough, but a node that passes them on is', () => {
+  expect(withoutMajority(oneWay([1], [2, 3, 4, 5]), NODES)).toEqual([1]);
+  expect(withoutMajority(between([[1], [2, 3, 4]]), NODES)).toEqual([]);
+  expect(
+    withoutMajority(
+      between([
+        [1, 2],
+        [4, 5],
+      ]),
+      NODES,
+    ),
+  ).toEqual([]);
+});
+
+test('only voters count', () => {
+  expect(
+    withoutMajority(
+      between([
+        [1, 2],
+        [3, 4, 5],
+      ]),
+      NODES,
+      [1, 2, 3],
+    ),
+  ).toEqual([3, 4, 5]);
+});
+
+const problem = (shape: PartitionShape) => partitionProblem(shape, NODES);
+
+describe('partitionProblem', () => {
+  const invalid: readonly (readonly [string, PartitionShape, RegExp])[] = [
+    ['an order that lacks nodes', { split: 'halves', order: [1, 2] }, /each of the nodes/],
+    ['an order with a node twice', { split: 'leader-minority', order: [1, 1, 2, 3, 4] }, /once/],
+    [
+      'groups that share a node',
+      {
+        groups: [
+          [1, 2],
+          [2, 3],
+        ],
+      },
+      /n2 is in two/,
+    ],
+    ['a single group', { groups: [[1, 2]] }, /two groups/],
+    ['a link to itself', { links: [{ from: 1, to: 1, carries: 'both' }] }, /n1 to n1/],
+    ['a link between clients', { links: [{ from: 'c1', to: 'c2', carries: 'both' }] }, /c1 to c2/],
+    ['two ways at once', { target: 'leader', split: 'halves' }, /in two ways/],
+    ['nothing', {}, /needs a target/],
+    ['one direction to all nodes', { to: 'all' }, /no node on the other side/],
+  ];
+  for (const [what, shape, says] of invalid) {
+    it(`refuses ${what}`, () => expect(problem(shape)).toMatch(says));
+  }
+
+  it('accepts valid partitions', () => {
+    expect(problem({ split: 'halves', order: [5, 4, 3, 2, 1] })).toBeNull();
+    expect(
+      problem({
+        groups: [
+          [1, 2],
+          [3, 4, 5, 'c1'],
+        ],
+      }),
+    ).toBeNull();
+    expect(problem({ links: [{ from: 'c1', to: 2, carries: 'requests' }] })).toBeNull();
+    expect(problem({ target: 'all' })).toBeNull();
   });
 });

@@ -1,10 +1,9 @@
 import { z } from 'zod';
-import { streamsOf } from '../targets/links.ts';
-import type { FaultType } from './fault-type.ts';
-import { duration, percent } from './fields.ts';
-import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './links/choice.ts';
-import { passedEffect } from './links/effect.ts';
-import type { Timed } from './timed.ts';
+import { streamsOf } from '../../targets/links.ts';
+import type { FaultType, Timed } from '../fault-type.ts';
+import { duration, percent } from '../fields.ts';
+import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
+import { passedEffect } from './effect.ts';
 
 export interface LossyFault extends Timed, LinkChoice {
   readonly kind: 'lossy';

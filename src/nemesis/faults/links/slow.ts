@@ -1,11 +1,10 @@
 import { z } from 'zod';
-import { minoritySize } from '../changes/roster.ts';
-import { streamsOf } from '../targets/links.ts';
-import type { FaultType } from './fault-type.ts';
-import { duration } from './fields.ts';
-import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './links/choice.ts';
-import { passedEffect } from './links/effect.ts';
-import type { Timed } from './timed.ts';
+import { minoritySize } from '../../changes/roster.ts';
+import { streamsOf } from '../../targets/links.ts';
+import type { FaultType, Timed } from '../fault-type.ts';
+import { duration } from '../fields.ts';
+import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
+import { passedEffect } from './effect.ts';
 
 export interface SlowFault extends Timed, LinkChoice {
   readonly kind: 'slow';

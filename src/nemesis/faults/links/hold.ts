@@ -1,16 +1,9 @@
 import { z } from 'zod';
-import { streamsOf } from '../targets/links.ts';
-import type { FaultType } from './fault-type.ts';
-import { type Return, returnFields } from './fields.ts';
-import {
-  chooseLinks,
-  type LinkChoice,
-  linkChoice,
-  silencesLeader,
-  stopProblem,
-} from './links/choice.ts';
-import { stoppedEffect } from './links/effect.ts';
-import type { Timed } from './timed.ts';
+import { streamsOf } from '../../targets/links.ts';
+import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
+import { type Return, returnFields } from '../fields.ts';
+import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
+import { stoppedEffect } from './effect.ts';
 
 /**
  * Old messages arrive when the cluster has moved on: requests of a leader that was replaced, votes of an old
@@ -46,8 +39,7 @@ export const hold: FaultType<HoldFault> = {
     begin:
       (_, { nodes, electionTimeoutMs }) =>
       (random, aim) => {
-        const target =
-          aim === 'leader' || random.chance(50) ? 'leader' : { node: random.pick(nodes) };
+        const target = drawLeaderOrNode(random, aim, nodes);
         const sides =
           aim === 'leader' ? (['target', 'from'] as const) : (['target', 'from', 'to'] as const);
         const lag = random.chance(50) ? { lag: random.between(1, electionTimeoutMs / 4) } : {};

@@ -1,0 +1,102 @@
+import { z } from 'zod';
+import type { DiskProblem, NodeId } from '../../../contract/system.ts';
+import type { Changes } from '../../changes/changes.ts';
+import { endpointNames } from '../../targets/links.ts';
+import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
+import {
+  drawLeaderOrNode,
+  type Effect,
+  type FaultSnapshots,
+  type FaultType,
+  type Plan,
+  type Timed,
+} from '../fault-type.ts';
+import { target } from '../fields.ts';
+import { hasRestarted } from '../outage.ts';
+import { measureDiskEffect } from './effect.ts';
+
+export interface DiskFailureFault extends Timed {
+  readonly kind: 'full-disk' | 'disk-error';
+  readonly target: Target;
+}
+
+export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
+  kind: 'full-disk',
+  describe: 'Disks are full. Nodes that stop are restarted when there is space.',
+  problem: { isFull: true },
+  verb: 'filled the disks of',
+});
+
+/** Like Linux, which drops the data after a failed sync, so that the next sync succeeds. */
+export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
+  kind: 'disk-error',
+  describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
+  problem: { failsNextSync: true },
+  verb: 'made one sync fail on',
+});
+
+interface DiskFailure {
+  readonly kind: DiskFailureFault['kind'];
+  readonly describe: string;
+  readonly problem: DiskProblem;
+  /** Begins the phrase that says what was done. The names of the nodes follow. */
+  readonly verb: string;
+}
+
+function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
+  const { kind, describe } = failure;
+  return {
+    describe,
+    fields: z.strictObject({ target }),
+    abilities: ['disk'],
+    evidence: [],
+    takes: 'node',
+    restartsNodes: 'once',
+    failsDisks: true,
+    plan: (fault, scene, changes) => planDiskFailure(fault, scene, changes, failure),
+    drawing: {
+      schedule: 'outages',
+      begin:
+        (_, { nodes }) =>
+        (random, aim) => ({ kind, target: drawLeaderOrNode(random, aim, nodes) }),
+    },
+  };
+}
+
+/**
+ * Makes the disks of nodes fail. Most servers stop then, so nodes that stopped are restarted at the end. The fault had
+ * an effect if at least one node restarted, or if disk calls failed.
+ */
+function planDiskFailure(
+  fault: Timed & { readonly target: Target },
+  scene: Scene,
+  changes: Changes,
+  { problem, verb }: DiskFailure,
+): Plan {
+  const nodes = resolve(fault.target, scene);
+  return {
+    what: `${verb} ${nodesPhrase(nodes, fault.target)}`,
+    nodes,
+    unseatsLeader: fault.target === 'leader',
+    apply: () => changes.disks.apply(fault.id, nodes, problem),
+    heal: async () => {
+      await changes.disks.end(fault.id);
+      await changes.startStopped(nodes);
+    },
+    effect: (seen) => failureEffect(nodes, seen),
+    // A node that is up did not stop, or has been restarted.
+    hasShown: (_, now) => (nodes.every((node) => now.status(node) !== null) ? 'yes' : 'no'),
+  };
+}
+
+function failureEffect(nodes: readonly NodeId[], seen: FaultSnapshots): Effect {
+  const { before, after } = seen;
+  const restarted = nodes.filter((node) => after !== null && hasRestarted(node, before, after));
+  if (restarted.length === 0)
+    return measureDiskEffect(nodes, seen, 'failed, and no restart was seen');
+  const names = endpointNames(restarted);
+  return {
+    hadEffect: true,
+    evidence: `${names} went down and started again`,
+  };
+}

@@ -1,0 +1,207 @@
+import { z } from 'zod';
+import { plural } from '../../../base/plural.ts';
+import type { Random } from '../../../base/random.ts';
+import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
+import { minoritySize } from '../../changes/roster.ts';
+import { between, endpointName, isNode, streamsOf } from '../../targets/links.ts';
+import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';
+import type { FaultType, Timed } from '../fault-type.ts';
+import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
+import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
+import { stoppedEffect } from './effect.ts';
+
+export interface PartitionFault extends Timed, PartitionShape, Return {
+  readonly kind: 'partition';
+}
+
+/** What is cut: all links of a target, one direction, or what passes between groups. */
+export interface PartitionShape extends LinkChoice {
+  /** `leader-minority`: the leader and as many others as still make a minority, against the rest. */
+  readonly split?: 'halves' | 'leader-minority' | undefined;
+  /** The order in which nodes join the first side of a `split`. The seed decides it before the run. */
+  readonly order?: readonly NodeId[] | undefined;
+  /** Nodes that are in no group can reach all others. */
+  readonly groups?: readonly (readonly Endpoint[])[] | undefined;
+  readonly links?: readonly Link[] | undefined;
+}
+
+export const partition: FaultType<PartitionFault> = {
+  describe: 'Links between nodes are cut, in one direction or both. Traffic is silently dropped.',
+  fields: z.strictObject({
+    ...linkChoice,
+    split: z.enum(['halves', 'leader-minority']).optional(),
+    order: z.array(nodeId).optional(),
+    groups: z.array(z.array(endpoint).min(1)).min(2).optional(),
+    links: z.array(link).min(1).optional(),
+    ...returnFields,
+  }),
+  abilities: ['block'],
+  evidence: [],
+  // A link stays cut until all partitions that cut it are over.
+  takes: null,
+  isAimedAtLeader: ({ split, target, from, to }) =>
+    split === 'leader-minority' || [target, from, to].includes('leader'),
+  endpoints: ({ order = [], groups = [], links = [] }) => [
+    ...order,
+    ...groups.flat(),
+    ...links.flatMap(({ from, to }) => [from, to]),
+  ],
+  problem: partitionProblem,
+  plan: (fault, scene, changes) => {
+    const { what, nodes, links } = resolveCut(fault, scene);
+    const streams = streamsOf(links);
+    const quietFromNs = changes.links.quietFromNs(streams);
+    const voters = scene.snapshot.leader?.configuration?.voters ?? scene.nodes;
+    return {
+      what,
+      nodes,
+      links,
+      withoutMajority: withoutMajority(links, scene.nodes, voters),
+      // A leader that hears nothing may well continue to lead, because its heartbeats arrive.
+      unseatsLeader: fault.split === 'leader-minority' || silencesLeader(fault),
+      apply: () =>
+        changes.links.apply(fault.id, streams, { kind: 'block', returnJitterMs: fault.jitter }),
+      heal: () => changes.links.end(fault.id, fault.lag),
+      effect: ({ during }) => stoppedEffect(streams, during, quietFromNs, 'cut'),
+    };
+  },
+  drawing: {
+    schedule: 'outages',
+    nodesMin: 2,
+    begin:
+      (_, { nodes, electionTimeoutMs }) =>
+      (random, aim) => ({
+        kind: 'partition',
+        ...(random.chance(30) ? { lag: random.between(1, electionTimeoutMs / 4) } : {}),
+        ...(aim === 'leader' ? drawLeaderShape(random, nodes) : drawShape(random, nodes)),
+      }),
+    withoutRoles: (fault, nodes) => {
+      const { split, order = nodes, ...rest } = fault;
+      if (split !== 'leader-minority') return fault;
+      const size = minoritySize(nodes.length);
+      return { ...rest, groups: [order.slice(0, size), order.slice(size)] };
+    },
+  },
+};
+
+interface Cut {
+  readonly what: string;
+  readonly nodes: readonly NodeId[];
+  readonly links: readonly Link[];
+}
+
+/** Resolves a partition to the links that it cuts. */
+function resolveCut(shape: PartitionShape, scene: Scene): Cut {
+  const { target, split, order = scene.nodes, groups, links } = shape;
+  if (split === 'halves') return splitAt(order, Math.floor(order.length / 2), scene);
+  if (split === 'leader-minority') {
+    const leader = resolve('leader', scene);
+    const others = order.filter((node) => !leader.includes(node));
+    return splitAt([...leader, ...others], minoritySize(order.length), scene);
+  }
+  if (groups !== undefined) {
+    const names = groups.map((group) => group.map(endpointName).join(' '));
+    const nodes = groups.flat().filter(isNode);
+    return { what: `split ${names.join(' | ')}`, nodes, links: between(groups) };
+  }
+  if (links !== undefined) {
+    const nodes = new Set(links.flatMap(({ from, to }) => [from, to]).filter(isNode));
+    return { what: `cut ${plural(links.length, 'link')}`, nodes: [...nodes], links };
+  }
+  const { phrase, ...chosen } = chooseLinks(shape, scene);
+  if (target === undefined) return { what: `dropped all messages ${phrase}`, ...chosen };
+  return { what: `isolated ${nodesPhrase(chosen.nodes, target)}`, ...chosen };
+}
+
+/** Separates the first `size` nodes of `order` from the rest. */
+function splitAt(order: readonly NodeId[], size: number, { snapshot }: Scene): Cut {
+  const groups = [order.slice(0, size), order.slice(size)];
+  const leader = snapshot.leader?.node;
+  const names = groups.map((group) =>
+    group
+      .map((node) => (node === leader ? `${endpointName(node)} (leader)` : endpointName(node)))
+      .join(' '),
+  );
+  return { what: `split ${names.join(' | ')}`, nodes: groups[0] ?? [], links: between(groups) };
+}
+
+/**
+ * The nodes that can exchange messages only with less than a majority of the voters while these links are cut, even if
+ * other nodes pass them on. A node that reaches only the leader can still have a write acknowledged.
+ */
+export function withoutMajority(
+  links: readonly Link[],
+  nodes: readonly NodeId[],
+  voters: readonly NodeId[] = nodes,
+): readonly NodeId[] {
+  const cut = new Set(links.map(({ from, to }) => `${from} ${to}`));
+  const reachedFrom = (node: NodeId) => {
+    const reached = new Set([node]);
+    // The loop also visits the nodes that are added meanwhile.
+    for (const from of reached)
+      for (const to of nodes) if (!cut.has(`${from} ${to}`)) reached.add(to);
+    return reached;
+  };
+  return nodes.filter((node) => {
+    const reached = voters.filter(
+      (other) => reachedFrom(node).has(other) && reachedFrom(other).has(node),
+    );
+    return 2 * reached.length <= voters.length;
+  });
+}
+
+/** Why a partition is invalid, and how to fix it. Null if it is valid. */
+export function partitionProblem(shape: PartitionShape, nodes: readonly NodeId[]): string | null {
+  const { target, from, to, split, order, groups, links } = shape;
+  const ways = [target ?? from ?? to, split, groups, links].filter((way) => way !== undefined);
+  if (ways.length > 1) {
+    return "it says in two ways what to cut. Keep one: a target, 'from' and 'to', 'split', 'groups' or 'links'.";
+  }
+  if (order !== undefined && !isOrderOf(order, nodes)) {
+    return `'order' must list each of the nodes ${nodes.map(endpointName).join(', ')} once`;
+  }
+  if (split !== undefined) return null;
+  if (groups !== undefined) {
+    const all = groups.flat();
+    const twice = all.find((endpoint, i) => all.indexOf(endpoint) !== i);
+    if (twice !== undefined) return `${endpointName(twice)} is in two groups. Remove one.`;
+    return groups.length < 2 ? 'it needs at least two groups' : null;
+  }
+  if (links === undefined) return stopProblem(shape);
+  const bad = links.find(
+    (each) => each.from === each.to || !(isNode(each.from) || isNode(each.to)),
+  );
+  if (bad === undefined) return null;
+  return `there is no link from ${endpointName(bad.from)} to ${endpointName(bad.to)}`;
+}
+
+function isOrderOf(order: readonly NodeId[], nodes: readonly NodeId[]): boolean {
+  return order.length === nodes.length && nodes.every((node) => order.includes(node));
+}
+
+/** A shape that leaves the leader without a majority. */
+function drawLeaderShape(random: Random, nodes: readonly NodeId[]): PartitionShape {
+  return random.chance(50)
+    ? { target: 'leader' }
+    : { split: 'leader-minority', order: random.shuffle(nodes) };
+}
+
+function drawShape(random: Random, nodes: readonly NodeId[]): PartitionShape {
+  const draw = random.int(12);
+  if (draw < 1) return { target: { node: random.pick(nodes) } };
+  if (draw < 3) return { split: 'halves', order: random.shuffle(nodes) };
+  if (draw < 4) return drawLeaderShape(random, nodes);
+  if (draw < 8 && nodes.length > 2) return drawBridge(random, nodes);
+  // This follower starts elections, although all others hear from the leader.
+  if (draw < 9) return { from: 'leader', to: 'follower' };
+  const target = random.chance(50) ? 'leader' : { node: random.pick(nodes) };
+  return random.chance(50) ? { from: target } : { to: target };
+}
+
+/** Two groups that cannot reach each other, although at least one node reaches both. */
+function drawBridge(random: Random, nodes: readonly NodeId[]): PartitionShape {
+  const [, ...others] = random.shuffle(nodes);
+  const half = Math.floor(others.length / 2);
+  const [one, other] = [others.slice(0, half), others.slice(half, 2 * half)];
+  return { groups: [one, other].map((group) => group.slice(random.int(group.length))) };
+}
