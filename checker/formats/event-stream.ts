@@ -1,7 +1,13 @@
 import type { HistoryEvent } from '../history/event.ts';
-import { CutOffError, type PipeCopy } from './bytes/chunks.ts';
+import type { PipeCopy } from './bytes/chunks.ts';
 import { type Line, linesOf, readPieces, textOf } from './bytes/lines.ts';
-import { FileFormatError, locateErrors, type Place } from './file-format-error.ts';
+import {
+  FileFormatError,
+  type FileLocation,
+  hasKind,
+  locateErrors,
+  locateSyntaxError,
+} from './file-format-error.ts';
 import type { Doubt } from './reading/doubts.ts';
 import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
@@ -146,11 +152,11 @@ export class EventStream {
     return this.#list.lineOf(event);
   }
 
-  placeOf(event: number): Place {
+  placeOf(event: number): FileLocation {
     return this.#placeOfLine(this.lineOf(event));
   }
 
-  #placeOfLine(line: number): Place {
+  #placeOfLine(line: number): FileLocation {
     const at = this.#linesBefore.findLastIndex((before) => before < line);
     return { file: this.#files[at] ?? this.#file, line: line - (this.#linesBefore[at] ?? 0) };
   }
@@ -169,12 +175,12 @@ export class EventStream {
       error.beginning = this.#beginning;
       // If the caller has chosen the format, a file of another form is refused in its words.
       const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
-      const isOther = this.#list.count === 0 && !isChosen && !/ at most\b/.test(error.problem);
+      const isOther = this.#list.count === 0 && !isChosen && !hasKind(error, 'over limit');
       const form = isOther ? unreadForm(this.#beginning) : null;
       if (form !== null) throw new FileFormatError(this.#file, 1, form, { cause: error });
       if (this.#files.length === 1 || error.line === null) throw error;
       const { file, line } = this.#placeOfLine(error.line);
-      throw new FileFormatError(file, line, error.problem, { cause: error });
+      throw new FileFormatError(file, line, error.problem, { cause: error, facts: error.facts });
     }
   }
 
@@ -183,7 +189,7 @@ export class EventStream {
     try {
       yield* this.#readPieces();
     } catch (error) {
-      if (!allowTruncated || !(error instanceof CutOffError)) throw error;
+      if (!allowTruncated || !hasKind(error, 'cut off')) throw error;
       this.#truncated = true;
     }
     if (this.format === null) this.#detect(true);
@@ -258,9 +264,7 @@ export class EventStream {
   }
 
   #atLine(error: unknown, line: number): unknown {
-    return error instanceof SyntaxError
-      ? new FileFormatError(this.#file, line, error.message)
-      : error;
+    return error instanceof SyntaxError ? locateSyntaxError(error, this.#file, line) : error;
   }
 
   /** @param isLast whether to decide now */

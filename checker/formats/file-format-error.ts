@@ -1,47 +1,110 @@
 import { HistoryError } from '../history/history-error.ts';
 
+/** Why a file was refused. Code must look at these facts, never at the message. */
+export type ErrorFacts =
+  /** The file breaks the rules of its format. */
+  | { readonly kind: 'malformed' }
+  /** An event contradicts earlier events, or does not fit the model. */
+  | { readonly kind: 'invalid event' }
+  /** A value is nested too deeply, or a row is too long. */
+  | { readonly kind: 'over limit' }
+  /** A compressed file ends too early. Everything before the cut has been read. */
+  | { readonly kind: 'cut off' }
+  /** The checksum of a compressed file is wrong, so the data read so far may be wrong too. */
+  | { readonly kind: 'corrupted' }
+  /** The events are not in time order, which a streaming check requires. */
+  | { readonly kind: 'unsorted' }
+  /** The file can be read in two ways that give different verdicts. */
+  | { readonly kind: 'ambiguous' }
+  /** Reading the file would exhaust the heap. */
+  | { readonly kind: 'out of memory' }
+  /** Another program must convert the file first. `converter` is its shell command. */
+  | { readonly kind: 'needs conversion'; readonly advice: string; readonly converter: string };
+
 /** A history file cannot be read. The message says where, what was expected, and what was found. */
 export class FileFormatError extends Error {
   override readonly name = 'FileFormatError';
   readonly file: string;
-  /** From 1; null if the problem concerns the whole file. */
+  /** Counts from 1. Null if the problem concerns the whole file. */
   readonly line: number | null;
-  /** The message without the place. */
+  /** The message without the file and line. */
   readonly problem: string;
-  /** How the file begins, if it was read so far. */
+  readonly facts: ErrorFacts;
+  /** The first lines of the file, if any were read. */
   beginning?: string;
 
-  constructor(file: string, line: number | null, problem: string, options?: ErrorOptions) {
+  constructor(
+    file: string,
+    line: number | null,
+    problem: string,
+    options?: ErrorOptions & { readonly facts?: ErrorFacts },
+  ) {
     super(`${file}${line === null ? '' : `:${line}`}: ${problem}`, options);
     this.file = file;
     this.line = line;
     this.problem = problem;
+    this.facts = options?.facts ?? { kind: 'malformed' };
   }
 }
 
-/** Where an event begins. */
-export interface Place {
+/** Thrown by a parser if its input is nested too deeply or is too long. */
+export class LimitError extends SyntaxError {}
+
+/** Whether `error` is a FileFormatError of this kind. */
+export function hasKind(error: unknown, kind: ErrorFacts['kind']): boolean {
+  return error instanceof FileFormatError && error.facts.kind === kind;
+}
+
+/** Returns a copy of the error with more text at the end of its message. */
+export function extendError(error: FileFormatError, text: string): FileFormatError {
+  const { file, line, problem, facts } = error;
+  return new FileFormatError(file, line, `${problem}${text}`, { cause: error, facts });
+}
+
+/**
+ * Creates an error whose message ends with a shell pipeline that converts and checks the file.
+ *
+ * @param checkCommand the last command of the pipeline
+ */
+export function createConversionError(
+  { file, line }: Pick<FileFormatError, 'file' | 'line'>,
+  { advice, converter }: { readonly advice: string; readonly converter: string },
+  checkCommand = 'npx splitbrain check -',
+): FileFormatError {
+  const facts = { kind: 'needs conversion', advice, converter } as const;
+  return new FileFormatError(file, line, `${advice}: ${converter} | ${checkCommand}`, { facts });
+}
+
+/** Adds the file and line to a parser's error. */
+export function locateSyntaxError(error: SyntaxError, file: string, line: number): FileFormatError {
+  const kind = error instanceof LimitError ? 'over limit' : 'malformed';
+  return new FileFormatError(file, line, error.message, { facts: { kind } });
+}
+
+/** The file and line where an event begins. */
+export interface FileLocation {
   readonly file: string;
-  /** From 1. */
+  /** Counts from 1. */
   readonly line: number;
 }
 
 /**
- * Adds the file and the line to errors about the history.
+ * Runs `work`, and adds the file and line to any HistoryError that it throws.
  *
- * @param placeOf the place of an event of the history. Events count from 0.
+ * @param locate finds an event by its position in the history, counted from 0
  * @throws FileFormatError instead of a HistoryError
  */
 export async function locateErrors<T>(
-  placeOf: (event: number) => Place,
+  locate: (event: number) => FileLocation,
   work: () => T | Promise<T>,
 ): Promise<T> {
   try {
     return await work();
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
-    const { file, line } = placeOf(error.line - 1);
-    const event = error.index === null ? '' : `event ${error.index}: `;
-    throw new FileFormatError(file, line, `${event}${error.problem}`);
+    const { file, line } = locate(error.line - 1);
+    if (error.index === null) throw new FileFormatError(file, line, error.problem);
+    const problem = `event ${error.index}: ${error.problem}`;
+    throw new FileFormatError(file, line, problem, { facts: { kind: 'invalid event' } });
   }
 }

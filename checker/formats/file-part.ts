@@ -2,7 +2,7 @@ import type { HistoryEvent } from '../history/event.ts';
 import { type Paired, Pairing } from '../history/pairing.ts';
 import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
-import { locateErrors, type Place } from './file-format-error.ts';
+import { type FileLocation, locateErrors } from './file-format-error.ts';
 import type { EventTimes } from './values/event-times.ts';
 
 /** The operations in a file that may be a part of a history. */
@@ -18,7 +18,7 @@ export interface FilePart extends FileFacts {
   /** Whether the events are in the order of their times. */
   readonly isSorted: boolean;
   readonly lineOf: (event: number) => number;
-  readonly placeOf: (event: number) => Place;
+  readonly placeOf: (event: number) => FileLocation;
   readonly readMs: number;
   /** Reads the same file with other fields. */
   readonly readAgain: (fields: string) => Promise<FilePart>;
@@ -42,7 +42,7 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
   let isReversed = false;
   const positionOf = (event: number) => (isReversed ? count - 1 - event : event);
   const lineOf = (event: number): number => stream.lineOf(positionOf(event));
-  const placeOf = (event: number): Place => stream.placeOf(positionOf(event));
+  const placeOf = (event: number): FileLocation => stream.placeOf(positionOf(event));
   const add = (events: readonly HistoryEvent[]) =>
     locateErrors(placeOf, () => {
       for (const event of events) pairing.addShaped(event);

@@ -102,14 +102,14 @@ async function settle(facts: FileFacts & ReadFile, history: History, options: Ev
     doubts,
     verdict: 'inconclusive',
     operations: 'table' in history ? history.table.length : (history as HistoryEvent[]).length / 2,
-    judge: null,
+    recheck: null,
   };
   for (const { name } of doubts.some(({ otherwise }) => otherwise) ? namedModels : []) {
-    if (doubted.judge !== null || name !== (options.model ?? name)) continue;
-    const judge = async (fields: string) =>
+    if (doubted.recheck !== null || name !== (options.model ?? name)) continue;
+    const recheck = async (fields: string) =>
       decide((await readPart(file, { ...options, format, fields })).history, name);
     try {
-      doubted = { ...doubted, judge, verdict: await decide(history, name) };
+      doubted = { ...doubted, recheck, verdict: await decide(history, name) };
     } catch (error) {
       if (!(error instanceof FileFormatError)) throw error;
       if (options.model !== undefined) throw withUnused(error, notes.unused, doubts);

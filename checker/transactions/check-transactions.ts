@@ -32,6 +32,14 @@ export function checkTransactions(
   history: History,
   options: TransactionOptions = {},
 ): TransactionResult {
+  return analyzeTransactions(history, options).result;
+}
+
+/** Like `checkTransactions`, but also returns the explanation of an anomaly as separate lines. */
+export function analyzeTransactions(
+  history: History,
+  options: TransactionOptions,
+): { result: TransactionResult; anomalyLines: readonly string[] } {
   expectOptions(options);
   const { consistency: wanted = DEFAULT_CONSISTENCY, timeLimitMs = DEFAULT_TIME_LIMIT_MS } =
     options;
@@ -60,13 +68,15 @@ export function checkTransactions(
   );
   const [consistency, decision] = [levels[weakest] as Consistency, decisions[weakest] as Decision];
   const explainer = new Explainer(transactions, witnesses, consistency);
+  const found = decision.verdict === 'violation' ? explainer.explain(decision.finding) : null;
   const verdicts = levels.map((level, at) => [level, decisions[Math.max(at, weakest)]?.verdict]);
-  return {
-    ...resultOf(transactions, decision, explainer),
+  const result = {
+    ...resultOf(transactions, decision, found),
     consistency,
     ...(wanted === 'all' && { verdicts: Object.fromEntries(verdicts) }),
     durationMs: nowMs() - startMs,
   };
+  return { result, anomalyLines: found?.lines ?? [] };
 }
 
 /** `check` takes a name as its second argument. Here, a name would be ignored, and the default checked instead. */
@@ -78,11 +88,10 @@ export function expectOptions(options: TransactionOptions): void {
 function resultOf(
   transactions: Transactions,
   decision: Decision,
-  explainer: Explainer,
+  found: Explained | null,
 ): Omit<TransactionResult, 'consistency' | 'durationMs'> {
   const { table, model, keys } = transactions;
   const { verdict } = decision;
-  const found = verdict === 'violation' ? explainer.explain(decision.finding) : null;
   const order = verdict === 'valid' ? idsOf(transactions, decision.order) : null;
   const answered = countOf(transactions, OK);
   const operations = table.length - countOf(transactions, FAIL);
@@ -116,7 +125,7 @@ function resultOf(
 
 function counterexampleOf(
   { table }: Transactions,
-  { rows, explanation, anomaly }: Explained,
+  { rows, lines, anomaly }: Explained,
 ): Counterexample {
   const culprits = rows.map((row) => table.at(row));
   const inCycle = new Set(anomaly.cycle.map(({ from }) => from));
@@ -125,7 +134,11 @@ function counterexampleOf(
     .sort((a, b) => b.returnAt - a.returnAt);
   const last = answered.find(({ id }) => inCycle.has(id)) ?? answered[0];
   return {
-    ...{ key: null, explanation, linearizedPrefix: [], minimal: false, refutedBy: ENGINE },
+    key: null,
+    explanation: `${anomaly.name}: ${lines.join(' ')}`,
+    linearizedPrefix: [],
+    minimal: false,
+    refutedBy: ENGINE,
     violatingOperation: last?.id ?? 0,
     culprits: culprits.map(({ id }) => id),
   };

@@ -11,7 +11,8 @@ const MAX_NAMED = 12;
 
 export interface Explained {
   readonly anomaly: Anomaly;
-  readonly explanation: string;
+  /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
+  readonly lines: readonly string[];
   /** Transactions that are a violation by themselves, whichever of the others committed. */
   readonly rows: readonly number[];
 }
@@ -38,7 +39,7 @@ export class Explainer {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows } = finding;
     const anomaly = { name, meaning: OF_READS[name], cycle: [] };
-    return { anomaly, explanation: `${name}: ${sentence}`, rows: sorted(rows) };
+    return { anomaly, lines: [sentence], rows: sorted(rows) };
   }
 
   #explainCycle({ edges: found, support }: Cycle): Explained {
@@ -55,13 +56,13 @@ export class Explainer {
     });
     const needed = sorted([...edges, ...support].flatMap((edge) => this.#evidenceOf(edge)));
     const rows = sorted(needed.flatMap((row) => [row, this.#witnesses.get(row) ?? row]));
-    const sentences = cycle.slice(0, MAX_NAMED).map(({ reason }) => reason);
-    if (cycle.length > MAX_NAMED)
-      sentences.push(`The whole cycle has ${cycle.length} transactions.`);
+    const lines = cycle.slice(0, MAX_NAMED).map(({ reason }) => reason);
+    const remarks: string[] = [];
+    if (cycle.length > MAX_NAMED) remarks.push(`The whole cycle has ${cycle.length} transactions.`);
     for (const { from } of edges.slice(0, MAX_NAMED)) {
       const witness = this.#witnesses.get(from);
       if (witness === undefined) continue;
-      sentences.push(
+      remarks.push(
         `${history.nameOf(from)} got no answer, but it committed: ${history.nameOf(witness)} read its write.`,
       );
     }
@@ -70,7 +71,7 @@ export class Explainer {
         rows.length > MAX_NAMED
           ? `${rows.length} transactions`
           : rows.map((row) => history.nameOf(row)).join(', ');
-      sentences.push(`Any other order of the writes also leads to a cycle, among ${names}.`);
+      remarks.push(`Any other order of the writes also leads to a cycle, among ${names}.`);
     }
     const anomaly = {
       ...nameCycle(
@@ -79,7 +80,8 @@ export class Explainer {
       ),
       cycle,
     };
-    return { anomaly, explanation: `${anomaly.name}: ${sentences.join(' ')}`, rows };
+    if (remarks.length > 0) lines.push(remarks.join(' '));
+    return { anomaly, lines, rows };
   }
 
   /** Leaves out transactions that only stand between two others, in a process or in a list. */

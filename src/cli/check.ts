@@ -1,20 +1,21 @@
 import type { CommandModule } from 'yargs';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
+import { type CheckSettings, MODEL_NAMES } from '../../checker/formats/files/options.ts';
+import type { Failure, HistorySource } from '../../checker/formats/files/result.ts';
 import { parseFields } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
+import { parseExactJson } from '../../checker/formats/values/exact-json.ts';
+import { isList } from '../../checker/history/json.ts';
+import type { Json } from '../../checker/index.ts';
 import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
-import { checkFile, type FileResult, failureOf } from './check/check-file.ts';
-import { type CheckFilesOptions, checkFiles, filesOf } from './check/check-files.ts';
+import { checkFiles, type PathResult, toUsageError } from './check/check-files.ts';
 import { watchHeap } from './check/heap.ts';
-import { jsonOf } from './check/json.ts';
-import { modelNames, parseInitialValues } from './check/model-for.ts';
-import { linesOf } from './check/show.ts';
-import { type Added, suggestFields, withSuggestion } from './check/suggest-fields.ts';
-import { tableOf } from './check/table.ts';
-import { writePage } from './check/write-page.ts';
+import { formatResult, toJson } from './check/show.ts';
+import type { Invocation } from './check/suggest-fields.ts';
+import { formatTable } from './check/table.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
@@ -46,9 +47,9 @@ const OPTIONS = {
   model: {
     type: 'string',
     requiresArg: true,
-    choices: modelNames(),
+    choices: MODEL_NAMES,
     defaultDescription: 'that of the run.json next to the file, or cas-register',
-    describe: `Data type of the store: ${modelNames().join(', ')}. docs/check-a-history.md describes them`,
+    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/check-a-history.md describes them`,
   },
   consistency: {
     type: 'string',
@@ -131,7 +132,7 @@ const OPTIONS = {
   },
 } as const;
 
-const SINGLE = [
+const SINGLE_VALUED = [
   'model',
   'consistency',
   'initial-value',
@@ -145,7 +146,7 @@ const SINGLE = [
   'report',
 ];
 
-const CHECK_CODES = [
+const EXIT_CODE_HELP = [
   ['0', 'valid'],
   ['1', 'violation: a history is not linearizable, or has an anomaly'],
   ['2', 'inconclusive: time or memory ran out, or the history proves nothing'],
@@ -163,7 +164,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         'Check whether recorded histories are linearizable, or their transactions serializable. They can come from splitbrain, from Jepsen, or from a test of your own, which writes a line at the beginning and at the end of each operation: {"process":1,"type":"invoke","f":"read","key":"x"}, then {"process":1,"type":"ok","f":"read","key":"x","value":7}',
       example: ['check', 'history.jsonl', '--model', 'register'],
     })
-      // With the setting of the other commands, yargs would keep only the last file.
+      // The other commands turn this off, which would keep only the last of several files.
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .positional('file', {
         type: 'string',
@@ -173,72 +174,76 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
           'Histories, also packed; folders of runs of splitbrain or Jepsen, or of files from several clients; - for standard input',
       })
       .options(describeOptions(OPTIONS))
-      .coerce(SINGLE, last)
+      .coerce(SINGLE_VALUED, takeLast)
       .epilogue(
         listing(
           'Exit codes (with several files, the most serious one: 1, then 3, 64, 2, 0)',
-          CHECK_CODES,
+          EXIT_CODE_HELP,
         ),
       ),
   handler: async (args) => {
-    const options = optionsOf(args);
-    const lineWith = (added: Added) => commandLine({ ...args, ...added });
-    const [first, ...more] = args.file.flatMap(filesOf);
+    const invocation: Invocation = {
+      paths: args.file,
+      settings: parseSettings(args),
+      formatCommand: (changes) => formatCommand({ ...args, ...changes }),
+    };
+    const files = await checkFiles(args.file, invocation.settings);
+    const histories = [...new Set(files.map(({ result }) => result))];
+    const [first] = histories;
     if (first === undefined) throw new UsageError('name a history, or - for standard input');
-    if (more.length === 0) {
-      const one = await checkFile(first, options).catch(async (cause: unknown) => {
-        const run = async (changed: CheckFilesOptions) => [await checkFile(first, changed)];
-        const error = await withSuggestion(cause, { files: [first], options, run, lineWith });
-        // With --json, a refused file is also reported on standard output, as it is with several files.
-        if (args.json) printJson(jsonOf(failureOf(first, error)));
-        throw error;
-      });
-      if (args.json) {
-        const page = await pageOf(one, args);
-        printJson({ ...jsonOf(one), ...(page !== null && { report: page }) });
-      } else await printOne(one, args);
-      process.exitCode = exitCodeOf([one]);
-      return;
-    }
-    const all = await checkFiles(args.file, options);
-    const histories = [...new Set(all.map(({ result }) => result))];
-    const [only] = histories;
-    const isOne = only !== undefined && histories.length === 1;
-    if (args.report !== undefined && !isOne) {
+    if (files.length === 1 && 'problem' in first)
+      throw await explainFailure(first, invocation, args);
+    if (args.report !== undefined && histories.length > 1) {
       throw new UsageError('--report shows one history; check each of these alone');
     }
     if (args.json) {
-      if (isOne) await pageOf(only, args);
-      printJson(all.map(({ file, result }) => jsonOf(result, file)));
-    } else if (isOne) await printOne(only, args);
-    else for (const line of tableOf(histories, columnsOf(process.stdout))) print(line);
-    process.exitCode = exitCodeOf(histories);
+      const page = histories.length === 1 ? await writePageIfNeeded(first, args) : null;
+      if (files.length > 1) printJson(files.map(({ file, result }) => toJson(result, file)));
+      else printJson({ ...toJson(first), ...(page !== null && { report: page }) });
+    } else if (histories.length === 1) await printResult(first, args);
+    else for (const line of formatTable(histories, columnsOf(process.stdout))) print(line);
+    process.exitCode = chooseExitCode(histories);
     const refused = histories.find(({ verdict }) => verdict === 'refused');
     if (refused === undefined || !('problem' in refused)) return;
-    const run = async (changed: CheckFilesOptions) =>
-      (await checkFiles(args.file, changed)).map(({ result }) => result);
-    const files = args.file.flatMap(filesOf);
-    const suggestion = await suggestFields(refused, { files, options, run, lineWith });
+    const { suggestFields } = await import('./check/suggest-fields.ts');
+    const suggestion = await suggestFields(refused, invocation);
     if (suggestion !== null) tell(suggestion);
   },
 };
 
-/** The result comes first, because the page may be impossible to write. */
-async function printOne(one: FileResult, args: CheckArguments): Promise<void> {
-  for (const line of linesOf(one)) print(line);
-  const page = await pageOf(one, args);
+/** Returns the error to throw if the only file could not be checked. `--json` also prints it. */
+async function explainFailure(
+  failure: HistorySource & Failure,
+  invocation: Invocation,
+  { json }: CheckArguments,
+): Promise<unknown> {
+  const { addSuggestion } = await import('./check/suggest-fields.ts');
+  const error = await addSuggestion(failure, invocation);
+  if (json) printJson(toJson({ ...failure, problem: messageOf(error) }));
+  return toUsageError(error);
+}
+
+async function printResult(result: PathResult, args: CheckArguments): Promise<void> {
+  // Print the verdict first, because writing the page may fail.
+  for (const line of formatResult(result)) print(line);
+  const page = await writePageIfNeeded(result, args);
   if (page !== null) printLine(`  report: ${forReader.path(page)}`);
 }
 
-/** Where the page of the history is, if there is one. A program that reads JSON has to ask for it. */
-async function pageOf(one: FileResult, args: CheckArguments): Promise<string | null> {
-  if (args.json && args.report === undefined) return null;
+/**
+ * Writes the HTML page if `--report` asks for it. A violation also gets a page, except with `--json`.
+ *
+ * @returns the path of the page, or null if none was written
+ */
+async function writePageIfNeeded(result: PathResult, args: CheckArguments): Promise<string | null> {
   const { report, ...others } = args;
-  return await writePage(one, report, commandLine(others, forFile));
+  if (report === undefined && (args.json || result.verdict !== 'violation')) return null;
+  const { writePage } = await import('./check/write-page.ts');
+  return await writePage(result, report, formatCommand(others, forFile));
 }
 
-/** The command line with these arguments, to copy. */
-function commandLine(args: CheckArguments, style: CommandStyle = forReader): string {
+/** Formats the arguments as a command line that the user can copy. */
+function formatCommand(args: CheckArguments, style: CommandStyle = forReader): string {
   const words = args.file.map((file) => (file === STANDARD_INPUT ? '-' : file));
   for (const [name, option] of Object.entries(OPTIONS)) {
     const value = args[name as keyof typeof OPTIONS];
@@ -249,43 +254,67 @@ function commandLine(args: CheckArguments, style: CommandStyle = forReader): str
   return style.command('check', ...words);
 }
 
-/** If an option is repeated, the last value counts, as with the other commands. */
-function last<T>(given: T | readonly T[]): T | undefined {
+/** If an option is repeated, the last value wins, as with the other commands. */
+function takeLast<T>(given: T | readonly T[]): T | undefined {
   return Array.isArray(given) ? given.at(-1) : (given as T);
 }
 
-/**
- * The exit code for the worst result. A file that could not be checked does not hide a violation, and a file
- * that took too long does not hide either.
- */
-function exitCodeOf(all: readonly FileResult[]): number {
+/** Returns the exit code of the most serious verdict, so that no other file hides a violation. */
+function chooseExitCode(results: readonly PathResult[]): number {
   const order = ['violation', 'error', 'refused', 'inconclusive'] as const;
-  const worst = order.find((verdict) => all.some((one) => one.verdict === verdict)) ?? 'valid';
+  const worst = order.find((verdict) => results.some((one) => one.verdict === verdict)) ?? 'valid';
   return worst === 'refused' ? EXIT_USAGE : EXIT_CODES[worst];
 }
 
-function optionsOf(args: CheckArguments): CheckFilesOptions {
+function parseSettings(args: CheckArguments): CheckSettings {
   const { model, consistency, format, fields, independent, merge } = args;
   return {
-    ...(model === undefined ? {} : { model: oneOf('--model', model, modelNames()) }),
-    ...(consistency === undefined
-      ? {}
-      : { consistency: oneOf('--consistency', consistency, LEVELS) }),
+    ...(model !== undefined && { model: oneOf('--model', model, MODEL_NAMES) }),
+    ...(consistency !== undefined && { consistency: oneOf('--consistency', consistency, LEVELS) }),
     ...parseInitialValues(args['initial-value'], args['initial-values']),
-    ...(format === undefined ? {} : { format: oneOf('--format', format, formatNames) }),
-    ...(fields === undefined ? {} : { fields: checkedFields(fields) }),
-    ...(independent === undefined ? {} : { independent }),
-    ...(merge === undefined ? {} : { merge }),
+    ...(format !== undefined && { format: oneOf('--format', format, formatNames) }),
+    ...(fields !== undefined && { fields: validateFields(fields) }),
+    ...(independent !== undefined && { independent }),
+    ...(merge !== undefined && { merge }),
     timeLimitMs: parseDurationMs(args['time-limit'], '--time-limit'),
-    memoryLimitBytes: memoryLimitOf(args['memory-limit']),
+    memoryLimitBytes: parseMemoryLimit(args['memory-limit']),
     allowTruncated: args['allow-truncated'],
     stream: args.stream,
     beforeParse: watchHeap(),
   };
 }
 
-/** @throws UsageError if this does not name fields */
-function checkedFields(fields: string): string {
+/**
+ * Parses `--initial-value` and `--initial-values`.
+ *
+ * @throws UsageError if `--initial-values` is not a JSON object
+ */
+export function parseInitialValues(
+  all: string | undefined,
+  byKey: string | undefined,
+): CheckSettings {
+  const values = byKey === undefined ? undefined : parseJsonOrText(byKey);
+  if (values !== undefined && (typeof values !== 'object' || values === null || isList(values))) {
+    throw new UsageError(
+      `--initial-values takes a JSON object such as '{"x":1,"y":2}', not ${byKey}. For unknown values, or the same for all keys, use --initial-value`,
+    );
+  }
+  return {
+    ...(all === 'any' && { isInitialUnknown: true }),
+    ...(all !== 'any' && all !== undefined && { initialValue: parseJsonOrText(all) }),
+    ...(values !== undefined && { initialValues: values }),
+  };
+}
+
+function parseJsonOrText(text: string): Json {
+  try {
+    return parseExactJson(text) as Json;
+  } catch {
+    return text;
+  }
+}
+
+function validateFields(fields: string): string {
   try {
     parseFields(fields);
     return fields;
@@ -294,7 +323,7 @@ function checkedFields(fields: string): string {
   }
 }
 
-function memoryLimitOf(mebibytes: number): number {
+function parseMemoryLimit(mebibytes: number): number {
   if (Number.isFinite(mebibytes) && mebibytes >= 1) return mebibytes * MIB;
   const got = Number.isNaN(mebibytes) ? '' : `, not ${mebibytes}`;
   throw new UsageError(`--memory-limit is a number of MiB from 1${got}`);

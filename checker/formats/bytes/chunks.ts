@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { FileFormatError } from '../file-format-error.ts';
 import { refuseKnown } from './refuse-known.ts';
 import { STANDARD_INPUT } from './standard-input.ts';
-import { CutOff, unpackerFor } from './unpack.ts';
+import { CutOff, Damaged, unpackerFor } from './unpack.ts';
 import { fromWide, wideEncodingIn } from './wide-text.ts';
 
 const CHUNK_BYTES = 1 << 16;
@@ -11,9 +11,6 @@ const CHUNK_BYTES = 1 << 16;
 const BEGINNING_BYTES = 6;
 /** A packed file in a packed file is enough. Some files contain themselves. */
 const MAX_UNPACKED = 2;
-
-/** A packed file ends too early. Everything before its end has been read. */
-export class CutOffError extends FileFormatError {}
 
 /** The bytes of a pipe, which are kept so that it can be read again. */
 export interface PipeCopy {
@@ -31,12 +28,14 @@ export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator
   try {
     yield* textIn(copy?.isComplete === false ? copyTo(copy, source) : source, file, MAX_UNPACKED);
   } catch (cause) {
+    if (cause instanceof FileFormatError) throw cause;
     if (cause instanceof CutOff) {
       const problem = `the ${cause.packing} file is cut off; --allow-truncated reads what there is`;
-      throw new CutOffError(file, null, problem, { cause });
+      throw new FileFormatError(file, null, problem, { cause, facts: { kind: 'cut off' } });
     }
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new FileFormatError(file, null, `cannot be read: ${why}`, { cause });
+    const kind = cause instanceof Damaged ? 'corrupted' : 'malformed';
+    throw new FileFormatError(file, null, `cannot be read: ${why}`, { cause, facts: { kind } });
   } finally {
     // The caller may stop early, and an open standard input would keep the process alive.
     source.destroy();

@@ -1,5 +1,5 @@
 import { constants } from 'node:buffer';
-import { FileFormatError } from '../file-format-error.ts';
+import { createConversionError, type FileFormatError } from '../file-format-error.ts';
 import { type PipeCopy, readChunks } from './chunks.ts';
 import { pipedThrough } from './standard-input.ts';
 
@@ -79,12 +79,9 @@ async function* withNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buff
 }
 
 function tooLong(file: string): FileFormatError {
-  const fix = `write one object per line: ${pipedThrough("jq -c '.[]'", file)}`;
-  return new FileFormatError(
-    file,
-    null,
-    `has a line of more than 512 MiB, which is the limit; ${fix}`,
-  );
+  const advice = 'has a line of more than 512 MiB, which is the limit; write one object per line';
+  const converter = pipedThrough("jq -c '.[]'", file);
+  return createConversionError({ file, line: null }, { advice, converter });
 }
 
 /**
@@ -105,11 +102,11 @@ function decode({ bytes, ended }: Piece, file: string, before: number): string {
   const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: before > 0 });
   try {
     return utf8.decode(bytes);
-  } catch (cause) {
+  } catch {
     const line = before + 1 + badLine(bytes);
-    const command = pipedThrough('iconv -f ISO-8859-1 -t UTF-8', file);
-    const problem = `expected text in UTF-8, got other bytes; if it is Latin-1, convert it: ${command}`;
-    throw new FileFormatError(file, line, problem, { cause });
+    const advice = 'expected text in UTF-8, got other bytes; if it is Latin-1, convert it';
+    const converter = pipedThrough('iconv -f ISO-8859-1 -t UTF-8', file);
+    throw createConversionError({ file, line }, { advice, converter });
   }
 }
 

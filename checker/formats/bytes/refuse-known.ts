@@ -1,3 +1,4 @@
+import { createConversionError } from '../file-format-error.ts';
 import { pipedThrough, unpackedWith, withFile } from './standard-input.ts';
 
 /** Kinds of files that are not read here: what they are, how they begin as Latin-1, and what unpacks them. */
@@ -27,5 +28,10 @@ export function refuseKnown(beginning: Buffer, file: string): void {
     throw new Error(`it is a tar archive; unpack it: ${unpackedWith('tar -C unpacked -xf', file)}`);
   }
   const [what, , program] = COMPRESSED.find(([, magic]) => text.startsWith(magic)) ?? [];
-  if (program) throw new Error(`it is ${what}; unpack it: ${pipedThrough(program, file)}`);
+  if (program === undefined) return;
+  const advice = `cannot be read: it is ${what}; unpack it`;
+  throw createConversionError(
+    { file, line: null },
+    { advice, converter: pipedThrough(program, file) },
+  );
 }

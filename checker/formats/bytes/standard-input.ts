@@ -22,9 +22,7 @@ export function isRegularFile(file: string): boolean {
 /** The command line that checks what a program makes of a file. */
 export function pipedThrough(program: string, file: string): string {
   const asText = textProgramFor(file);
-  const converted =
-    asText === null ? withFile(program, file) : `${withFile(asText, file)} | ${program}`;
-  return `${converted} | npx splitbrain check -`;
+  return asText === null ? withFile(program, file) : `${withFile(asText, file)} | ${program}`;
 }
 
 /** The command line that checks what a program unpacks from an archive into the folder `unpacked`. */

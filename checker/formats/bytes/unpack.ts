@@ -1,4 +1,5 @@
 import { crc32, createGunzip } from 'node:zlib';
+import { createConversionError } from '../file-format-error.ts';
 import { unpackedWith, withFile } from './standard-input.ts';
 
 /** Packed data ends too early. Everything before its end was yielded. */
@@ -149,10 +150,10 @@ async function takeFrameHeader(bytes: ZstdBytes, file: string): Promise<Buffer> 
     ? rest.subarray(-sizeBytes).reduceRight((sum, byte) => sum * 256 + byte, 0)
     : 2 ** (10 + (rest.readUInt8() >> 3));
   if (window <= MAX_WINDOW_BYTES) return Buffer.concat([Buffer.of(flags), rest]);
-  const command = `${withFile('zstd -dc --long=31', file)} | npx splitbrain check -`;
-  throw new Error(
-    `its zstd window is larger than 128 MiB, which is the limit; unpack it: ${command}`,
-  );
+  const advice =
+    'cannot be read: its zstd window is larger than 128 MiB, which is the limit; unpack it';
+  const converter = withFile('zstd -dc --long=31', file);
+  throw createConversionError({ file, line: null }, { advice, converter });
 }
 
 /** Hands out the bytes of a zstd file in pieces of any size. */

@@ -1,6 +1,6 @@
 import type { CheckVerdict } from '../../result.ts';
 import { withFile } from '../bytes/standard-input.ts';
-import { FileFormatError } from '../file-format-error.ts';
+import { extendError, FileFormatError } from '../file-format-error.ts';
 import { addFields } from './reading.ts';
 
 /** Another reading that the contents of a file suggest. */
@@ -26,11 +26,9 @@ export interface Doubted {
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
   /** Its verdict with other fields; null if it cannot be read or checked again. It may throw a FileFormatError. */
-  readonly judge: ((fields: string) => Promise<CheckVerdict>) | null;
+  readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
-/** How the refusal begins. It names its flags itself. */
-export const DEPENDS = 'the verdict depends on whether';
 /** Each combination of doubts costs another check. Together, these may have so many operations, but a few are always made. */
 const [MAX_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
@@ -41,7 +39,7 @@ const [MAX_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
  * @throws FileFormatError if the verdict depends on a field that is not used
  */
 export async function settleDoubts(doubted: Doubted): Promise<string[]> {
-  const { file, verdict, fields, doubts, judge } = doubted;
+  const { file, verdict, fields, doubts, recheck } = doubted;
   // The files of one history have the same doubts.
   const distinct = [...new Map(doubts.map((doubt) => [doubt.fields, doubt])).values()];
   const open = distinct.filter(({ only = verdict }) => only === verdict);
@@ -51,7 +49,7 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
   for (const doubt of [...open, ...combine(distinct, doubted.operations)]) {
     const isAlone = open.includes(doubt);
     if (!isAlone && (differing.length > 0 || verdict === 'inconclusive')) break;
-    const other = await judge?.(addFields(fields, doubt.fields)).catch((error: unknown) => {
+    const other = await recheck?.(addFields(fields, doubt.fields)).catch((error: unknown) => {
       if (error instanceof FileFormatError) return verdict;
       throw error;
     });
@@ -67,9 +65,9 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
   if (first === undefined) return remarks;
   const [{ claim, fields: ifSo }, other] = first;
   const ifNot = joinDistinct(differing.map(([{ otherwise }]) => otherwise));
-  const problem = `${DEPENDS} ${claim}: ${other} if so, ${verdict} if not`;
+  const problem = `the verdict depends on whether ${claim}: ${other} if so, ${verdict} if not`;
   const fix = `pass ${flag(ifSo)} if so, or ${flag(ifNot)} if not`;
-  throw new FileFormatError(file, null, `${problem}; ${fix}`);
+  throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
 }
 
 /** Doubts that are true together, as when both the key and the time have other names. */
@@ -101,8 +99,6 @@ export function withUnused(
 ): FileFormatError {
   const values = doubts.filter(({ role }) => role === 'input' || role === 'output');
   const hints = values.map(({ claim, fields }) => `; if ${claim}, add ${fields} to --fields`);
-  const problem = `${error.problem} (not used: ${unused.join(', ')})${hints.slice(0, 2).join('')}`;
-  return unused.length === 0
-    ? error
-    : new FileFormatError(error.file, error.line, problem, { cause: error });
+  if (unused.length === 0) return error;
+  return extendError(error, ` (not used: ${unused.join(', ')})${hints.slice(0, 2).join('')}`);
 }

@@ -4,6 +4,7 @@ import { jsonKey } from '../../history/json.ts';
 import type { Outcome } from '../../history/operation.ts';
 import { outcomeAfter } from '../../history/timed-operation.ts';
 import { findingIn, headOfError } from '../../models/failures.ts';
+import { LimitError } from '../file-format-error.ts';
 import type { Statement } from './fields.ts';
 import { isObject, lastName, type Members, type Reading } from './reading.ts';
 import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
@@ -157,6 +158,6 @@ export function toText(value: unknown): string {
   try {
     return typeof value === 'string' ? value : String(jsonKey((value ?? null) as Json));
   } catch (cause) {
-    throw new SyntaxError(TOO_DEEP, { cause });
+    throw new LimitError(TOO_DEEP, { cause });
   }
 }

@@ -1,7 +1,8 @@
 import type { HistoryEvent } from '../../history/event.ts';
-import { shapeProblem } from '../../history/event-shape.ts';
+import { shapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
 import { eventsOf, outcomeAfter, type TimedOperation } from '../../history/timed-operation.ts';
 import { findingIn } from '../../models/failures.ts';
+import { LimitError } from '../file-format-error.ts';
 import { type FormatName, isOfJepsen } from '../records/format.ts';
 import { listedIn } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
@@ -260,6 +261,7 @@ export class Interpreter {
     const { time } = event;
     const isText = typeof time === 'string';
     const problem = shapeProblem(isText ? { ...event, time: undefined } : event);
+    if (problem === TOO_DEEP) throw new LimitError(problem);
     if (problem !== null) throw new SyntaxError(problem);
     if (!isText || isTimeText(time)) return;
     const expected = /^\d\.\d+E\+\d+$/.test(time)

@@ -68,7 +68,7 @@ export function suspect(
     rows,
     history,
   );
-  const keys = suspectKey(as('key', 'is the key'), column, rows, history);
+  const keys = suspectKey(name, column, rows, history);
   // The likelier one is named first.
   const isLikelier = column.errorWords.size > 0 || column.words.has('false') || rows[0]?.call.key;
   return [
@@ -82,12 +82,13 @@ export function suspect(
 
 /** A key is in each call, stays the same until the completion, and reads find the values that were written under it. */
 function suspectKey(
-  doubt: Doubt,
+  name: string,
   { varies }: Column,
   rows: readonly Row[],
   { keyPlace, isPart }: HistoryFacts,
 ): Doubt[] {
   if (!varies && !isPart) return [];
+  const doubt = { role: 'key', fields: `key=${name}`, claim: `${name} is the key` };
   const isSteady = ({ atCall, atEnd }: Row) => (atEnd || atCall) === atCall;
   if (!rows.every(isSteady) || rows.some(({ call }) => areSteps(call.value))) return [];
   const { size } = new Set(rows.map(({ atCall }) => atCall));
@@ -98,10 +99,9 @@ function suspectKey(
     return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
   }
   if (rows[0]?.call.key !== undefined) {
-    const claim = doubt.claim.replace(/the key$/, 'a part of the key');
     const part: Doubt = {
       ...doubt,
-      claim,
+      claim: `${name} is a part of the key`,
       fields: `${doubt.fields}+${keyPlace}`,
       only: 'violation',
     };
@@ -224,6 +224,6 @@ function withFailures(doubt: Doubt, bad: readonly string[], usual: string): Doub
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
   // Operations in doubt explain more, so they cannot make a valid history a violation.
-  const areTimeouts = meanings.every((meaning) => meaning.startsWith('info='));
+  const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

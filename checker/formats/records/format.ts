@@ -1,4 +1,4 @@
-import { TOO_DEEP } from '../../history/event-shape.ts';
+import { LimitError } from '../file-format-error.ts';
 import type { Reading } from '../reading/reading.ts';
 import { EdnRecords } from './jepsen/edn-records.ts';
 import { isJepsenLine, isJepsenOperation, JepsenLogRecords } from './jepsen/jepsen-log.ts';
@@ -77,7 +77,7 @@ function isLog(text: string, countsJson: boolean): boolean {
       new LogRecords(() => false).add({ text, number: 1, ended: true })[0]?.object ?? {};
     return [object, ...listedIn(object)].some((one) => hasEventFields(Object.keys(one)));
   } catch (error) {
-    if (error instanceof SyntaxError) return error.message === TOO_DEEP;
+    if (error instanceof SyntaxError) return error instanceof LimitError;
     throw error;
   }
 }

@@ -3,19 +3,17 @@ import { readVerdictFile } from '../../run/records/folder.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { readRecords } from '../../run/records/run-records.ts';
 import { conclude } from '../../run/verdict/conclude.ts';
-import type { FileResult } from './check-file.ts';
 
-type Judged = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
+type Conclusion = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
 
-/** Checks the folder of a splitbrain run. All of its records count, as at the end of the run. */
-export async function checkRun(folder: string): Promise<FileResult> {
+/** Judges the folder of a splitbrain run by all of its records, as the run itself did. */
+export async function checkRun(folder: string): Promise<VerdictFile> {
   const run = conclude(await readRecords(folder));
-  const sentence = withReported(run, reportedVerdict(folder));
-  return { file: folder, verdict: run.verdict, run: { ...run, sentence } };
+  return { ...run, sentence: mentionStoredViolation(run, readStoredVerdict(folder)) };
 }
 
-/** Null if the run has none, or its file is damaged: the records suffice. */
-function reportedVerdict(folder: string): VerdictFile | null {
+/** Returns null if `verdict.json` is missing or corrupted. The records are enough for a verdict. */
+function readStoredVerdict(folder: string): VerdictFile | null {
   try {
     return readVerdictFile(folder);
   } catch (error) {
@@ -25,11 +23,14 @@ function reportedVerdict(folder: string): VerdictFile | null {
 }
 
 /**
- * If the run was reported with another violation, by an earlier version, this names both. Otherwise somebody who has read
- * the report would take them for two runs.
+ * Returns the verdict's sentence. If an earlier version stored a different violation for this run,
+ * the sentence names both, so that a reader of the old report still recognizes the run.
  */
-export function withReported({ verdict, sentence, reasons }: Judged, then: Judged | null): string {
-  const [reported] = then?.verdict === 'violation' ? then.reasons : [];
+export function mentionStoredViolation(
+  { verdict, sentence, reasons }: Conclusion,
+  stored: Conclusion | null,
+): string {
+  const [reported] = stored?.verdict === 'violation' ? stored.reasons : [];
   if (verdict !== 'violation' || reported === undefined || reasons.includes(reported))
     return sentence;
   return `${sentence} The run was reported with another violation: ${reported}`;

@@ -10,9 +10,6 @@ const REFUSED_SHARE = 0.8;
 /** The check needs memory too, and cannot be interrupted to say so. */
 const WARNED_SHARE = 0.5;
 
-/** Nothing is wrong with the file, so no other fields can help. */
-export class HeapError extends FileFormatError {}
-
 /**
  * Makes a function to call before each piece of a file is parsed. It warns once if Node's heap gets full, and throws a
  * HeapError if it is about to run out.
@@ -28,7 +25,9 @@ export function watchHeap(): (file: string, bytes: number) => void {
     const used = old.reduce((sum, space) => sum + space.space_used_size, 3 * bytes);
     if (used >= REFUSED_SHARE * limit) {
       const problem = `needs more memory than Node's heap of ${mebibytes} MiB has`;
-      throw new HeapError(file, null, `${problem}; ${fix}`);
+      throw new FileFormatError(file, null, `${problem}; ${fix}`, {
+        facts: { kind: 'out of memory' },
+      });
     }
     if (used < WARNED_SHARE * limit || hasWarned) return;
     hasWarned = true;

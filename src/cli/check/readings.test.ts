@@ -1,25 +1,23 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { checkFile } from '../../../checker/formats/files/check-file.ts';
+import type { CheckFilesOptions } from '../../../checker/formats/index.ts';
+import { folder, removeFiles } from '../../../checker/formats/testing/history-files.ts';
 import { check, type HistoryEvent, toOperations } from '../../../checker/index.ts';
 import { Chance } from '../../../checker/testing/histories/chance.ts';
 import { randomRun, smallPlan } from '../../../checker/testing/histories/random-run.ts';
-import { folder, OPTIONS, removeFiles } from '../testing/history-files.ts';
-import { type CheckFileOptions, checkFile, failureOf } from './check-file.ts';
-import { jsonOf } from './json.ts';
-import { linesOf } from './show.ts';
+import { formatResult, toJson } from './show.ts';
 
 afterAll(removeFiles);
 
 type Row = Record<string, unknown>;
 
-async function checkText(text: string, options: Partial<CheckFileOptions> = {}) {
+async function checkText(text: string, options: CheckFilesOptions = {}) {
   const file = join(folder, 'reading');
   writeFileSync(file, text);
-  const result = await checkFile(file, { ...OPTIONS, ...options }).catch((error) =>
-    failureOf(file, error),
-  );
-  return { verdict: result.verdict, output: linesOf(result).join('\n'), json: jsonOf(result) };
+  const result = await checkFile(file, options);
+  return { verdict: result.verdict, output: formatResult(result).join('\n'), json: toJson(result) };
 }
 
 const jsonl = (rows: readonly Row[]) => rows.map((row) => `${JSON.stringify(row)}\n`).join('');

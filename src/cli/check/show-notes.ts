@@ -1,5 +1,5 @@
+import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
 import { plural } from '../../base/plural.ts';
-import type { Checked } from './check-file.ts';
 
 const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
@@ -9,7 +9,12 @@ const TIES =
 const MAX_SHOWN = 12;
 
 /** How a file was read, as far as anything was guessed or left out. */
-export function describeReading({ notes, independent, skipped, timeUnit }: Checked): string[] {
+export function describeReading({
+  notes,
+  independent,
+  skipped,
+  timeUnit,
+}: CheckedHistory): string[] {
   const { fields, unused, remarks } = notes;
   const parts = [
     ...(fields.length === 0 ? [] : [`read with ${fields.join(', ')}`]),
@@ -26,7 +31,7 @@ export function describeReading({ notes, independent, skipped, timeUnit }: Check
 }
 
 /** What a pass rests on, if that is as it should be. */
-export function describeEvidence({ result, evidence }: Checked): string[] {
+export function describeEvidence({ result, evidence }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
   if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
   const what = acquisitions > 0 ? 'granted a lock' : 'showed a written value';
@@ -34,7 +39,7 @@ export function describeEvidence({ result, evidence }: Checked): string[] {
 }
 
 /** What weakens a pass. */
-export function describeWeakness({ result, evidence, notes }: Checked): string[] {
+export function describeWeakness({ result, evidence, notes }: CheckedHistory): string[] {
   if (result.verdict === 'violation') return [];
   const { answers, writtenValues, acquisitions, order } = evidence;
   const [timeouts, ignored] = [listCounts(notes.timeouts), listCounts(evidence.ignoredCas ?? {})];

@@ -1,9 +1,12 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
+import { checkHistoryFiles, type FileResult } from '../../../checker/formats/index.ts';
+import { fileOf, linesOf, removeFiles } from '../../../checker/formats/testing/history-files.ts';
 import { check, type Model, paired, withInitialValue } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import type { FileResult } from './check-file.ts';
-import { linesOf } from './show.ts';
-import { tableOf } from './table.ts';
+import { formatResult } from './show.ts';
+import { formatTable } from './table.ts';
+
+afterAll(removeFiles);
 
 function resultOf(operations: number, partitions: number): FileResult {
   const result = {
@@ -17,6 +20,8 @@ function resultOf(operations: number, partitions: number): FileResult {
     truncated: false,
     timeUnit: null,
     readMs: 1,
+    history: null,
+    details: { hasTimes: true, readsAppendedStrings: false, anomalyLines: [] },
     skipped: 0,
     notes: { fields: [], unused: [], remarks: [], timeouts: {} },
     evidence: { answers: operations, writtenValues: 1, acquisitions: 0, order: 'some' },
@@ -25,16 +30,18 @@ function resultOf(operations: number, partitions: number): FileResult {
 }
 
 test('uses singular and plural correctly', () => {
-  expect(linesOf(resultOf(1, 1)).at(-1)).toMatch(/^ {2}1 operation on 1 object, model/);
-  expect(linesOf(resultOf(2, 3)).at(-1)).toMatch(/^ {2}2 operations on 3 objects, model/);
-  expect(tableOf([resultOf(1, 1)]).at(-1)).toBe('1 file: 1 valid');
-  expect(tableOf([resultOf(1, 1), resultOf(1, 1)]).at(-1)).toBe('2 files: 2 valid');
+  expect(formatResult(resultOf(1, 1)).at(-1)).toMatch(/^ {2}1 operation on 1 object, model/);
+  expect(formatResult(resultOf(2, 3)).at(-1)).toMatch(/^ {2}2 operations on 3 objects, model/);
+  expect(formatTable([resultOf(1, 1)]).at(-1)).toBe('1 file: 1 valid');
+  expect(formatTable([resultOf(1, 1), resultOf(1, 1)]).at(-1)).toBe('2 files: 2 valid');
 });
 
 test('a table keeps the names of files in a narrow terminal', () => {
   const all = [resultOf(1, 1), resultOf(20, 1)];
-  expect(tableOf(all, 80)[0]).toBe('verdict  operations  objects  read ms  check ms  engine  file');
-  expect(tableOf(all, 40).slice(0, 3)).toEqual([
+  expect(formatTable(all, 80)[0]).toBe(
+    'verdict  operations  objects  read ms  check ms  engine  file',
+  );
+  expect(formatTable(all, 40).slice(0, 3)).toEqual([
     'verdict  operations  file',
     'valid             1  h.jsonl',
     'valid            20  h.jsonl',
@@ -46,7 +53,7 @@ test('a read of a value that was never written suggests that keys start with it'
     const history = paired(historyOf(`0 1 2 ${model === 'kv' ? 'get' : 'read'} ${seen}`));
     const result = check(history, model);
     const one = { ...resultOf(1, 1), verdict: result.verdict, result, history };
-    return linesOf(one as FileResult).join('\n');
+    return formatResult(one as FileResult).join('\n');
   };
   const hint = 'if keys start with 42 in this test, pass --initial-value 42';
   expect(linesFor('42', 'cas-register')).toContain(hint);
@@ -55,20 +62,30 @@ test('a read of a value that was never written suggests that keys start with it'
   expect(linesFor('[]', 'kv')).toContain("pass --initial-value '[]'");
 });
 
-test('kv: only appended strings suggest the model for strings', () => {
-  const linesFor = (text: string) => {
-    const result = check(historyOf(text), 'kv');
-    return linesOf({ ...resultOf(1, 1), verdict: result.verdict, result } as FileResult).join('\n');
-  };
-  const hint = 'for strings use --model porcupine-kv';
-  expect(linesFor('0 1 2 append "a" \n 0 3 4 append "b" \n 0 5 6 get "ab"')).toContain(hint);
-  expect(linesFor('0 1 2 append 1 \n 0 3 4 append 2 \n 0 5 6 get [2,1]')).not.toContain(hint);
-});
+test.each([false, true])(
+  'kv: only appended strings suggest the model for strings (stream: %s)',
+  async (stream) => {
+    const linesFor = async (text: string) => {
+      const results = await checkHistoryFiles([fileOf('kv.jsonl', linesOf(text))], {
+        model: 'kv',
+        stream,
+      });
+      return results.flatMap(formatResult).join('\n');
+    };
+    const hint = 'for strings use --model porcupine-kv';
+    expect(await linesFor('0 1 2 append "a" \n 0 3 4 append "b" \n 0 5 6 get "ab"')).toContain(
+      hint,
+    );
+    expect(await linesFor('0 1 2 append 1 \n 0 3 4 append 2 \n 0 5 6 get [2,1]')).not.toContain(
+      hint,
+    );
+  },
+);
 
 test('a violation between files of several clients says that it depends on their clocks', () => {
   const result = check(historyOf('0 1 2 write 1 \n 1 3 4 read null'), 'register');
   const one = { ...resultOf(2, 1), verdict: result.verdict, result } as FileResult;
   const hint = 'this may be a false alarm if the clocks of the clients differ';
-  expect(linesOf(one).join('\n')).not.toContain(hint);
-  expect(linesOf({ ...one, calledAt: 'b.jsonl:1' } as FileResult).join('\n')).toContain(hint);
+  expect(formatResult(one).join('\n')).not.toContain(hint);
+  expect(formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult).join('\n')).toContain(hint);
 });

@@ -1,139 +1,163 @@
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
-import { isOfJepsen } from '../../../checker/formats/records/format.ts';
-import type { CheckResult, StreamResult } from '../../../checker/index.ts';
+import type { CheckedHistory, HistorySource } from '../../../checker/formats/files/result.ts';
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
 import { consistencyFacts } from '../../explain/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
-import type { Checked, FileResult } from './check-file.ts';
-import { initialValueHint } from './initial-value-hint.ts';
+import type { PathResult } from './check-files.ts';
+import { suggestFlags } from './hints.ts';
 import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
 
-/** The output for a single file. */
-export function linesOf(one: FileResult): string[] {
-  if ('run' in one) return verdictLines(one.run);
-  if (!('result' in one)) return [`${one.verdict}: ${one.problem}`, ...readingOf(one)];
-  const { operations, partitions, model, durationMs } = one.result;
-  const cut = one.truncated ? ` (${CUT})` : '';
-  const milliseconds = durationMs.toFixed(0);
-  const checked = isOfTransactions(one.result)
-    ? `${plural(operations, 'transaction')} on ${plural(partitions, 'key')}, ${model}, checked as ${one.result.consistency}`
+type CheckedFile = HistorySource & CheckedHistory;
+
+const MAX_LISTED_KEYS = 10;
+const MAX_LISTED_FILES = 2;
+export const TRUNCATED = 'its last line was incomplete and is ignored';
+const CLOCK_WARNING = 'this may be a false alarm if the clocks of the clients differ';
+const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
+
+/** Formats the result for a single history, line by line. */
+export function formatResult(entry: PathResult): string[] {
+  if ('run' in entry) return verdictLines(entry.run);
+  const reading = entry.reading === undefined ? [] : [entry.reading];
+  if (!('result' in entry)) return [`${entry.verdict}: ${entry.problem}`, ...indent(reading)];
+  const { operations, partitions, model, durationMs } = entry.result;
+  const size = isOfTransactions(entry.result)
+    ? `${plural(operations, 'transaction')} on ${plural(partitions, 'key')}, ${model}, checked as ${entry.result.consistency}`
     : `${plural(operations, 'operation')} on ${plural(partitions, 'object')}, model ${model}`;
   return [
-    `${one.verdict}: ${nameOf(one)}${cut}`,
-    ...indent(describeEvidence(one)),
-    ...detailsOf(one),
-    ...readingOf(one),
-    `  ${checked}, ${milliseconds} ms`,
+    `${entry.verdict}: ${formatName(entry)}${entry.truncated ? ` (${TRUNCATED})` : ''}`,
+    ...indent([
+      ...describeEvidence(entry),
+      ...describeDetails(entry),
+      ...reading,
+      `${size}, ${durationMs.toFixed(0)} ms`,
+    ]),
   ];
 }
 
-const MAX_KEYS = 10;
-const MAX_FILES = 2;
-export const CUT = 'its last line was incomplete and is ignored';
-/** For a violation between several files. */
-const CLOCKS = 'this may be a false alarm if the clocks of the clients differ';
-/** `client-1.jsonl, client-2.jsonl, … (12 files)`. */
-export function nameOf({ file, files }: FileResult): string {
-  return files === undefined ? file : namesOf(files);
-}
-
-export function namesOf(files: readonly string[]): string {
-  const few = files.slice(0, MAX_FILES).join(', ');
-  return files.length > MAX_FILES ? `${few}, … (${files.length} files)` : few;
-}
-
-function readingOf({ reading }: FileResult): string[] {
-  return reading === undefined ? [] : [`  ${reading}`];
-}
-
-const NOT_STREAMED = '  without --stream, later answers help, so more can be decided';
-
-/** What is to be said about a result, apart from its verdict. */
-export function detailsOf(one: FileResult): string[] {
-  if ('run' in one) {
-    return one.verdict === 'valid' ? [] : verdictLines(one.run).map((line) => `  ${line}`);
+/**
+ * Converts a result to the object that `--json` prints.
+ *
+ * @param file the file that this object is for, if the history has several
+ */
+export function toJson(entry: PathResult, file: string = entry.file): object {
+  const named = entry.files === undefined ? entry : { ...entry, file };
+  if ('run' in named) {
+    const { leaders, clocks, ...run } = named.run;
+    return { file: named.file, ...run, operationCount: run.check?.operations ?? 0 };
   }
-  if (!('result' in one)) return [`  ${one.problem}`];
-  const { operations, exhausted } = one.result;
-  const violation = 'violation' in one.result ? one.result.violation : one.result.counterexample;
-  const lines: string[] = [];
-  if (isOfTransactions(one.result))
-    lines.push(...transactionLines(one.result, one.files !== undefined));
-  else if (violation !== null) {
-    lines.push(`  ${violation.explanation}`);
-    const event = `event ${violation.violatingOperation}`;
-    if (one.calledAt !== undefined) {
-      lines.push(`  this operation was called in ${one.calledAt}`, `  ${CLOCKS}`);
-    } else if (one.calledInLine !== undefined && one.calledInLine > 1) {
-      lines.push(`  this operation was called in line ${one.calledInLine}`);
-    } else if (!violation.explanation.includes(event)) {
-      // Without times, the sentence names events anyway.
-      lines.push(`  this operation was called at ${event}, counted from 0`);
-    }
-    lines.push(...otherViolations(one.result), ...modelHint(one.result, violation.explanation));
-    lines.push(...knossosHint(one, violation.violatingOperation));
-    lines.push(...initialValueHint(one, violation));
-    const culprits = 'minimal' in violation && !violation.minimal ? violation.culprits.length : 0;
-    if (culprits > 1) {
-      lines.push(`  these ${culprits} operations alone are not linearizable; fewer may be enough`);
-    }
+  if (!('result' in named)) {
+    const { error, ...failure } = named;
+    return failure;
   }
-  if (operations === 0) lines.push('  it has no operation that can be checked');
-  else if (violation === null && one.evidence.answers === 0)
-    lines.push('  none of its operations was answered, so it proves nothing');
-  else if (exhausted !== null) {
-    lines.push(`  ${exhausted}`);
-    if ('violation' in one.result && one.file !== STANDARD_INPUT) lines.push(NOT_STREAMED);
-  }
-  return [...lines, ...indent([...describeWeakness(one), ...describeReading(one)])];
+  const { result, history, details, timeUnit, skipped, ...rest } = named;
+  // `results` and `order` are left out, because they are as long as the history.
+  const { results, order, ...summary } = { order: null, ...result };
+  return {
+    ...summary,
+    operationCount: summary.operations,
+    ...(timeUnit !== null && { timeUnit }),
+    ...(skipped > 0 && { skipped }),
+    ...rest,
+  };
 }
 
-function indent(lines: readonly string[]): string[] {
+/** Names a history by its file, or by its files: `client-1.jsonl, client-2.jsonl, … (12 files)`. */
+export function formatName({ file, files = [file] }: HistorySource): string {
+  const listed = files.slice(0, MAX_LISTED_FILES).join(', ');
+  return files.length > MAX_LISTED_FILES ? `${listed}, … (${files.length} files)` : listed;
+}
+
+export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-function transactionLines(result: TransactionResult, hasSeveralClocks: boolean): string[] {
-  const { anomaly, counterexample, consistency } = result;
-  const levels = consistencyFacts(result).map(
-    ([name, value]) => `  ${name.toLowerCase()}: ${value}`,
-  );
-  if (anomaly === null || counterexample === null) return levels;
-  const reasons = anomaly.cycle.map(({ reason }) => reason);
-  const text = counterexample.explanation.slice(`${anomaly.name}: `.length);
-  // The explanation of a long cycle does not have all of its sentences.
-  const told = reasons.filter((reason) => text.includes(reason));
-  const sentences = [...told, text.slice(told.join(' ').length).trim()].filter(Boolean);
-  const needsClocks = hasSeveralClocks && anomaly.cycle.some(({ kind }) => kind === 'realtime');
+/** Returns the lines that go below the verdict. */
+export function describeDetails(entry: PathResult): string[] {
+  if ('run' in entry) return entry.verdict === 'valid' ? [] : verdictLines(entry.run);
+  if (!('result' in entry)) return [entry.problem];
+  if (isOfTransactions(entry.result)) {
+    return [...describeTransactions(entry, entry.result), ...describeCaveats(entry)];
+  }
+  const violation = findViolation(entry);
+  const explanation = violation === null ? [] : [violation.explanation];
+  return [...explanation, ...describeViolation(entry), ...describeCaveats(entry)];
+}
+
+/** Returns the remarks for the HTML page. They omit the explanation, which the page has already. */
+export function describeForPage(entry: CheckedFile): string[] {
+  const details = isOfTransactions(entry.result)
+    ? [...describeWeakness(entry), ...describeReading(entry)]
+    : [...describeViolation(entry), ...describeCaveats(entry)];
+  const reading = entry.reading === undefined ? [] : [entry.reading];
+  return [...describeEvidence(entry), ...details, ...reading];
+}
+
+function findViolation({ result }: CheckedFile) {
+  return 'violation' in result ? result.violation : result.counterexample;
+}
+
+/** Says where the violation is, and which flags might resolve it. */
+function describeViolation(entry: CheckedFile): string[] {
+  const violation = findViolation(entry);
+  if (violation === null) return [];
+  const lines = [
+    ...describeLocation(entry, violation.violatingOperation),
+    ...describeViolatingKeys(entry),
+    ...suggestFlags(entry, violation),
+  ];
+  const culprits = 'minimal' in violation && !violation.minimal ? violation.culprits.length : 0;
+  if (culprits > 1) {
+    lines.push(`these ${culprits} operations alone are not linearizable; fewer may be enough`);
+  }
+  return lines;
+}
+
+function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
+  if (calledAt !== undefined) return [`this operation was called in ${calledAt}`, CLOCK_WARNING];
+  if (calledInLine > 1) return [`this operation was called in line ${calledInLine}`];
+  // In a history without times, the explanation already refers to events by number.
+  return details.hasTimes ? [`this operation was called at event ${id}, counted from 0`] : [];
+}
+
+function describeViolatingKeys({ result }: CheckedFile): string[] {
+  const keys = result.results
+    .filter(({ verdict }) => verdict === 'violation')
+    .map(({ key }) => key);
+  const listed = keys.slice(0, MAX_LISTED_KEYS).join(', ');
+  const more = keys.length > MAX_LISTED_KEYS ? ', …' : '';
+  return keys.length < 2 ? [] : [`${keys.length} keys have a violation: ${listed}${more}`];
+}
+
+function describeTransactions(
+  { files, details }: CheckedFile,
+  result: TransactionResult,
+): string[] {
+  const { anomaly, consistency } = result;
+  const levels = consistencyFacts(result).map(([name, value]) => `${name.toLowerCase()}: ${value}`);
+  if (anomaly === null) return levels;
+  const needsClocks = files !== undefined && anomaly.cycle.some(({ kind }) => kind === 'realtime');
   return [
     ...levels,
-    `  not ${ADJECTIVES[consistency]}: ${anomaly.name}`,
-    ...sentences.map((sentence) => `    ${sentence}`),
-    `  ${anomaly.meaning}`,
-    ...(needsClocks ? [`  ${CLOCKS}`] : []),
+    `not ${ADJECTIVES[consistency]}: ${anomaly.name}`,
+    ...indent(details.anomalyLines),
+    anomaly.meaning,
+    ...(needsClocks ? [CLOCK_WARNING] : []),
   ];
 }
 
-function otherViolations({ results }: CheckResult | StreamResult): string[] {
-  const keys = results.filter(({ verdict }) => verdict === 'violation').map(({ key }) => key);
-  const few = keys.slice(0, MAX_KEYS).join(', ');
-  const more = keys.length > MAX_KEYS ? ', …' : '';
-  return keys.length < 2 ? [] : [`  ${keys.length} keys have a violation: ${few}${more}`];
-}
-
-/** With a model of lists, appends to strings look like violations. */
-function modelHint({ model }: CheckResult | StreamResult, explanation: string): string[] {
-  const isLikely =
-    model === 'kv' && / read "|ok "/.test(explanation) && explanation.includes('append("');
-  return isLikely ? ['  kv appends to lists; for strings use --model porcupine-kv'] : [];
-}
-
-/** A history of Jepsen that Knossos passes may be a violation here, and its user should learn why. */
-function knossosHint({ format, history, result }: Checked, wrong: number): string[] {
-  if (!isOfJepsen(format) || !history || !result.model.endsWith('register')) return [];
-  const { f, output } = history.table.at(history.table.ids.indexOf(wrong));
-  if (f !== 'read' || output !== null) return [];
-  const why = 'Knossos lets a read of nil fit every state, and would accept this one';
-  return [`  ${why}; for its rules, pass --model knossos-cas-register`];
+/** Says why a verdict is inconclusive or weak, and how the file was read. */
+function describeCaveats(entry: CheckedFile): string[] {
+  const { result, evidence, file } = entry;
+  const lines: string[] = [];
+  if (result.operations === 0) lines.push('it has no operation that can be checked');
+  else if (findViolation(entry) === null && evidence.answers === 0)
+    lines.push('none of its operations was answered, so it proves nothing');
+  else if (result.exhausted !== null) {
+    lines.push(result.exhausted);
+    if ('violation' in result && file !== STANDARD_INPUT) lines.push(STREAM_HINT);
+  }
+  return [...lines, ...describeWeakness(entry), ...describeReading(entry)];
 }

@@ -4,139 +4,128 @@ import {
   pipedThrough,
   STANDARD_INPUT,
 } from '../../../checker/formats/bytes/standard-input.ts';
-import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
-import { DEPENDS } from '../../../checker/formats/reading/doubts.ts';
+import {
+  createConversionError,
+  extendError,
+  FileFormatError,
+  hasKind,
+} from '../../../checker/formats/file-format-error.ts';
+import { expandPath } from '../../../checker/formats/files/find-history.ts';
+import type { CheckSettings } from '../../../checker/formats/files/options.ts';
+import type { Failure } from '../../../checker/formats/files/result.ts';
 import { messageOf } from '../../base/errors.ts';
-import type { FileResult } from './check-file.ts';
-import type { CheckFilesOptions } from './check-files.ts';
+import { checkFiles } from './check-files.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
-import { HeapError } from './heap.ts';
 
-/** What a suggestion changes in the command line. */
-export interface Added {
+/** The arguments that a suggestion changes. */
+export interface ChangedArguments {
   readonly fields?: string;
   readonly model?: string;
   readonly file?: readonly string[];
 }
 
-/** What the suggestion needs to know of the command. */
-export interface Command {
-  readonly files: readonly string[];
-  readonly options: CheckFilesOptions;
-  /** Runs the command again with other options. Errors are thrown, or are results. */
-  readonly run: (options: CheckFilesOptions) => Promise<readonly FileResult[]>;
-  /** The user's command line with more options. */
-  readonly lineWith: (added: Added) => string;
+/** The command that the user ran. */
+export interface Invocation {
+  readonly paths: readonly string[];
+  readonly settings: CheckSettings;
+  /** Returns the user's command line with some arguments changed. */
+  readonly formatCommand: (changes: ChangedArguments) => string;
 }
 
-/** Why files were refused. */
-interface Refused {
-  readonly problem: string;
-  /** How the file begins, if it cannot be read again. */
-  readonly beginning?: string | undefined;
-}
-
-/** How the command ends that converts a file. It lacks the user's options. */
-const PIPED = 'npx splitbrain check -';
-/** Without times, different events may have equal texts. */
+/** Matches a line with a time. Without times, two different events may have identical lines. */
 const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s*[:=]\s*["']?\d/i;
-/** In milliseconds: whether the files can be read is known before any search. */
-const SHORT = 1_000;
+/** A suggestion is tried only to see whether the files can be read, so the search gets little time. */
+const TRIAL_TIME_LIMIT_MS = 1_000;
 
 /**
- * Says how to read files whose events have other names or places, or other records between them. The command that
- * it names was tried.
+ * Suggests a `--fields` flag for refused files whose events have unusual field names or paths. A
+ * complete command is suggested only after it has been tried.
  *
- * @returns null if there is no such way
+ * @param beginning the first lines of the input, for a pipe that cannot be read again
+ * @returns null if there is nothing to suggest
  */
-export async function suggestFields(refused: Refused, command: Command): Promise<string | null> {
-  const { files, options } = command;
-  if (options.fields !== undefined || (options.format ?? 'log') === 'edn') return null;
-  if (refused.problem.includes(DEPENDS)) return null;
-  const canRepeat = files.every(isRegularFile);
-  const guess = await guessOf(refused, canRepeat ? files : null, options.model);
+export async function suggestFields(
+  failure: Failure,
+  invocation: Invocation,
+  beginning?: string,
+): Promise<string | null> {
+  const { paths, settings } = invocation;
+  if (settings.fields !== undefined || settings.format === 'edn') return null;
+  // The message about an ambiguous file already names the flags to pass.
+  if (hasKind(failure.error, 'ambiguous')) return null;
+  const files = paths.flatMap(expandPath);
+  const canReadAgain = files.every(isRegularFile);
+  const guess = await tryToGuess(canReadAgain ? files : beginning, settings.model);
   if (guess === null) return null;
   const { fields, model, unclear } = guess;
-  // Only the model is wrong, and the problem names those that fit.
-  if (fields === 'f=f' && model !== null) return null;
-  const added: Added = model === null ? { fields } : { fields, model };
-  const say = `--fields ${fields}`;
+  const hasUsualFields = fields === 'f=f';
+  // If only the model is wrong, the message already lists the models that fit.
+  if (hasUsualFields && model !== null) return null;
+  const flag = `--fields ${fields}`;
   if (unclear.length > 0) {
-    return `to read its events, complete ${say} with ${unclear.join(', and with ')}`;
+    return `to read its events, complete ${flag} with ${unclear.join(', and with ')}`;
   }
-  if (!canRepeat) {
-    const withModel = model === null ? '' : ` --model ${model}`;
-    return `its fields seem to have other names or places; add to this command: ${say}${withModel}`;
+  if (!canReadAgain) {
+    const modelFlag = model === null ? '' : ` --model ${model}`;
+    return `its fields seem to have other names or places; add to this command: ${flag}${modelFlag}`;
   }
-  const problem = await problemWith(added, command);
-  if (problem === null) return `to read its events, run: ${command.lineWith(added)}`;
-  const isUsual = fields === 'f=f';
-  return isUsual || problem === refused.problem ? null : `with ${say} the problem is: ${problem}`;
+  const changes = model === null ? { fields } : { fields, model };
+  const problem = await findProblem(paths, { ...settings, ...changes });
+  if (problem === null) return `to read its events, run: ${invocation.formatCommand(changes)}`;
+  const isNews = !hasUsualFields && problem !== failure.problem;
+  return isNews ? `with ${flag} the problem is: ${problem}` : null;
 }
 
-/** Adds the suggestion to the error of a file that was refused. */
-export async function withSuggestion(error: unknown, command: Command): Promise<unknown> {
-  if (!(error instanceof FileFormatError) || error instanceof HeapError) return error;
-  const { file, line, message, beginning } = error;
-  const repeated = await repeatedLineIn(error);
-  const problem = repeated === null ? error.problem : `${error.problem}; ${repeated}`;
-  if (problem.endsWith(PIPED)) {
-    const withOptions = `${problem.slice(0, -PIPED.length)}${command.lineWith({ file: ['-'] })}`;
-    return new FileFormatError(file, line, withOptions, { cause: error });
+/** Returns the error of a single refused file, extended with a command that may read the file. */
+export async function addSuggestion(failure: Failure, invocation: Invocation): Promise<unknown> {
+  const { error } = failure;
+  if (!(error instanceof FileFormatError) || hasKind(error, 'out of memory')) return error;
+  const { facts } = error;
+  const conversion = facts.kind === 'needs conversion' ? facts : await suggestDeduplication(error);
+  if (conversion !== null) {
+    return createConversionError(error, conversion, invocation.formatCommand({ file: ['-'] }));
   }
-  const suggestion = await suggestFields({ problem: message, beginning }, command);
-  if (suggestion === null) return error;
-  return new FileFormatError(file, line, `${problem}; ${suggestion}`, { cause: error });
+  const suggestion = await suggestFields(failure, invocation, error.beginning);
+  return suggestion === null ? error : extendError(error, `; ${suggestion}`);
 }
 
-/** Says how to read a log in which lines are repeated, if this is why events do not fit together. */
-async function repeatedLineIn({ file, line, problem }: FileFormatError): Promise<string | null> {
-  const isAboutOrder = line !== null && problem.startsWith('event ') && file !== STANDARD_INPUT;
-  const first = isAboutOrder ? await firstEqualLine(file, line) : null;
-  if (first === null) return null;
-  const command = pipedThrough("awk '!seen[$0]++'", file);
-  return `the line is the same as line ${first}; to leave out repeated lines, run: ${command}`;
+/** Detects that the refused event repeats an earlier line, as in a log that was delivered twice. */
+async function suggestDeduplication({ file, line, problem, facts }: FileFormatError) {
+  if (facts.kind !== 'invalid event' || file === STANDARD_INPUT) return null;
+  const refused = await findLine(file, ({ number }) => number === line);
+  if (refused === null || !HAS_TIME.test(refused.text)) return null;
+  const first = await findLine(file, ({ text }) => text === refused.text);
+  if (first === null || first.number === line) return null;
+  return {
+    advice: `${problem}; the line is the same as line ${first.number}; to leave out repeated lines, run`,
+    converter: pipedThrough("awk '!seen[$0]++'", file),
+  };
 }
 
-/**
- * Finds the first line with the text of another one, as in logs that were delivered twice.
- *
- * @param number the other line, from 1
- * @returns null if there is none before it
- */
-async function firstEqualLine(file: string, number: number): Promise<number | null> {
-  const line = await findLine(file, (one) => one.number === number);
-  if (line === null || !HAS_TIME.test(line.text)) return null;
-  const first = await findLine(file, ({ text }) => text === line.text);
-  return first === null || first.number === number ? null : first.number;
-}
-
-async function findLine(file: string, isIt: (line: Line) => boolean): Promise<Line | null> {
-  for await (const line of readLines(file)) if (isIt(line)) return line;
+async function findLine(file: string, matches: (line: Line) => boolean): Promise<Line | null> {
+  for await (const line of readLines(file)) if (matches(line)) return line;
   return null;
 }
 
-async function guessOf(
-  { beginning }: Refused,
-  files: readonly string[] | null,
+async function tryToGuess(
+  source: readonly string[] | string | undefined,
   model: string | undefined,
 ): Promise<Guess | null> {
   try {
-    if (files !== null) return await guessFields(files, model);
-    return beginning === undefined ? null : await guessFields(beginning, model);
-  } catch (cause) {
-    // The files are not even text, or malformed. The first error says so.
-    if (cause instanceof FileFormatError || cause instanceof SyntaxError) return null;
-    throw cause;
+    return source === undefined ? null : await guessFields(source, model);
+  } catch (error) {
+    // The files are binary or malformed, which the original error already says.
+    if (error instanceof FileFormatError || error instanceof SyntaxError) return null;
+    throw error;
   }
 }
 
-/** Why the files are refused with other options; null if they are not. */
-async function problemWith(added: Added, { options, run }: Command): Promise<string | null> {
+/** Checks the files with these settings. Returns why they are refused, or null if they are not. */
+async function findProblem(paths: readonly string[], settings: CheckSettings) {
   try {
-    const results = await run({ ...options, ...added, timeLimitMs: SHORT });
-    const refused = results.find((one) => 'problem' in one);
-    return refused !== undefined && 'problem' in refused ? refused.problem : null;
+    const files = await checkFiles(paths, { ...settings, timeLimitMs: TRIAL_TIME_LIMIT_MS });
+    for (const { result } of files) if ('problem' in result) return result.problem;
+    return null;
   } catch (error) {
     return messageOf(error);
   }

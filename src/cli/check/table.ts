@@ -1,38 +1,39 @@
 import { plural } from '../../base/plural.ts';
-import type { FileResult } from './check-file.ts';
-import { CUT, detailsOf, nameOf, namesOf } from './show.ts';
+import type { PathResult } from './check-files.ts';
+import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';
 
-const HEAD = ['verdict', 'operations', 'objects', 'read ms', 'check ms', 'engine', 'file'];
+const COLUMNS = ['verdict', 'operations', 'objects', 'read ms', 'check ms', 'engine', 'file'];
 /** The columns of numbers. */
-const NUMBERS: ReadonlySet<string> = new Set(HEAD.slice(1, 5));
+const NUMERIC_COLUMNS: ReadonlySet<string> = new Set(COLUMNS.slice(1, 5));
 /** For a narrow terminal. `--json` has the others. */
-const FEW: ReadonlySet<string> = new Set(['verdict', 'operations', 'file']);
+const NARROW_COLUMNS: ReadonlySet<string> = new Set(['verdict', 'operations', 'file']);
 
 /**
  * The output for several files: a table, and below it the details of files that are not valid.
  *
  * @param columns the width of the terminal
  */
-export function tableOf(
-  all: readonly FileResult[],
+export function formatTable(
+  all: readonly PathResult[],
   columns: number = Number.POSITIVE_INFINITY,
 ): string[] {
-  const rows = [HEAD, ...all.map(rowOf)];
-  const whole = align(rows, new Set(HEAD));
-  const table = whole.every((line) => line.length <= columns) ? whole : align(rows, FEW);
+  const rows = [COLUMNS, ...all.map(toRow)];
+  const whole = align(rows, new Set(COLUMNS));
+  const table = whole.every((line) => line.length <= columns) ? whole : align(rows, NARROW_COLUMNS);
   const details = all.flatMap((one) => {
-    const cut = 'truncated' in one && one.truncated ? [`  ${CUT}`] : [];
-    const lines = [...cut, ...detailsOf(one)];
-    return lines.length === 0 ? [] : [`${nameOf(one)}:`, ...lines];
+    const cut = 'truncated' in one && one.truncated ? [TRUNCATED] : [];
+    const lines = indent([...cut, ...describeDetails(one)]);
+    return lines.length === 0 ? [] : [`${formatName(one)}:`, ...lines];
   });
-  return [...table, ...details, ...readings(all), totals(all)];
+  return [...table, ...details, ...describeReadings(all), formatTotals(all)];
 }
 
 function align(rows: readonly (readonly string[])[], shown: ReadonlySet<string>): string[] {
-  const cells = HEAD.flatMap((title, column) => {
+  const cells = COLUMNS.flatMap((title, column) => {
     if (!shown.has(title)) return [];
     const width = Math.max(...rows.map((row) => (row[column] ?? '').length));
-    const pad = (cell: string) => (NUMBERS.has(title) ? cell.padStart(width) : cell.padEnd(width));
+    const pad = (cell: string) =>
+      NUMERIC_COLUMNS.has(title) ? cell.padStart(width) : cell.padEnd(width);
     return [rows.map((row) => pad(row[column] ?? ''))];
   });
   return rows.map((_, i) =>
@@ -43,8 +44,8 @@ function align(rows: readonly (readonly string[])[], shown: ReadonlySet<string>)
   );
 }
 
-function rowOf(one: FileResult): string[] {
-  const name = nameOf(one);
+function toRow(one: PathResult): string[] {
+  const name = formatName(one);
   if ('run' in one) {
     const { operations = 0, partitions = 0, engine = '', durationMs = 0 } = one.run.check ?? {};
     return [one.verdict, `${operations}`, `${partitions}`, '', `${durationMs}`, engine, name];
@@ -56,19 +57,19 @@ function rowOf(one: FileResult): string[] {
 }
 
 /** How the files were read: once for all, or once for those that were read alike. */
-function readings(all: readonly FileResult[]): string[] {
-  const alike = new Map<string, FileResult[]>();
+function describeReadings(all: readonly PathResult[]): string[] {
+  const alike = new Map<string, PathResult[]>();
   for (const one of all) {
     if (one.reading !== undefined) alike.set(one.reading, [...(alike.get(one.reading) ?? []), one]);
   }
   return [...alike].map(([reading, some]) => {
     const files = some.flatMap(({ file, files = [file] }) => files);
-    return `${some.length === all.length ? 'each file' : namesOf(files)}: ${reading}`;
+    return `${some.length === all.length ? 'each file' : formatName({ file: '', files })}: ${reading}`;
   });
 }
 
 /** `102 files: 79 violation, 22 valid, 1 refused`. */
-function totals(all: readonly FileResult[]): string {
+function formatTotals(all: readonly PathResult[]): string {
   const counts = new Map<string, number>();
   for (const { verdict } of all) counts.set(verdict, (counts.get(verdict) ?? 0) + 1);
   const parts = [...counts].map(([verdict, count]) => `${count} ${verdict}`);

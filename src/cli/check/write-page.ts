@@ -1,15 +1,13 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
-import { isOfTransactions } from '../../../checker/transactions/result.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
-import type { FileResult } from './check-file.ts';
-import { detailsOf, nameOf } from './show.ts';
-import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
+import type { PathResult } from './check-files.ts';
+import { describeForPage, formatName } from './show.ts';
 
 /** Beside the runs. A page has the name of its file, so a later check of the same file replaces it. */
 const FOLDER = join('results', 'checks');
-const NAME_LENGTH = 100;
+const MAX_NAME_LENGTH = 100;
 /** The page of a longer history would take more memory than its check, and too long to open. */
 const MAX_OPERATIONS = 1_000_000;
 
@@ -23,66 +21,55 @@ const MAX_OPERATIONS = 1_000_000;
  * @throws HarnessError if it cannot be written where the user wants it
  */
 export async function writePage(
-  one: FileResult,
+  entry: PathResult,
   file: string | undefined,
   command: string,
 ): Promise<string | null> {
-  const isWanted = file !== undefined;
-  const page = await pageFor(one, isWanted, command);
+  const isRequested = file !== undefined;
+  const page = await renderPage(entry, isRequested, command);
   if (page === null) return null;
-  const path = file ?? join(FOLDER, `${pageName(one.file)}.html`);
+  const path = file ?? join(FOLDER, `${choosePageName(entry.file)}.html`);
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, page);
     return path;
   } catch (error) {
-    if (!isWanted) return null;
+    if (!isRequested) return null;
     throw new HarnessError(`cannot write ${path}: ${messageOf(error)}`);
   }
 }
 
-async function pageFor(
-  one: FileResult,
-  isWanted: boolean,
+async function renderPage(
+  entry: PathResult,
+  isRequested: boolean,
   command: string,
 ): Promise<string | Buffer | null> {
-  if (!isWanted && ('run' in one || one.verdict !== 'violation')) return null;
-  if ('run' in one) {
+  if (!isRequested && ('run' in entry || entry.verdict !== 'violation')) return null;
+  if ('run' in entry) {
     // A run has a page of its own, with more than its history.
     const { writeReport } = await import('../../report/write.ts');
-    return readFileSync(await writeReport(one.file));
+    return readFileSync(await writeReport(entry.file));
   }
-  if (!('result' in one)) return null;
-  const { history, result } = one;
+  if (!('result' in entry)) return null;
+  const { history, result } = entry;
   if (history === null || 'violation' in result) {
-    if (!isWanted) return null;
+    if (!isRequested) return null;
     throw new UsageError('--report needs the whole history; leave out --stream');
   }
   if (history.table.length > MAX_OPERATIONS) {
-    if (!isWanted) return null;
+    if (!isRequested) return null;
     throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');
   }
   // Loading this takes longer than checking a small history.
   const { renderReport } = await import('../../report/history/render-report.ts');
-  // The page explains an anomaly itself.
-  const details = isOfTransactions(result)
-    ? [...describeWeakness(one), ...describeReading(one)]
-    : detailsOf(one);
-  const remarks = [...describeEvidence(one), ...details, one.reading ?? ''].map((line) =>
-    line.trim(),
-  );
-  const isSaid = (line: string) => line === '' || line === result.counterexample?.explanation;
-  return renderReport(history, result, {
-    name: nameOf(one),
-    command,
-    remarks: remarks.filter((line) => !isSaid(line)),
-  });
+  const remarks = describeForPage(entry);
+  return renderReport(history, result, { name: formatName(entry), command, remarks });
 }
 
 /** `client-1/history.jsonl` is `client-1-history.jsonl`. */
-function pageName(file: string): string {
+function choosePageName(file: string): string {
   if (file === STANDARD_INPUT) return 'standard-input';
   const path = relative('', file);
   const name = path.startsWith('..') ? basename(path) : path.replaceAll(sep, '-');
-  return name.replaceAll(/[^\w.-]+/g, '-').slice(-NAME_LENGTH);
+  return name.replaceAll(/[^\w.-]+/g, '-').slice(-MAX_NAME_LENGTH);
 }

@@ -2,7 +2,7 @@ import type { Json } from '../../../history/event.ts';
 import { nameOf } from '../../../history/json.ts';
 import { areSteps, TXN } from '../../../history/steps.ts';
 import type { Line } from '../../bytes/lines.ts';
-import { FileFormatError } from '../../file-format-error.ts';
+import { locateSyntaxError } from '../../file-format-error.ts';
 import type { Cut, FileRecord, Records } from '../records.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { EdnMapSplitter } from './edn-maps.ts';
@@ -28,7 +28,7 @@ export class EdnRecords implements Records {
       } catch (error) {
         if (!(error instanceof SyntaxError)) throw error;
         const isJson = /^\{\s*"\w+"\s*:/.test(map.text);
-        throw new FileFormatError(this.#file, map.line, isJson ? GOT_JSON : error.message);
+        throw locateSyntaxError(isJson ? new SyntaxError(GOT_JSON) : error, this.#file, map.line);
       }
     });
   }

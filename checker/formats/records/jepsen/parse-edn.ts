@@ -1,6 +1,7 @@
 import type { Json } from '../../../history/event.ts';
 import { MAX_DEPTH } from '../../../history/event-shape.ts';
 import { nameOf } from '../../../history/json.ts';
+import { LimitError } from '../../file-format-error.ts';
 import { characterOf, type EdnKind, EdnKinds, readAtom, unescapeEdn } from './edn-atom.ts';
 
 /** How many characters of the input an error shows. */
@@ -72,7 +73,7 @@ class Parser {
   form(): Json {
     // The operation's own map adds one level.
     if (this.#depth > MAX_DEPTH + 1) {
-      throw new SyntaxError(`expected forms and tags nested ${MAX_DEPTH} deep at most`);
+      throw new LimitError(`expected forms and tags nested ${MAX_DEPTH} deep at most`);
     }
     this.#depth += 1;
     const form = this.#form();

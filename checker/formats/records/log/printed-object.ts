@@ -1,4 +1,5 @@
 import { MAX_DEPTH, TOO_DEEP } from '../../../history/event-shape.ts';
+import { LimitError } from '../../file-format-error.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 import type { ObjectInText } from './json-in-text.ts';
 
@@ -58,7 +59,7 @@ export function findPrinted(text: string, start: number): ObjectInText | null {
     if (typeof object !== 'object' || object === null) return null;
     return { object, from: found.index, to: parser.at };
   } catch (error) {
-    if (error instanceof SyntaxError && error.message !== TOO_DEEP) return null;
+    if (error instanceof SyntaxError && !(error instanceof LimitError)) return null;
     throw error;
   }
 }
@@ -74,7 +75,7 @@ class Parser {
 
   value(depth: number): unknown {
     // The record itself adds one level.
-    if (depth > MAX_DEPTH + 1) throw new SyntaxError(TOO_DEEP);
+    if (depth > MAX_DEPTH + 1) throw new LimitError(TOO_DEEP);
     this.#take(SPACE);
     const next = this.#text.charAt(this.at);
     if (next === '{') return this.#braces(depth);

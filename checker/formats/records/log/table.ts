@@ -1,4 +1,5 @@
 import type { Line } from '../../bytes/lines.ts';
+import { LimitError } from '../../file-format-error.ts';
 import type { FileRecord } from '../records.ts';
 import type { Cells } from './cell.ts';
 
@@ -67,7 +68,7 @@ export class Table {
     if (cells === null && text.length > MAX_ROW_LENGTH) {
       const limit = 'a row of several lines may have 100,000 characters at most';
       const fix = 'if no closing " is missing, write the history as JSON Lines';
-      throw new SyntaxError(`${limit}, and that of line ${line} has more; ${fix}`);
+      throw new LimitError(`${limit}, and that of line ${line} has more; ${fix}`);
     }
     if (cells === null || cells.every((cell, at) => cell === '' || cell === columns[at]))
       return null;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { readPart } from '../../../../checker/formats/file-part.ts';
-import { syntheticHistory } from '../../../../checker/testing/histories/synthetic.ts';
-import { joinLogs, logOf, possibleLog } from './join-logs.ts';
+import { syntheticHistory } from '../../testing/histories/synthetic.ts';
+import { readPart } from '../file-part.ts';
+import { findSplitLog, joinLogs, toLog } from './join-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-join-logs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -55,7 +55,7 @@ test.each<[string, readonly string[], boolean]>([
       expect(place?.file).toBe(files.at(-1));
       if (atLines) expect(place?.line).toBe(linesIn(files.at(-1)));
     }
-    expect(await possibleLog(files, {})).toEqual(files);
+    expect(await findSplitLog(files, {})).toEqual(files);
   }
 });
 
@@ -75,7 +75,7 @@ test('a log without times that was rotated between two operations is read as one
     writeFileSync(other, readFileSync(file));
     return other;
   });
-  expect(await joinLogs(others, {})).toEqual(others.map(logOf));
+  expect(await joinLogs(others, {})).toEqual(others.map(toLog));
 });
 
 test('an error in a part names its own line', async () => {
@@ -108,8 +108,8 @@ test('files of several formats are not joined', async () => {
     writeFileSync(join(folder, name), content);
     return join(folder, name);
   });
-  expect(await joinLogs(files, {})).toEqual(files.map(logOf));
-  expect(await joinLogs(files.toSpliced(1, 1), {})).toEqual(files.toSpliced(1, 1).map(logOf));
+  expect(await joinLogs(files, {})).toEqual(files.map(toLog));
+  expect(await joinLogs(files.toSpliced(1, 1), {})).toEqual(files.toSpliced(1, 1).map(toLog));
 });
 
 test('whole histories are not joined, even if one was recorded after the other', async () => {
@@ -123,7 +123,7 @@ test('whole histories are not joined, even if one was recorded after the other',
       writeFileSync(file, later.join(''));
       return file;
     });
-    expect(await joinLogs(files, {})).toEqual(files.map(logOf));
-    expect(await possibleLog(files, {})).toEqual([]);
+    expect(await joinLogs(files, {})).toEqual(files.map(toLog));
+    expect(await findSplitLog(files, {})).toEqual([]);
   }
 });

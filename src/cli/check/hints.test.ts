@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { Checker, check, type Model, paired, withInitialValues } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import { initialValueHint } from './initial-value-hint.ts';
+import { suggestInitialValue } from './hints.ts';
 
 function hintFor(model: string | Model, text: string): string {
   const history = paired(historyOf(text));
   const result = check(history, model);
   if (result.counterexample === null) throw new Error('expected a violation');
-  return initialValueHint({ history, result }, result.counterexample).join('\n');
+  return suggestInitialValue({ history, result }, result.counterexample).join('\n');
 }
 
 test.each([
@@ -31,7 +31,7 @@ test('a stream suggests unknown values if the first answer of a key is wrong', (
     for (const event of historyOf(text)) checker.push(event);
     const result = checker.verdict();
     if (result.violation === null) throw new Error('expected a violation');
-    return initialValueHint({ history: null, result }, result.violation).join();
+    return suggestInitialValue({ history: null, result }, result.violation).join();
   };
   expect(streamHint('0 1 2 read 9')).toContain('--initial-value any, without --stream');
   expect(streamHint('0 1 2 write 1 \n 0 3 4 read 9')).toBe('');

@@ -9,7 +9,7 @@ import {
   removeFiles,
   resultsOf,
   verdictsOf,
-} from '../../testing/history-files.ts';
+} from '../testing/history-files.ts';
 
 afterAll(removeFiles);
 

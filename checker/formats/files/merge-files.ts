@@ -1,14 +1,14 @@
-import { merged } from '../history/merged.ts';
-import type { Paired } from '../history/pairing.ts';
-import { FileFormatError, type Place } from './file-format-error.ts';
+import { merged } from '../../history/merged.ts';
+import type { Paired } from '../../history/pairing.ts';
+import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 
-import type { FilePart } from './file-part.ts';
+import type { FilePart } from '../file-part.ts';
 
 /** A history that was recorded in several files. */
 export interface MergedFiles {
   readonly history: Paired;
   /** The place of an event. The events of all files count from 0, one file after another. */
-  readonly placeOf: (event: number) => Place;
+  readonly placeOf: (event: number) => FileLocation;
 }
 
 /**
@@ -31,7 +31,7 @@ export function mergeFiles(files: readonly FilePart[]): MergedFiles {
     eventsBefore += events;
     return part;
   });
-  const placeOf = (event: number): Place => {
+  const placeOf = (event: number): FileLocation => {
     const place = places.findLast(({ first }) => first <= event) ?? places[0];
     if (place === undefined) throw new Error('internal error: a history without files');
     return place.placeOf(event - place.first);

@@ -1,10 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { HistoryEvent } from '../../../checker/index.ts';
-import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import type { FileResult } from '../check/check-file.ts';
-import { type CheckFilesOptions, checkFiles } from '../check/check-files.ts';
+import type { HistoryEvent } from '../../index.ts';
+import { historyOf } from '../../testing/histories/history-of.ts';
+import { checkFile } from '../files/check-file.ts';
+import { checkEachFile } from '../files/check-files.ts';
+import type { CheckFilesOptions, FileResult } from '../index.ts';
 
 /** A folder for the files of a test file, which must call `afterAll(removeFiles)`. */
 export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
@@ -13,10 +14,6 @@ export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files
 export function removeFiles(): void {
   rmSync(folder, { recursive: true, force: true });
 }
-
-export const OPTIONS: CheckFilesOptions = {
-  ...{ timeLimitMs: 60_000, memoryLimitBytes: 2 ** 30, allowTruncated: false, stream: false },
-};
 
 /** A line of a file, as a logger writes it. */
 export type Line = Omit<HistoryEvent, 'index' | 'time' | 'key'> & {
@@ -39,14 +36,14 @@ export function linesOf(text: string, changes: Partial<Line> = {}): Line[] {
 
 export async function resultsOf(
   paths: readonly string[],
-  options: Partial<CheckFilesOptions> = {},
+  options: CheckFilesOptions = {},
 ): Promise<FileResult[]> {
-  return (await checkFiles(paths, { ...OPTIONS, ...options })).map(({ result }) => result);
+  return (await checkEachFile(paths, options, checkFile)).map(({ result }) => result);
 }
 
 export async function verdictsOf(
   files: readonly string[],
-  options: Partial<CheckFilesOptions> = {},
+  options: CheckFilesOptions = {},
 ): Promise<FileResult['verdict'][]> {
   return (await resultsOf(files, options)).map(({ verdict }) => verdict);
 }

@@ -2,8 +2,9 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { check } from '../../../checker/index.ts';
-import { randomHistory } from '../../../checker/testing/histories/random-history.ts';
+import { check } from '../../index.ts';
+import { randomHistory } from '../../testing/histories/random-history.ts';
+import { type CheckFilesOptions, checkHistoryFiles, FileFormatError } from '../index.ts';
 import {
   fileOf,
   folder,
@@ -13,7 +14,6 @@ import {
   resultsOf,
   verdictsOf,
 } from '../testing/history-files.ts';
-import type { CheckFilesOptions } from './check-files.ts';
 
 afterAll(removeFiles);
 
@@ -237,7 +237,7 @@ test('a file that cannot be read leaves no verdict for the files that belong to 
   );
 });
 
-test.each<[string, Partial<Line>, Partial<CheckFilesOptions>, RegExp]>([
+test.each<[string, Partial<Line>, CheckFilesOptions, RegExp]>([
   [
     'files without times',
     { time: undefined },
@@ -285,4 +285,44 @@ test('what cannot be merged is refused by name', async () => {
   const timed = [WRITER, READER].map((text, at) => fileOf(`timed-${at}.jsonl`, linesOf(text)));
   await expect(resultsOf(timed, { stream: true })).rejects.toThrow('--no-merge');
   expect(await verdictsOf(timed, { stream: true, merge: false })).toEqual(['valid', 'valid']);
+});
+
+test('checkHistoryFiles returns one result for each history, and refuses only the bad one', async () => {
+  const clients = [WRITER, READER].map((text, at) => fileOf(`api/${at}.jsonl`, linesOf(text)));
+  const broken = fileOf('api-broken.jsonl', linesOf(WRITER).slice(1));
+  const [merged, refused, ...others] = await checkHistoryFiles([join(folder, 'api'), broken]);
+  expect(merged).toMatchObject({
+    verdict: 'violation',
+    files: clients,
+    calledAt: `${clients[1]}:3`,
+  });
+  expect(refused).toMatchObject({
+    file: broken,
+    verdict: 'refused',
+    error: expect.any(FileFormatError),
+  });
+  expect(others).toEqual([]);
+  const alone = await checkHistoryFiles(clients, { merge: false, model: 'register' });
+  expect(alone.map(({ verdict }) => verdict)).toEqual(['valid', 'valid']);
+});
+
+test.each<[CheckFilesOptions, string]>([
+  [{ model: 'regster' }, "no model is called 'regster'"],
+  [{ fields: 'op' }, 'expected fields like'],
+  [{ merge: true, stream: true }, 'leave out --stream'],
+])('checkHistoryFiles throws a RangeError for the options %j', async (options, message) => {
+  const checking = checkHistoryFiles(['a.jsonl', 'b.jsonl'], options);
+  await expect(checking).rejects.toThrow(RangeError);
+  await expect(checking).rejects.toThrow(message);
+});
+
+test('only a completion without a call points to the older files of a rotated log', async () => {
+  const lines = linesOf('0 1 2 write 7 \n 0 3 4 read 7');
+  fileOf('rotated/ops.log.1', lines);
+  const findProblem = async (kept: readonly Line[]) => {
+    const [result] = await checkHistoryFiles([fileOf('rotated/ops.log', kept)]);
+    return result !== undefined && 'problem' in result ? result.problem : '';
+  };
+  expect(await findProblem(lines.slice(1))).toMatch(/without a call.*may be in \S+ops\.log\.1/);
+  expect(await findProblem(lines.toSpliced(1, 1))).toMatch(/is open; [^;]*$/);
 });

@@ -1,0 +1,194 @@
+import { areSteps, isTransaction } from '../../history/steps.ts';
+import type { CheckResult, Paired } from '../../index.ts';
+import { isOfTransactions } from '../../transactions/result.ts';
+import { checkWithWorkers } from '../../workers/check-with-workers.ts';
+import { STANDARD_INPUT, withFile } from '../bytes/standard-input.ts';
+import { EventStream, refuseMissing } from '../event-stream.ts';
+import { extendError, FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
+import { type FilePart, readPart } from '../file-part.ts';
+import { settleDoubts, withUnused } from '../reading/doubts.ts';
+import { mergeNotes } from '../reading/notes.ts';
+import { EvidenceCounter } from './evidence.ts';
+import { findHistory, findOlderLogs } from './find-history.ts';
+import { mergeFiles } from './merge-files.ts';
+import { type CheckSettings, chooseConsistency, chooseModel, RW_REGISTER } from './options.ts';
+import { describeTimeUnit, type FileResult, type FirstCheck, toFailure } from './result.ts';
+
+const UNSORTED =
+  'its events are not in the order of their times, as in joined files, so only the times count';
+const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
+/** How many operations to search for a transaction. A test may begin with other operations. */
+const MAX_SEARCHED_OPERATIONS = 100;
+
+/** Reads and checks one file, or the history file in a folder. Returns errors as results. */
+export async function checkFile(path: string, settings: CheckSettings): Promise<FileResult> {
+  try {
+    const [file] = findHistory(path);
+    if (!settings.stream) return await checkWholeFile(file, settings);
+    const { streamFile } = await import('./stream-file.ts');
+    return await decideVerdict(file, await streamFile(file, settings), settings.fields);
+  } catch (error) {
+    return toFailure(path, error);
+  }
+}
+
+async function checkWholeFile(file: string, settings: CheckSettings): Promise<FileResult> {
+  const part = await readPart(file, settings).catch(async (error: unknown) => {
+    if (!(error instanceof FileFormatError && hasKind(error, 'invalid event'))) throw error;
+    const hint = suggestOlderLogs(file);
+    if (hint === null || !(await lacksCall(file, error.line ?? 0, settings))) throw error;
+    throw extendError(error, `; ${hint}`);
+  });
+  const result = await checkParts([part], settings);
+  if (!part.isSorted) {
+    return { ...result, reading: part.times.isLocal ? UNSORTED_LOCAL_TIMES : UNSORTED };
+  }
+  const reading = result.verdict === 'violation' ? suggestOlderLogs(file) : null;
+  return reading === null ? result : { ...result, reading };
+}
+
+/** Says how to check a rotated log together with its older files. Returns null if it has none. */
+function suggestOlderLogs(file: string): string | null {
+  const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
+  if (oldest === undefined) return null;
+  const command = [oldest, ...others, file].reduce(withFile, 'npx splitbrain check');
+  return `its beginning may be in ${oldest}: ${command}`;
+}
+
+/** Whether the file has a completion without a matching call, in the lines up to `lastLine`. */
+async function lacksCall(file: string, lastLine: number, settings: CheckSettings) {
+  const stream = new EventStream(file, settings);
+  const busyProcesses = new Set<number | string>();
+  let position = 0;
+  for await (const events of stream.batches()) {
+    for (const { process, type } of events) {
+      const line = stream.lineOf(position++);
+      if (type === 'invoke') busyProcesses.add(process);
+      else if (process !== 'nemesis' && !busyProcesses.delete(process)) return true;
+      if (line >= lastLine) return false;
+    }
+  }
+  return false;
+}
+
+/**
+ * Checks a history whose files are already in memory.
+ *
+ * @throws FileFormatError if the files do not fit together, an operation does not fit the model,
+ *   or the verdict depends on an unused field
+ */
+export async function checkParts(
+  parts: readonly FilePart[],
+  settings: CheckSettings,
+): Promise<FileResult> {
+  const [first] = parts;
+  if (first === undefined) throw new Error('internal error: a history without files');
+  const doubts = parts.flatMap((part) => part.doubts);
+  const notes = mergeNotes(parts.map((part) => part.notes));
+  const mergeAndCheck = async (files: readonly FilePart[]) => {
+    refuseMissing(files);
+    const { history, placeOf } = files.length === 1 ? (files[0] ?? first) : mergeFiles(files);
+    const checked = await locateErrors(placeOf, () => checkHistory(history, first.file, settings));
+    return { history, placeOf, ...checked };
+  };
+  const { history, placeOf, result, anomalyLines } = await mergeAndCheck(parts).catch(
+    (error: unknown) => {
+      throw error instanceof FileFormatError ? withUnused(error, notes.unused, doubts) : error;
+    },
+  );
+  const recheck = async (fields: string) => {
+    const reread: FilePart[] = [];
+    for (const part of parts) reread.push(await part.readAgain(fields));
+    return (await mergeAndCheck(reread)).result.verdict;
+  };
+  const counter = new EvidenceCounter(result.model, settings);
+  const needsOrder = !isOfTransactions(result) || result.consistency === 'strict-serializable';
+  const evidence = counter.countHistory(history, needsOrder);
+  const detected = parts.find(({ times }) => times.detected !== null)?.times.detected ?? null;
+  const hasTimes = history.clock === 'time';
+  const isSinceStart = hasTimes && parts.every(({ origin }) => origin === 0n);
+  const lastNs = isSinceStart ? (history.table.callsAt[history.table.length - 1] ?? 0) : null;
+  const violation = result.counterexample;
+  const firstCheck: FirstCheck = {
+    result,
+    history,
+    format: first.format,
+    truncated: parts.some(({ truncated }) => truncated),
+    independent: parts.some(({ independent }) => independent),
+    skipped: parts.reduce((sum, { skipped }) => sum + skipped, 0),
+    timeUnit: describeTimeUnit(detected, lastNs, result),
+    notes,
+    evidence,
+    readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
+    ...(violation && locateCall(parts, placeOf, violation.violatingOperation)),
+    details: {
+      hasTimes,
+      readsAppendedStrings: counter.readsAppendedStrings(violation),
+      anomalyLines,
+    },
+    doubts,
+    recheck,
+  };
+  return decideVerdict(first.file, firstCheck, settings.fields);
+}
+
+function locateCall(parts: readonly FilePart[], locate: FilePart['placeOf'], id: number) {
+  const { file, line } = locate(id);
+  return {
+    ...(parts.length > 1 && { calledAt: `${file}:${line}` }),
+    ...((parts[0]?.format === 'log' || line !== id + 1) && { calledInLine: line }),
+  };
+}
+
+/** Checks a history as transactions if it has any, and for linearizability otherwise. */
+async function checkHistory(
+  history: Paired,
+  file: string,
+  settings: CheckSettings,
+): Promise<{ result: CheckResult; anomalyLines: readonly string[] }> {
+  const { model, consistency, timeLimitMs, memoryLimitBytes } = settings;
+  const isRequested = consistency !== undefined || model === RW_REGISTER;
+  const isPossible = model === undefined || model === 'list-append';
+  if (isRequested || (isPossible && hasTransactions(history))) {
+    const { analyzeTransactions } = await import('../../transactions/check-transactions.ts');
+    const level = chooseConsistency(file, settings);
+    return analyzeTransactions(history, { ...settings, consistency: level });
+  }
+  const result = await checkWithWorkers(history, chooseModel(file, settings), {
+    ...(timeLimitMs !== undefined && { timeLimitMs }),
+    ...(memoryLimitBytes !== undefined && { memoryLimitBytes }),
+    stopAtViolation: false,
+  });
+  return { result, anomalyLines: [] };
+}
+
+function hasTransactions({ table }: Paired): boolean {
+  const length = Math.min(MAX_SEARCHED_OPERATIONS, table.length);
+  const operations = Array.from({ length }, (_, row) => table.at(row));
+  // Jepsen's long-fork test names its transactions `read` and `write`, so look at the values too.
+  const allHaveSteps = length > 0 && operations.every(({ input }) => areSteps(input));
+  return allHaveSteps || operations.some(({ f }) => isTransaction(f));
+}
+
+/**
+ * Turns a first check into the final result. Tries the other possible readings of the file, and
+ * makes a valid history inconclusive if it has no answers or its clock never moved.
+ *
+ * @throws FileFormatError if another reading gives another verdict
+ */
+async function decideVerdict(
+  file: string,
+  { doubts, recheck, ...checked }: FirstCheck,
+  fields: string | undefined,
+): Promise<FileResult> {
+  const { result, notes, evidence } = checked;
+  const { verdict, operations } = result;
+  const remarks = await settleDoubts({ file, verdict, operations, fields, doubts, recheck });
+  const provesNothing = evidence.answers === 0 || evidence.order === 'one time';
+  return {
+    file,
+    verdict: verdict === 'valid' && provesNothing ? 'inconclusive' : verdict,
+    ...checked,
+    notes: { ...notes, remarks: [...notes.remarks, ...remarks] },
+  };
+}

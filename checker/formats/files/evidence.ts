@@ -1,0 +1,141 @@
+import { isList, sameJson } from '../../history/json.ts';
+import { areSteps, kindOf, READ } from '../../history/steps.ts';
+import type { Json, Paired } from '../../index.ts';
+import { findingInFailure } from '../../models/failures.ts';
+import { countWord } from '../reading/notes.ts';
+import { ACQUIRES, READS } from '../reading/vocabulary.ts';
+import type { CheckFilesOptions } from './options.ts';
+
+/**
+ * How much a `valid` verdict proves. If no answer depends on an earlier operation, even a broken
+ * store would pass.
+ */
+export interface Evidence {
+  /** The number of operations that were answered. */
+  readonly answers: number;
+  /** The number of answers that showed a value written by a client. */
+  readonly writtenValues: number;
+  /** The number of answers that granted a lock. */
+  readonly acquisitions: number;
+  /** `none`: no operation ended before another began. `one time`: all times are identical. */
+  readonly order: 'some' | 'none' | 'one time';
+  /** Whether some call has the same time as another operation's return, due to a coarse clock. */
+  readonly hasTies?: boolean;
+  /** Counts of failed `cas` operations that were ignored, by error. An error may mean "mismatch". */
+  readonly ignoredCas?: Readonly<Record<string, number>>;
+}
+
+/** The initial values of the models that do not start with null. */
+const INITIAL_VALUES: Readonly<Record<string, Json>> = {
+  counter: 0,
+  'knossos-cas-register': 0,
+  'porcupine-kv': '',
+};
+/** How many operations to search for equal times. */
+const MAX_SAMPLED_OPERATIONS = 10_000;
+
+/** Collects the `Evidence` of a history, either answer by answer or all at once. */
+export class EvidenceCounter {
+  readonly evidence = {
+    answers: 0,
+    writtenValues: 0,
+    acquisitions: 0,
+    order: 'some' as Evidence['order'],
+  };
+  readonly #model: string;
+  readonly #options: CheckFilesOptions;
+  readonly #defaultValue: Json;
+  /** The first value read from each key. Used only if initial values are unknown. */
+  readonly #firstValues = new Map<string | null, Json>();
+  readonly #keysWithStringAppends = new Set<string | null>();
+  readonly #keysWithStringReads = new Set<string | null>();
+
+  constructor(model: string, options: CheckFilesOptions) {
+    this.#model = model;
+    this.#options = options;
+    this.#defaultValue = INITIAL_VALUES[model] ?? null;
+  }
+
+  /** Counts an operation that succeeded, or that failed with an error such as "not found". */
+  add(f: string, key: string | null, isOk: boolean, input?: Json, output?: Json): void {
+    const { evidence } = this;
+    evidence.answers += 1;
+    if (!isOk) return;
+    if (ACQUIRES.includes(f)) evidence.acquisitions += 1;
+    else if (this.#showsWritten(f, key, input, output ?? null)) evidence.writtenValues += 1;
+    if (this.#model !== 'kv') return;
+    if (f === 'append' && typeof input === 'string') this.#keysWithStringAppends.add(key);
+    if (READS.includes(f) && typeof output === 'string') this.#keysWithStringReads.add(key);
+  }
+
+  /** @param needsOrder whether real-time order matters. For plain serializability it does not. */
+  countHistory({ table }: Paired, needsOrder: boolean): Evidence {
+    const ignored = new Map<string, number>();
+    let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];
+    for (const { f, key, outcome, error, input, output, callAt, returnAt } of table) {
+      if (outcome === 'fail' && !isAnswer(error)) {
+        if (f === 'cas' && error !== undefined) countWord(ignored, error);
+        continue;
+      }
+      lastCall = Math.max(lastCall, callAt);
+      if (outcome === 'info') continue;
+      this.add(f, key, outcome === 'ok', input, output);
+      firstCall = Math.min(firstCall, callAt);
+      firstReturn = Math.min(firstReturn, returnAt);
+      lastReturn = Math.max(lastReturn, returnAt);
+    }
+    const evidence = {
+      ...this.evidence,
+      ...(ignored.size > 0 && { ignoredCas: Object.fromEntries(ignored) }),
+    };
+    if (!needsOrder || evidence.answers < 2) return evidence;
+    if (firstReturn < lastCall) return { ...evidence, hasTies: hasTies(table) };
+    return { ...evidence, order: firstCall === lastReturn ? 'one time' : 'none' };
+  }
+
+  /** Whether the store seems to concatenate strings on this key, while the `kv` model expects lists. */
+  readsAppendedStrings(violation: { readonly key: string | null } | null): boolean {
+    if (violation === null) return false;
+    const { key } = violation;
+    return this.#keysWithStringAppends.has(key) && this.#keysWithStringReads.has(key);
+  }
+
+  #showsWritten(f: string, key: string | null, input: Json | undefined, output: Json): boolean {
+    if (areSteps(output)) {
+      return output.some((step) => kindOf(step) === READ && this.#isWritten(null, step[2] ?? null));
+    }
+    if (f === 'contains') return output === true;
+    if (f === 'cas')
+      return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);
+    return READS.includes(f) && this.#isWritten(key, output);
+  }
+
+  #isWritten(key: string | null, value: Json): boolean {
+    if (value === null || (isList(value) && value.length === 0)) return false;
+    const {
+      initialValue = this.#defaultValue,
+      initialValues = {},
+      isInitialUnknown,
+    } = this.#options;
+    if (key !== null && Object.hasOwn(initialValues, key))
+      return !sameJson(value, initialValues[key] ?? null);
+    if (isInitialUnknown !== true) return !sameJson(value, initialValue);
+    if (!this.#firstValues.has(key)) this.#firstValues.set(key, value);
+    return !sameJson(value, this.#firstValues.get(key) ?? null);
+  }
+}
+
+/** Whether the error of a failed operation reveals the object's state, as "not found" does. */
+export function isAnswer(error: string | undefined): boolean {
+  return error !== undefined && (findingInFailure(error) ?? 'maybe') !== 'maybe';
+}
+
+function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {
+  const returns = new Map<number | undefined, number>();
+  const rows = Array.from({ length: Math.min(length, MAX_SAMPLED_OPERATIONS) }, (_, row) => row);
+  for (const row of rows) returns.set(returnsAt[row], (returns.get(returnsAt[row]) ?? 0) + 1);
+  // An operation that takes no time must not count as a tie with its own return.
+  return rows.some(
+    (row) => (returns.get(callsAt[row]) ?? 0) > Number(callsAt[row] === returnsAt[row]),
+  );
+}

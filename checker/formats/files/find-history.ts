@@ -1,0 +1,144 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { STANDARD_INPUT } from '../bytes/standard-input.ts';
+import { ArgumentError } from './options.ts';
+
+const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
+/** The names of a test's history file, in order of preference. */
+const HISTORIES = ['history.jsonl', ...JEPSEN_HISTORIES];
+/** A folder with this file holds a complete splitbrain run. */
+const RUN_MARKER = 'run.json';
+/** Jepsen's symbolic link to the most recent run of a test. */
+const LATEST = 'latest';
+/** The file that each client of etcd's robustness tests writes into its own folder. */
+export const ETCD_CLIENT_FILE = 'operations.json';
+/** File names that may hold the history of one client. */
+const POSSIBLE_HISTORY = /\.(?:jsonl|ndjson|json|edn|log|txt)(?:\.(?:gz|zst|zip))?$/;
+/** File names that almost certainly hold events. A `.json` or `.txt` file may be just a summary. */
+const LIKELY_HISTORY = /\.(?:jsonl|ndjson|edn|log)(?:\.(?:gz|zst|zip))?$/;
+const TABLE = /\.(?:csv|tsv)(?:\.(?:gz|zst|zip))?$/i;
+/** The name of a rotated log file: the log's own name, followed by a number or a date. */
+const ROTATED = /^(.*\.(?:jsonl|ndjson|json|edn|log|txt))[.-]\d[\d.T:_-]*(?:\.(?:gz|zst))?$/;
+/** macOS adds this folder to zip archives. */
+const MACOS_METADATA = '__MACOSX';
+
+/**
+ * Finds the history files in a folder. A path that is not a folder is returned unchanged.
+ *
+ * - The folder of a splitbrain or Jepsen run has one history file, which may have been rotated.
+ * - Other folders have a file for each client, either directly or in a subfolder for each client.
+ * - If a folder holds only another folder, as extracted archives do, the inner one is searched.
+ *
+ * @throws ArgumentError if the folder contains no history
+ */
+export function findHistory(path: string): readonly [string, ...string[]] {
+  if (!isFolder(path)) return [path];
+  const history = HISTORIES.map((name) => join(path, name)).find(existsSync);
+  if (history !== undefined) return [history, ...findOlderLogs(history)];
+  const names = readdirSync(path).sort();
+  const [only, ...others] = names.filter(isVisible);
+  if (only !== undefined && others.length === 0 && isFolder(join(path, only))) {
+    return findHistory(join(path, only));
+  }
+  const run = [LATEST, ...names.toReversed()].find((name) => isRunFolder(join(path, name)));
+  const [first, ...more] = run === undefined ? findClientFiles(path, names) : [];
+  if (first !== undefined) return [first, ...more];
+  const hint = run === undefined ? '' : `; did you mean ${join(path, run)}?`;
+  throw new ArgumentError(`${path} contains no history (${HISTORIES.join(', ')})${hint}`);
+}
+
+/** Expands a folder with several history files to these files. Any other path stays as it is. */
+export function expandPath(path: string): readonly string[] {
+  try {
+    const files = findHistory(path);
+    return files.length === 1 ? [path] : files;
+  } catch {
+    // The same error is reported later, when the folder is checked.
+    return [path];
+  }
+}
+
+/** Whether a path may hold only part of a history. A folder or a file of a run holds all of it. */
+export function mayBePart(path: string): boolean {
+  const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
+  return !isWhole && canReadAgain(path);
+}
+
+/** False for standard input, pipes and sockets. True for a missing file: it fails the same way twice. */
+export function canReadAgain(path: string): boolean {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return path !== STANDARD_INPUT && stats?.isFIFO() !== true && stats?.isSocket() !== true;
+}
+
+export function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+function isVisible(name: string): boolean {
+  return !name.startsWith('.') && name !== MACOS_METADATA;
+}
+
+/** A `history.jsonl` alone does not mark a run, because a single client may write one too. */
+function isRunFolder(folder: string): boolean {
+  return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
+}
+
+/** Finds the clients' files directly in the folder, or else in its subfolders. */
+function findClientFiles(folder: string, names: readonly string[]): string[] {
+  const etcdFiles = ['', ...names]
+    .map((name) => join(folder, name, ETCD_CLIENT_FILE))
+    .filter(existsSync);
+  if (etcdFiles.length > 0) return etcdFiles;
+  const subfolders = names
+    .filter(isVisible)
+    .map((name) => join(folder, name))
+    .filter(isFolder);
+  const levels = [[folder], subfolders];
+  const candidates = levels.map((folders) => listFiles(folders, POSSIBLE_HISTORY));
+  const likely = candidates.find((files) =>
+    files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
+  );
+  if (likely !== undefined) return likely;
+  // Take the largest set of files. The smaller ones are probably notes or results.
+  const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
+  return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
+}
+
+function listFiles(folders: readonly string[], pattern: RegExp): string[] {
+  return folders.flatMap((folder) =>
+    readdirSync(folder)
+      .sort()
+      .filter((name) => pattern.test(stripRotation(name)) && !name.startsWith('.'))
+      .map((name) => join(folder, name))
+      .filter((file) => !isFolder(file)),
+  );
+}
+
+/** Whether the name is that of a rotated log file, such as `ops.log.1`. */
+export function isRotated(file: string): boolean {
+  return ROTATED.test(file);
+}
+
+/** Turns `ops.log.1` into `ops.log`. Other names stay as they are. */
+export function stripRotation(file: string): string {
+  return ROTATED.exec(file)?.[1] ?? file;
+}
+
+/** Finds the rotated files of a log in its folder, oldest first. */
+export function findOlderLogs(file: string): string[] {
+  const folder = dirname(file);
+  const names = readdirSync(folder).filter(
+    (name) => isRotated(name) && stripRotation(name) === basename(file),
+  );
+  return sortOldestFirst(names).map((name) => join(folder, name));
+}
+
+/** Sorts the files of a rotated log by age, judging by their names. */
+export function sortOldestFirst(files: readonly string[]): string[] {
+  const sorted = files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const rotated = sorted.filter(isRotated);
+  // With logrotate, log.2 is older than log.1. With dates or `split -d`, higher means newer.
+  const isHigherOlder = rotated.every((file) => /\.[1-9]\d{0,3}(?:\.\w+)?$/.test(file));
+  const current = sorted.filter((file) => !isRotated(file));
+  return [...(isHigherOlder ? rotated.toReversed() : rotated), ...current];
+}

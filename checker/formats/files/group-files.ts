@@ -1,0 +1,264 @@
+import { basename, dirname } from 'node:path';
+import type { HistoryEvent } from '../../index.ts';
+import { withFile } from '../bytes/standard-input.ts';
+import type { EventStreamOptions } from '../event-stream.ts';
+import { type FilePart, readPart } from '../file-part.ts';
+import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-history.ts';
+import { addTime, findSplitLog, joinLogs, type Log, previewFile, toLog } from './join-logs.ts';
+import { ArgumentError, type CheckSettings } from './options.ts';
+
+/** The files of one history. */
+export interface FileGroup {
+  readonly files: readonly string[];
+  /** A sentence on why the files form one history, or why this file stands alone. */
+  readonly reading: string;
+  /** The contents of the files, or the error of the first file that could not be read. */
+  readonly parts: readonly FilePart[] | { readonly error: unknown };
+}
+
+/** When a log was recorded, and by which processes. */
+interface LogSummary {
+  readonly log: Log;
+  /** The times of the first event and of the last event read so far, in nanoseconds. */
+  readonly startsAt: bigint;
+  readonly endsAt: bigint;
+  readonly processes: ReadonlySet<number | string>;
+}
+
+/** A log that was read to its end. */
+interface LoadedLog extends LogSummary {
+  /** Null if reading failed with `error`. */
+  readonly part: FilePart | null;
+  readonly error?: unknown;
+}
+
+interface Interval {
+  readonly callAt: number;
+  /** Infinity if the operation never returned. */
+  readonly returnAt: number;
+}
+
+const MERGED_ON_REQUEST = 'read as one history, as --merge says';
+const JOINED =
+  'read as one log, because each file continues the one before; --no-merge checks each alone';
+const MERGED =
+  'read as one history, because their times overlap and no process is in two files; --no-merge checks each alone';
+const MERGED_FOLDER =
+  'read as one history, because no process is in two files of the folder; --no-merge checks each alone';
+const NO_TIMES = 'checked alone, because only files with a time in each event can be merged';
+const OTHER_TIMES =
+  'checked alone, because no other file has times that overlap with it; --merge reads all files as one history';
+const SAME_PROCESSES =
+  'checked alone, because files of the same time have the same processes; if they are clients of one test, pass --merge';
+const SEVERAL_CLIENTS =
+  'checked alone, because each file has operations at the same time, like a whole test; if they are clients of one test, pass --merge';
+
+/**
+ * Decides which files form one history, and reads them. The caller must check any file that is in
+ * no group by itself.
+ *
+ * @param filesByPath for each path that the user named, the files that it stands for
+ * @throws ArgumentError if files need to be merged, but `stream` is set
+ */
+export async function* groupFiles(
+  filesByPath: readonly (readonly string[])[],
+  settings: CheckSettings,
+): AsyncGenerator<FileGroup> {
+  if (settings.merge === true) {
+    if (settings.stream) throw new ArgumentError('--merge reads whole files; leave out --stream');
+    return yield await groupAll(filesByPath.flat(), settings);
+  }
+  // Each folder is grouped separately, and so are the files that the user named directly.
+  const named = filesByPath.filter(({ length }) => length === 1).flat();
+  for (const candidates of [named, ...filesByPath.filter(({ length }) => length > 1)]) {
+    const files = [...new Set(candidates)].filter(mayBePart);
+    if (settings.stream) await refuseToStreamParts(files, settings);
+    else if (files.length > 1) {
+      const logs = await joinLogs(files, settings);
+      yield* groupByTime(logs, candidates !== named, await addClockStarts(logs, settings));
+    }
+  }
+}
+
+/** Reads all files as one history, because the user said that they are one. */
+async function groupAll(paths: readonly string[], options: EventStreamOptions): Promise<FileGroup> {
+  const group = { files: paths, reading: MERGED_ON_REQUEST };
+  try {
+    const files = paths.map((path) => findHistory(path)[0]);
+    const logs = await joinLogs(files.filter(canReadAgain), options);
+    const withClocks = await addClockStarts(logs, options);
+    const pipes = files.filter((file) => !canReadAgain(file)).map(toLog);
+    const parts: FilePart[] = [];
+    for (const log of [...logs, ...pipes]) {
+      parts.push(log.part ?? (await readPart(log.files[0], withClocks)));
+    }
+    return { ...group, parts };
+  } catch (error) {
+    return { ...group, parts: { error } };
+  }
+}
+
+/**
+ * A streaming check reads one file after another, so it cannot merge them.
+ *
+ * @throws ArgumentError if two of the files may belong to one history
+ */
+async function refuseToStreamParts(files: readonly string[], options: EventStreamOptions) {
+  const fix = 'or pass --no-merge to check each alone';
+  const splitLog = await findSplitLog(files, options);
+  if (splitLog.length > 0) {
+    const command = `${splitLog.reduce(withFile, 'cat')} | npx splitbrain check --stream -`;
+    const problem = `${splitLog.join(', ')} seem to be parts of one log`;
+    throw new ArgumentError(`${problem}; join them: ${command}, ${fix}`);
+  }
+  const earlier: LogSummary[] = [];
+  for (const file of files) {
+    const summary = await summarizeStart(toLog(file), options);
+    if (summary === null) continue;
+    const other = earlier.find(({ processes }) => areDisjoint(processes, summary.processes));
+    if (other !== undefined) {
+      const problem = `${other.log.files[0]} and ${file} may be files of one history, which --stream cannot merge`;
+      throw new ArgumentError(`${problem}; leave out --stream, ${fix}`);
+    }
+    earlier.push(summary);
+  }
+}
+
+/**
+ * Groups logs whose times overlap and that share no process. Within a folder, logs may also follow
+ * each other without overlap. Each log is read once, in order of start time, and stays in memory
+ * only while its group can still grow.
+ */
+async function* groupByTime(
+  logs: readonly Log[],
+  isFolder: boolean,
+  options: EventStreamOptions,
+): AsyncGenerator<FileGroup> {
+  const summaries: LogSummary[] = [];
+  for (const log of logs) {
+    const summary = await summarizeStart(log, options);
+    if (summary !== null) summaries.push(summary);
+    else {
+      const untimed = { log, startsAt: 0n, endsAt: 0n, processes: new Set<never>() };
+      yield groupAlone(await loadLog(untimed, options), NO_TIMES);
+    }
+  }
+  summaries.sort((a, b) => Number(a.startsAt - b.startsAt));
+  const pending: LoadedLog[] = [];
+  const takePending = () => {
+    const inGivenOrder = pending
+      .splice(0)
+      .sort((a, b) => logs.indexOf(a.log) - logs.indexOf(b.log));
+    return groupTogether(inGivenOrder, isFolder ? MERGED_FOLDER : MERGED);
+  };
+  let endsAt = -1n;
+  let areSeparateTests = false;
+  for (const summary of summaries) {
+    const mayFollow =
+      isFolder && !sharesProcess(pending, summary) && !isOtherTest(pending, summary);
+    if (summary.startsAt > endsAt && !mayFollow) {
+      yield* takePending();
+      areSeparateTests = false;
+    }
+    const loaded = await loadLog(summary, options);
+    if (loaded.endsAt > endsAt) endsAt = loaded.endsAt;
+    areSeparateTests ||= sharesProcess(pending, loaded);
+    pending.push(loaded);
+    if (!areSeparateTests) continue;
+    for (const log of pending.splice(0)) {
+      yield groupAlone(log, log.part?.isUnnamed === true ? SEVERAL_CLIENTS : SAME_PROCESSES);
+    }
+  }
+  yield* takePending();
+}
+
+/** Adds the start times of all logs to the options. A short log needs them to detect its time unit. */
+async function addClockStarts(
+  logs: readonly Log[],
+  options: EventStreamOptions,
+): Promise<EventStreamOptions> {
+  const summaries = [];
+  for (const log of logs) summaries.push(await summarizeStart(log, options));
+  return { ...options, others: summaries.flatMap((summary) => summary?.clockStart ?? []) };
+}
+
+/** Summarizes the first events of a log. Returns null if it has no times or cannot be read. */
+async function summarizeStart(log: Log, options: EventStreamOptions) {
+  const { events, startsAt, stream } = await previewFile(log.files[0], options);
+  const lastTime = events.at(-1)?.time;
+  if (startsAt === null || lastTime === undefined) return null;
+  const processes = stream.isUnnamed
+    ? guessProcesses(toIntervals(events))
+    : events.map(({ process }) => process).filter((process) => process !== 'nemesis');
+  const { origin, clockStart } = stream.times;
+  const endsAt = addTime(origin, lastTime);
+  return { log, startsAt, endsAt, processes: new Set(processes), clockStart };
+}
+
+async function loadLog(summary: LogSummary, options: EventStreamOptions): Promise<LoadedLog> {
+  try {
+    const part = summary.log.part ?? (await readPart(summary.log.files[0], options));
+    const { table } = part.history;
+    const processes = new Set<number | string>(part.isUnnamed ? guessProcesses(table) : []);
+    let lastTime = 0;
+    for (const { process, callAt, returnAt } of table) {
+      if (!part.isUnnamed) processes.add(process);
+      lastTime = Math.max(lastTime, callAt, Number.isFinite(returnAt) ? returnAt : 0);
+    }
+    return { ...summary, processes, part, endsAt: addTime(part.origin, lastTime) };
+  } catch (error) {
+    return { ...summary, part: null, error };
+  }
+}
+
+/** Each call must be directly followed by its return, as in files with one record per operation. */
+function toIntervals(events: readonly HistoryEvent[]): Interval[] {
+  return events.flatMap(({ type, time = 0 }, at) => {
+    return type === 'invoke' ? [{ callAt: time, returnAt: events[at + 1]?.time ?? time }] : [];
+  });
+}
+
+/**
+ * Makes up the processes of a file that names none. If no operations overlap, the file is from one
+ * client and conflicts with no other file. Otherwise it may hold a whole test, so all such files get
+ * the same process, which keeps them from being merged.
+ */
+function guessProcesses(operations: Iterable<Interval>): readonly string[] {
+  const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
+  sorted.sort((a, b) => a.callAt - b.callAt || a.returnAt - b.returnAt);
+  const isSequential = sorted.every(({ callAt }, at) => {
+    const previousReturn = sorted[at - 1]?.returnAt ?? 0;
+    return previousReturn <= callAt || previousReturn === Number.POSITIVE_INFINITY;
+  });
+  return isSequential ? [] : ['several clients without names'];
+}
+
+function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary): boolean {
+  return others.some((other) => !areDisjoint(other.processes, processes));
+}
+
+/** A log that has several processes and lies in another folder is a separate test, not a client. */
+function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
+  const [file] = log.files;
+  const isElsewhere = others.some((other) => dirname(other.log.files[0]) !== dirname(file));
+  return basename(file) !== ETCD_CLIENT_FILE && processes.size > 1 && isElsewhere;
+}
+
+function areDisjoint<T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean {
+  return [...a].every((item) => !b.has(item));
+}
+
+function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string): FileGroup {
+  const reading = files.length > 1 ? JOINED : reason;
+  return { files, reading, parts: part === null ? { error } : [part] };
+}
+
+/** Returns one group, or none if there are no logs. */
+function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
+  if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
+  const files = logs.flatMap(({ log }) => log.files);
+  // An unreadable file may hold writes that explain the others, so the whole group gets its error.
+  const failed = logs.find(({ part }) => part === null);
+  const parts = logs.flatMap(({ part }) => part ?? []);
+  return [{ files, reading, parts: failed === undefined ? parts : { error: failed.error } }];
+}

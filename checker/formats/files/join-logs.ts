@@ -1,0 +1,144 @@
+import type { HistoryEvent } from '../../index.ts';
+import { EventStream, type EventStreamOptions } from '../event-stream.ts';
+import { FileFormatError } from '../file-format-error.ts';
+import { type FilePart, readPart } from '../file-part.ts';
+import type { FormatName } from '../records/format.ts';
+import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
+
+/** A single file, or several files that continue each other because a log was rotated or split. */
+export interface Log {
+  /** Oldest first. */
+  readonly files: readonly [string, ...string[]];
+  /** The joined content, which was read to verify that the files fit. Null for a single file. */
+  readonly part: FilePart | null;
+}
+
+/** The first batch of events in a file. */
+export interface Preview {
+  readonly file: string;
+  /** Empty if no event could be read. */
+  readonly events: readonly HistoryEvent[];
+  /** Null if no event could be read. */
+  readonly format: FormatName | null;
+  /** Whether the first line is malformed, as it is if the file was split in mid-line. */
+  readonly isCut: boolean;
+  /** The time of the first event in nanoseconds; null if it has no time. */
+  readonly startsAt: bigint | null;
+  /** The closed stream, which knows the file's clock. */
+  readonly stream: EventStream;
+}
+
+export function toLog(file: string): Log {
+  return { files: [file], part: null };
+}
+
+/** Joins the files that continue each other. Every other file becomes a log by itself. */
+export async function joinLogs(
+  files: readonly string[],
+  options: EventStreamOptions,
+): Promise<Log[]> {
+  const logs: Log[] = [];
+  for (const family of groupByName(files)) {
+    const joined = await tryToJoin(await guessOrder(family, options), options);
+    if (joined === null) logs.push(...family.map(toLog));
+    else logs.push(joined);
+  }
+  return logs.sort((a, b) => files.indexOf(a.files[0]) - files.indexOf(b.files[0]));
+}
+
+/** Finds files that seem to continue each other, oldest first. Reads only their first events. */
+export async function findSplitLog(
+  files: readonly string[],
+  options: EventStreamOptions,
+): Promise<readonly string[]> {
+  for (const family of groupByName(files)) {
+    const order = await guessOrder(family, options);
+    if (order.length > 0) return order;
+  }
+  return [];
+}
+
+/** Reads the first events of a file. Ignores errors, which recur when the whole file is read. */
+export async function previewFile(file: string, options: EventStreamOptions): Promise<Preview> {
+  const stream = new EventStream(file, options);
+  const empty = { file, events: [], format: null, isCut: false, startsAt: null, stream };
+  try {
+    for await (const events of stream.batches()) {
+      const [first] = events;
+      if (first === undefined) continue;
+      const startsAt = first.time === undefined ? null : addTime(stream.times.origin, first.time);
+      return { ...empty, events, format: stream.format, startsAt };
+    }
+  } catch (error) {
+    return { ...empty, isCut: error instanceof FileFormatError && error.line === 1 };
+  }
+  return empty;
+}
+
+/** Adds an event's time to the origin of its file's clock. All values are nanoseconds. */
+export function addTime(origin: bigint | null, time: number): bigint {
+  return (origin ?? 0n) + BigInt(Math.floor(time));
+}
+
+/** Returns one group for the files of each rotated log, and one group for all remaining files. */
+function groupByName(files: readonly string[]): string[][] {
+  const byLog = new Map<string, string[]>();
+  for (const file of files) {
+    const log = stripRotation(file);
+    byLog.set(log, [...(byLog.get(log) ?? []), file]);
+  }
+  const families = [...byLog.values()];
+  const others = families.filter(({ length }) => length === 1).flat();
+  return [...families.filter(({ length }) => length > 1), ...(others.length > 0 ? [others] : [])];
+}
+
+/** Returns null if there are no files, or if they do not form one history in this order. */
+async function tryToJoin(
+  [first, ...continuedBy]: readonly string[],
+  options: EventStreamOptions,
+): Promise<Log | null> {
+  if (first === undefined) return null;
+  try {
+    const part = await readPart(first, { ...options, continuedBy });
+    return part.isSorted ? { files: [first, ...continuedBy], part } : null;
+  } catch {
+    // The caller then reads each file alone, and reports that file's own errors.
+    return null;
+  }
+}
+
+/** Returns the files oldest first, or no files if nothing suggests that they continue each other. */
+async function guessOrder(
+  files: readonly string[],
+  options: EventStreamOptions,
+): Promise<readonly string[]> {
+  if (files.length < 2) return [];
+  const previews: Preview[] = [];
+  for (const file of sortOldestFirst(files)) previews.push(await previewFile(file, options));
+  const haveTimes = previews.every(({ startsAt }) => startsAt !== null);
+  if (haveTimes) previews.sort((a, b) => Number((a.startsAt ?? 0n) - (b.startsAt ?? 0n)));
+  const haveOneName = new Set(files.map(stripRotation)).size === 1;
+  const areRotated = haveOneName || (haveTimes && files.some(isRotated));
+  const [first, ...others] = previews;
+  if (first === undefined || !others.every((other) => haveSameFormat(first, other))) return [];
+  const isLog = areRotated || others.some((other) => isContinuation(other, first));
+  return isLog ? previews.map(({ file }) => file) : [];
+}
+
+function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
+  // The reader of Jepsen logs skips unknown lines, so it would silently swallow a malformed file.
+  return format === first.format || (isCut && first.format !== 'jepsen-log');
+}
+
+/** Whether the first events of a file show that other events came before them. */
+function isContinuation({ events, isCut }: Preview, earliest: Preview): boolean {
+  const processes = new Set<HistoryEvent['process']>();
+  for (const { process, type } of events) {
+    if (process === 'nemesis') continue;
+    if (type !== 'invoke' && !processes.has(process)) return true;
+    processes.add(process);
+  }
+  const startsAboveZero = (events[0]?.index ?? 0) > 0;
+  const sharesProcess = earliest.events.some(({ process }) => processes.has(process));
+  return isCut || (startsAboveZero && sharesProcess);
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { chooseConsistency, chooseModel } from './options.ts';
+
+test('an initial value that does not fit the model is refused, and the option is named', () => {
+  expect(chooseModel('-', { initialValue: 42 })).toMatchObject({ name: 'cas-register' });
+  expect(() => chooseModel('-', { model: 'counter', initialValue: 'x' })).toThrow(
+    '--initial-value: expected the initial value to be a whole number, got "x" (model counter)',
+  );
+});
+
+test('unknown initial values are refused by name where they cannot be checked', () => {
+  const any = { isInitialUnknown: true };
+  expect(() => chooseModel('-', { ...any, stream: true })).toThrow('Leave out --stream');
+  expect(() => chooseModel('-', { ...any, model: 'semaphore' })).toThrow(
+    "--initial-value: model 'semaphore' has no",
+  );
+  expect(() => chooseConsistency('-', any)).toThrow('--initial-value any is not for transactions');
+  expect(() => chooseConsistency('-', { initialValues: {} })).toThrow(
+    '--initial-values is not for',
+  );
+});

@@ -1,0 +1,93 @@
+import {
+  type Json,
+  type Model,
+  namedModels,
+  withInitialValue,
+  withInitialValues,
+} from '../../index.ts';
+import { type Consistency, DEFAULT_CONSISTENCY } from '../../transactions/consistency.ts';
+import type { EventStreamOptions, HistoryFileOptions } from '../event-stream.ts';
+
+const DEFAULT_MODEL = 'cas-register';
+/** Elle's name for transactions on registers. Transactions on lists use the name `list-append`. */
+export const RW_REGISTER = 'rw-register';
+/** The values that the `model` option accepts. */
+export const MODEL_NAMES: readonly string[] = [...namedModels.map(({ name }) => name), RW_REGISTER];
+
+/** The options of `checkHistoryFiles`. They mirror the flags of `splitbrain check`. */
+export interface CheckFilesOptions extends HistoryFileOptions {
+  /** The name of a built-in model. Default: `cas-register`, unless the history has transactions. */
+  readonly model?: string;
+  /** The consistency that transactions must have. Default: `strict-serializable`. */
+  readonly consistency?: Consistency | 'all';
+  /** The value of every object at the start. Default: the model's initial value. */
+  readonly initialValue?: Json;
+  /** Whether every object starts with an unknown value of its own. Default: false. */
+  readonly isInitialUnknown?: boolean;
+  /** The values of individual keys at the start. */
+  readonly initialValues?: Readonly<Record<string, Json>>;
+  /** Whether the files form one history. Default: detected from their times and processes. */
+  readonly merge?: boolean;
+  /** Whether to check each file while reading it, instead of loading it first. Default: false. */
+  readonly stream?: boolean;
+  /** The time limit for each history. Default: as for `check`. */
+  readonly timeLimitMs?: number;
+  /** The memory limit of the search. Default: as for `check`. */
+  readonly memoryLimitBytes?: number;
+}
+
+/** The public options, plus the hooks that the command uses. */
+export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOptions, 'beforeParse'> {
+  /** Looks up the model of a file if the `model` option is not set. */
+  readonly findModel?: (file: string) => string | undefined;
+  /** Looks up the consistency of a file if the `consistency` option is not set. */
+  readonly findConsistency?: (file: string) => Consistency | undefined;
+}
+
+/** The options contradict each other, or a folder contains no history. */
+export class ArgumentError extends RangeError {}
+
+/**
+ * Returns the model for a file, with the initial values from the options.
+ *
+ * @throws ArgumentError if the model cannot start with these values
+ */
+export function chooseModel(file: string, settings: CheckSettings): string | Model {
+  const { initialValue, isInitialUnknown, initialValues, stream } = settings;
+  let model: string | Model = settings.model ?? settings.findModel?.(file) ?? DEFAULT_MODEL;
+  if (isInitialUnknown === true && stream === true) {
+    throw new ArgumentError(
+      '--initial-value any needs the whole history. Leave out --stream, or state the values with --initial-values',
+    );
+  }
+  let flag = '--initial-value';
+  try {
+    if (initialValue !== undefined) model = withInitialValue(model, initialValue);
+    if (isInitialUnknown === true) model = withInitialValues(model, 'any');
+    flag = '--initial-values';
+    return initialValues === undefined ? model : withInitialValues(model, initialValues);
+  } catch (error) {
+    throw new ArgumentError(`${flag}: ${(error as Error).message}`);
+  }
+}
+
+/**
+ * Returns the consistency that the transactions in a file must have.
+ *
+ * @throws ArgumentError if the model has no transactions, or if initial values differ by key
+ */
+export function chooseConsistency(file: string, settings: CheckSettings): Consistency | 'all' {
+  const { model = RW_REGISTER, consistency, isInitialUnknown, initialValues } = settings;
+  if (isInitialUnknown === true || initialValues !== undefined) {
+    const flag = isInitialUnknown === true ? '--initial-value any' : '--initial-values';
+    throw new ArgumentError(
+      `${flag} is not for transactions. Pass one --initial-value for all keys, or begin the history with a transaction that writes each key`,
+    );
+  }
+  if (model !== RW_REGISTER && model !== 'list-append') {
+    throw new ArgumentError(
+      `--consistency is for transactions; leave it out, or leave out --model ${model}`,
+    );
+  }
+  return consistency ?? settings.findConsistency?.(file) ?? DEFAULT_CONSISTENCY;
+}

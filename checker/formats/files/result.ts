@@ -1,0 +1,101 @@
+import type { CheckResult, CheckVerdict, Paired, StreamResult } from '../../index.ts';
+import { FileFormatError } from '../file-format-error.ts';
+import type { Doubt } from '../reading/doubts.ts';
+import type { ReadingNotes } from '../reading/notes.ts';
+import type { FormatName } from '../records/format.ts';
+import type { Evidence } from './evidence.ts';
+import { ArgumentError } from './options.ts';
+
+/** Real clients need more than a microsecond per operation, on average. */
+const MIN_OPERATION_NS = 1_000;
+
+/** The result for one history. Test for `'result' in …` to see whether it could be checked. */
+export type FileResult = HistorySource & (CheckedHistory | Failure);
+
+/** The files that a history came from. */
+export interface HistorySource {
+  /** The file, or the first of several. */
+  readonly file: string;
+  /** All files of the history, if it has several. */
+  readonly files?: readonly string[];
+  /** A sentence on why the files were read as one history, or why this file was checked alone. */
+  readonly reading?: string;
+}
+
+/** A history that could not be checked. */
+export interface Failure {
+  /** `refused`: the input is invalid. `error`: the checker itself failed. */
+  readonly verdict: 'refused' | 'error';
+  /** The message of `error`. */
+  readonly problem: string;
+  /** The thrown error: a FileFormatError if a file is malformed. */
+  readonly error: unknown;
+}
+
+/** A history that was read and checked. */
+export interface CheckedHistory {
+  /** Equals `result.verdict`, except that a history that proves nothing is `inconclusive`. */
+  readonly verdict: CheckVerdict;
+  readonly result: CheckResult | StreamResult;
+  /** Null after a streaming check, which does not keep the history. */
+  readonly history: Paired | null;
+  readonly format: FormatName;
+  /** Whether an incomplete last line was ignored. */
+  readonly truncated: boolean;
+  /** Whether values were `[key value]` tuples of `jepsen.independent`. */
+  readonly independent: boolean;
+  /** The number of log records that were skipped because they are not events. */
+  readonly skipped: number;
+  /** The unit of the times, if the user should verify it: `milliseconds since 1970`. */
+  readonly timeUnit: string | null;
+  /** What the reader guessed or ignored. Show this with the verdict. */
+  readonly notes: ReadingNotes;
+  readonly evidence: Evidence;
+  /** The time spent reading. `result.durationMs` is the time spent checking. */
+  readonly readMs: number;
+  /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
+  readonly calledAt?: string;
+  /** The line of the violating operation's call. Set unless the file has one event per line. */
+  readonly calledInLine?: number;
+  readonly details: ViolationDetails;
+}
+
+/** Facts that help to explain a violation. */
+export interface ViolationDetails {
+  /** If events have no times, the explanation refers to them by number. */
+  readonly hasTimes: boolean;
+  /** Whether clients appended strings to the violating key and also read a string from it. */
+  readonly readsAppendedStrings: boolean;
+  /** For transactions: the explanation of the anomaly, with one line for each dependency. */
+  readonly anomalyLines: readonly string[];
+}
+
+/** The outcome of reading a history in one way, before other possible readings are tried. */
+export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
+  readonly doubts: readonly Doubt[];
+  /** Checks the history again with other `fields`. Null if the input cannot be read twice. */
+  readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
+}
+
+/** Turns a thrown error into a result, so that the remaining files can still be checked. */
+export function toFailure(file: string, error: unknown): HistorySource & Failure {
+  const isRefused = error instanceof FileFormatError || error instanceof ArgumentError;
+  const problem = error instanceof Error ? error.message : String(error);
+  return { file, verdict: isRefused ? 'refused' : 'error', problem, error };
+}
+
+/**
+ * Returns the time unit if the user should verify it. That is the case if the unit was guessed, or
+ * if a violation has times that seem too small to be nanoseconds.
+ *
+ * @param detected the unit, if it was guessed from the size of the numbers
+ * @param lastNs the time of the last call; null unless times count from the start of the test
+ */
+export function describeTimeUnit(
+  detected: string | null,
+  lastNs: number | null,
+  { verdict, operations }: CheckResult | StreamResult,
+): string | null {
+  if (detected !== null || verdict !== 'violation' || lastNs === null) return detected;
+  return lastNs < MIN_OPERATION_NS * operations ? 'nanoseconds since the start of the test' : null;
+}

@@ -1,0 +1,236 @@
+import { isTransaction } from '../../history/steps.ts';
+import {
+  Checker,
+  check,
+  type HistoryEvent,
+  type Model,
+  type StreamResult,
+  type StreamViolation,
+} from '../../index.ts';
+import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
+import { EventStream, refuseMissing } from '../event-stream.ts';
+import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
+import { readPart } from '../file-part.ts';
+import { EvidenceCounter, isAnswer } from './evidence.ts';
+import { ArgumentError, type CheckSettings, chooseModel, RW_REGISTER } from './options.ts';
+import { describeTimeUnit, type FirstCheck } from './result.ts';
+
+/** If a key has more events than this, they are not read again to build a counterexample. */
+const MAX_REREAD_EVENTS = 400_000;
+/** How often to test whether a history is still being recorded. */
+const LIVE_TEST_INTERVAL_MS = 1_000;
+/** Live events advance at most this many times faster than real time, allowing for late delivery. */
+const MAX_LIVE_SPEED = 2;
+const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
+
+/**
+ * Checks a file or standard input while reading it, without keeping it in memory. Stops checking at
+ * the first violation.
+ *
+ * @throws FileFormatError if the file is malformed before the first violation, or if later lines
+ *   have earlier times and so could explain the violation
+ */
+export async function streamFile(file: string, settings: CheckSettings): Promise<FirstCheck> {
+  const model = chooseModel(file, settings);
+  if (settings.consistency !== undefined || model === RW_REGISTER)
+    throw new ArgumentError(NO_TRANSACTIONS);
+  const checked = await streamOnce(file, model, settings);
+  const recheck = async (fields: string) => {
+    const changed = { ...settings, format: checked.format, fields };
+    try {
+      return (await streamOnce(file, model, changed)).result.verdict;
+    } catch (error) {
+      if (!hasKind(error, 'unsorted')) throw error;
+      // The new fields may name a time that reorders the events. Sorting needs the whole file.
+      const { history, placeOf } = await readPart(file, changed);
+      return locateErrors(placeOf, () => check(history, model, settings).verdict);
+    }
+  };
+  return { ...checked, recheck: isRegularFile(file) ? recheck : null };
+}
+
+async function streamOnce(
+  file: string,
+  model: string | Model,
+  settings: CheckSettings,
+): Promise<Omit<FirstCheck, 'recheck'>> {
+  const startMs = performance.now();
+  const stream = new EventStream(file, settings);
+  const locate = (event: number) => ({ file, line: stream.lineOf(event) });
+  const checker = new Checker(model, settings);
+  const isLive = file === STANDARD_INPUT;
+  // Ctrl-C ends a live history, and the events read so far get a verdict.
+  const endInput = () => void process.stdin.push(null);
+  if (isLive) process.once('SIGINT', endInput);
+  const batches = stream.batches();
+  const counter = new EvidenceCounter(typeof model === 'string' ? model : model.name, settings);
+  let lastNs: number | null = null;
+  try {
+    for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
+      const events = next.value;
+      if (counter.evidence.answers === 0 && events.some(({ f }) => isTransaction(f)))
+        throw new ArgumentError(NO_TRANSACTIONS);
+      for (const { f, key = null, type, value } of events.filter(isAnswered)) {
+        counter.add(f, key, type === 'ok', value, value);
+      }
+      const position = await locateErrors(locate, () =>
+        events.findIndex((event) => checker.push(event) === 'violation'),
+      ).catch((error: unknown) => {
+        throw goesBackInTime(events, lastNs ?? 0) ? createUnsortedError(file, error) : error;
+      });
+      lastNs = events.at(-1)?.time ?? lastNs;
+      const violating = events[position];
+      if (violating === undefined) continue;
+      const later = { next: events.slice(position), rest: batches, end: isLive ? endInput : null };
+      if (await hasEarlierEvent(violating, later)) throw createUnsortedError(file);
+      break;
+    }
+  } finally {
+    await batches.return(undefined);
+    process.off('SIGINT', endInput);
+  }
+  const { facts, times } = stream;
+  if (facts.hasFloats) {
+    const problem = 'has whole numbers like 5 in one column and like 5.0 in another';
+    const fix = 'to read them as the same numbers, leave out --stream';
+    throw new FileFormatError(file, null, `${problem}; ${fix}`);
+  }
+  const streamed = await locateErrors(locate, () => checker.verdict());
+  refuseMissing([facts]);
+  const result = await addCounterexample(file, streamed, model, settings);
+  return {
+    result,
+    history: null,
+    format: facts.format,
+    truncated: facts.truncated,
+    independent: facts.independent,
+    skipped: facts.skipped,
+    notes: facts.notes,
+    doubts: facts.doubts,
+    readMs: performance.now() - startMs - streamed.durationMs,
+    timeUnit: describeTimeUnit(times.detected, times.origin === null ? lastNs : null, result),
+    evidence: counter.evidence,
+    details: {
+      hasTimes: lastNs !== null,
+      readsAppendedStrings: counter.readsAppendedStrings(result.violation),
+      anomalyLines: [],
+    },
+  };
+}
+
+function isAnswered({ process, type, error }: HistoryEvent): boolean {
+  return process !== 'nemesis' && (type === 'ok' || (type === 'fail' && isAnswer(error)));
+}
+
+/** @param previousNs the time of the event before this batch */
+function goesBackInTime(events: readonly HistoryEvent[], previousNs: number): boolean {
+  return events.some(({ time = 0 }, at) => time < (events[at - 1]?.time ?? previousNs));
+}
+
+function createUnsortedError(file: string, cause?: unknown): FileFormatError {
+  const problem = 'its events are not in the order in which they happened, as in joined files';
+  const fix = 'leave out --stream, which cannot sort them';
+  return new FileFormatError(file, null, `${problem}; ${fix}`, {
+    cause,
+    facts: { kind: 'unsorted' },
+  });
+}
+
+/** The input that follows a violation. */
+interface RemainingInput {
+  /** The rest of the current batch. */
+  readonly next: readonly HistoryEvent[];
+  readonly rest: AsyncIterable<readonly HistoryEvent[]>;
+  /** Closes a live input. Null for a file, which ends by itself. */
+  readonly end: (() => void) | null;
+}
+
+/**
+ * Whether the remaining input has an event from before the violation, as concatenated files do. Such
+ * an event could explain the violation. A live history may never end, so reading stops once events
+ * arrive in real time.
+ *
+ * @param violating the event that made the violation certain
+ */
+export async function hasEarlierEvent(
+  violating: HistoryEvent,
+  input: RemainingInput,
+): Promise<boolean> {
+  const violationAt = getTime(violating);
+  let [latest, latestAtLastTest] = [violationAt, violationAt];
+  const isEarlier = (event: HistoryEvent) => {
+    latest = getTime(event);
+    return latest < violationAt;
+  };
+  const endIfLive = () => {
+    if (latest - latestAtLastTest < MAX_LIVE_SPEED * LIVE_TEST_INTERVAL_MS * 1e6) input.end?.();
+    latestAtLastTest = latest;
+  };
+  const timer = setInterval(endIfLive, LIVE_TEST_INTERVAL_MS);
+  try {
+    if (input.next.some(isEarlier)) return true;
+    for await (const events of input.rest) if (events.some(isEarlier)) return true;
+  } catch (error) {
+    // Malformed lines after a violation do not matter. A wrong checksum casts doubt on all lines.
+    if (hasKind(error, 'corrupted')) throw error;
+  } finally {
+    clearInterval(timer);
+  }
+  return false;
+}
+
+/** In a history without times, the index serves as the time. */
+function getTime({ time, index }: HistoryEvent): number {
+  return time ?? index;
+}
+
+/** If the checker kept too few operations for a counterexample, this reads them from the file again. */
+async function addCounterexample(
+  file: string,
+  result: StreamResult,
+  model: string | Model,
+  settings: CheckSettings,
+): Promise<StreamResult> {
+  const { violation } = result;
+  if (violation === null || violation.counterexample !== null || file === STANDARD_INPUT) {
+    return result;
+  }
+  const events = await readEventsUpTo(violation, new EventStream(file, settings));
+  if (events === null) return result;
+  const { verdict, counterexample } = check(events, model, settings);
+  if (verdict === 'valid') {
+    const { violatingOperation } = violation;
+    throw new Error(
+      `internal error: the stream refuted operation ${violatingOperation}, check did not`,
+    );
+  }
+  if (counterexample === null) return result;
+  const { explanation, refutedBy } = counterexample;
+  return { ...result, violation: { ...violation, explanation, refutedBy, counterexample } };
+}
+
+/**
+ * Reads the events of the violating key until every operation that overlaps the violating one has
+ * returned, because the checker may have used their answers. Returns null if there are too many.
+ */
+async function readEventsUpTo(
+  { key, violatingOperation }: StreamViolation,
+  stream: EventStream,
+): Promise<HistoryEvent[] | null> {
+  const taken: HistoryEvent[] = [];
+  const openCalls = new Map<HistoryEvent['process'], HistoryEvent>();
+  let violationAt = Number.POSITIVE_INFINITY;
+  const isLater = (event: HistoryEvent) => getTime(event) > violationAt;
+  for await (const events of stream.batches()) {
+    for (const event of events) {
+      if (event.process === 'nemesis' || (event.key ?? null) !== key) continue;
+      if (isLater(event) && [...openCalls.values()].every(isLater)) return taken;
+      taken.push(event);
+      if (taken.length > MAX_REREAD_EVENTS) return null;
+      if (openCalls.get(event.process)?.index === violatingOperation) violationAt = getTime(event);
+      if (event.type === 'invoke') openCalls.set(event.process, event);
+      else openCalls.delete(event.process);
+    }
+  }
+  return taken;
+}
