@@ -18,3 +18,11 @@ export type Command =
   | { readonly op: 'delete'; readonly key: string }
   /** Appends `value` to the list at `key`. A key without a value counts as an empty list. */
   | { readonly op: 'append'; readonly key: string; readonly value: Value };
+
+/** The result of a command. A command that failed has changed nothing. */
+export type KvResult =
+  | { readonly ok: true; readonly value: Value }
+  | {
+      readonly ok: false;
+      readonly error: 'mismatch' | 'unknown_session' | 'stale_sequence' | 'bad_request';
+    };

@@ -1,5 +1,4 @@
-import type { Value } from './command.ts';
-import type { KvResult } from './result.ts';
+import type { KvResult, Value } from './command.ts';
 
 /**
  * The rules of the replicated state machine, most of them about client sessions (§8; thesis 6.3).

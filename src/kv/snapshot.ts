@@ -1,5 +1,5 @@
 import type { Value } from './command.ts';
-import type { Session } from './sessions/sessions.ts';
+import type { Session } from './sessions.ts';
 
 /**
  * A snapshot of the store consists of lines of JSON: a header, then every key with its value, then

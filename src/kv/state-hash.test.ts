@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Value } from './command.ts';
-import { hashOf, SetHash } from './state-hash.ts';
+import { hashText, SetHash } from './state-hash.ts';
 import { KvStore, type SessionCommand } from './store.ts';
 
 const SEED = 20_260_103;
@@ -100,10 +100,10 @@ describe(`the state hash (seed ${SEED})`, () => {
 
   it('is zero again after everything was removed, and has 16 digits', () => {
     const hash = new SetHash();
-    for (const text of ['', 'a', 'ü', '\ud83d\ude00']) hash.add(hashOf(text));
-    for (const text of ['a', '\ud83d\ude00', '', 'ü']) hash.remove(hashOf(text));
+    for (const text of ['', 'a', 'ü', '\ud83d\ude00']) hash.add(hashText(text));
+    for (const text of ['a', '\ud83d\ude00', '', 'ü']) hash.remove(hashText(text));
     expect(hash.toString()).toBe('0000000000000000');
-    hash.add(hashOf('a'));
+    hash.add(hashText('a'));
     expect(hash.toString()).toMatch(/^[0-9a-f]{16}$/);
   });
 });

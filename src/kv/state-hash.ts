@@ -1,3 +1,61 @@
+import type { Value } from './command.ts';
+import { OverlayMap } from './overlay-map.ts';
+
+/** A map that keeps a hash of its entries up to date and can be captured like an `OverlayMap`. */
+export class HashedMap<K, V> {
+  readonly #map = new OverlayMap<K, Hashed<V>>();
+  readonly #sum: SetHash;
+  readonly #hashEntry: (key: K, value: V) => TextHash;
+
+  /** @param sum adds up the hashes of all entries; several maps may share it */
+  constructor(sum: SetHash, hashEntry: (key: K, value: V) => TextHash) {
+    this.#sum = sum;
+    this.#hashEntry = hashEntry;
+  }
+
+  get(key: K): V | undefined {
+    return this.#map.get(key)?.value;
+  }
+
+  set(key: K, value: V): void {
+    const before = this.#map.get(key);
+    if (before !== undefined) this.#sum.remove(before);
+    const { high, low } = this.#hashEntry(key, value);
+    const after = { value, high, low };
+    this.#sum.add(after);
+    this.#map.set(key, after);
+  }
+
+  delete(key: K): void {
+    const before = this.#map.get(key);
+    if (before === undefined) return;
+    this.#sum.remove(before);
+    this.#map.delete(key);
+  }
+
+  /**
+   * All current entries. They do not change until `release()`.
+   *
+   * @throws Error if another capture is in progress
+   */
+  capture(): IterableIterator<[K, V]> {
+    const captured = this.#map.capture();
+    return (function* () {
+      for (const [key, { value }] of captured) yield [key, value] as [K, V];
+    })();
+  }
+
+  /** Ends the capture. Its iterator must not be used after that. */
+  release(): void {
+    this.#map.release();
+  }
+}
+
+/** A value with its hash, which is needed again when the value is removed. */
+interface Hashed<V> extends TextHash {
+  readonly value: V;
+}
+
 /** A hash of 64 bits, in two halves. */
 export interface TextHash {
   readonly high: number;
@@ -10,7 +68,7 @@ export interface TextHash {
  *
  * @param tail the second part of the text; passing it separately avoids a copy
  */
-export function hashOf(head: string, tail = ''): TextHash {
+export function hashText(head: string, tail = ''): TextHash {
   let high = 0x811c9dc5;
   let low = 0x2545f491;
   for (let i = 0; i < head.length; i++) {
@@ -72,4 +130,20 @@ function mix(lane: number): number {
   let hash = Math.imul(lane ^ (lane >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);
+}
+
+/** Converts a value to JSON with sorted keys, so that equal values give equal texts. */
+export function canonical(value: Value): string {
+  if (isScalar(value)) return JSON.stringify(value);
+  if (Array.isArray(value) && value.every(isScalar)) return JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
+  const object = value as { readonly [key: string]: Value };
+  const fields = Object.keys(object)
+    .sort()
+    .map((key) => `${JSON.stringify(key)}:${canonical(object[key] as Value)}`);
+  return `{${fields.join(',')}}`;
+}
+
+function isScalar(value: Value): boolean {
+  return value === null || typeof value !== 'object';
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command, Value } from './command.ts';
-import type { KvResult } from './result.ts';
+import type { Command, KvResult, Value } from './command.ts';
 import { KvStore } from './store.ts';
 
 /** A store after these commands, and the result of the last one. */

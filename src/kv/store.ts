@@ -1,11 +1,8 @@
-import { canonical } from './canonical.ts';
-import type { Command, Value } from './command.ts';
-import { HashedMap } from './hashed-map.ts';
-import type { KvResult } from './result.ts';
+import type { Command, KvResult, Value } from './command.ts';
 import { KV_RULES, type KvRules } from './rules.ts';
-import { type Session, Sessions } from './sessions/sessions.ts';
+import { type Session, Sessions } from './sessions.ts';
 import { Capture, parseSnapshotLine, SnapshotError, type SnapshotLine } from './snapshot.ts';
-import { hashOf, SetHash, type TextHash } from './state-hash.ts';
+import { canonical, HashedMap, hashText, SetHash, type TextHash } from './state-hash.ts';
 
 /** A command in the log, with its session if it has one. */
 export interface SessionCommand {
@@ -52,7 +49,7 @@ export class KvStore {
    * hashes.
    */
   get stateHash(): string {
-    return this.#hash.toString(hashOf(`t ${this.#sessions.timeMs}`));
+    return this.#hash.toString(hashText(`t ${this.#sessions.timeMs}`));
   }
 
   /** The value of `key`; null if it has none. */
@@ -171,7 +168,7 @@ export class KvStore {
 /** Contains the length of the key, so that different pairs never have the same text. */
 function hashOfValue(key: string, value: Value): TextHash {
   const head = `k ${key.length} ${key} `;
-  return typeof value === 'string' ? hashOf(`${head}"`, value) : hashOf(head, canonical(value));
+  return typeof value === 'string' ? hashText(`${head}"`, value) : hashText(head, canonical(value));
 }
 
 function* linesOf(

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../command.ts';
-import type { KvResult } from '../result.ts';
-import { KvStore } from '../store.ts';
+import type { Command, KvResult } from './command.ts';
+import { KvStore } from './store.ts';
 
 /** A store that gives each command the next log index. */
 class Replica {

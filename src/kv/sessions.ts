@@ -1,9 +1,6 @@
-import { canonical } from '../canonical.ts';
-import { HashedMap } from '../hashed-map.ts';
-import type { KvResult } from '../result.ts';
-import type { KvRules } from '../rules.ts';
-import { hashOf, type SetHash } from '../state-hash.ts';
-import { isNewMinute, SessionExpiries } from './session-ends.ts';
+import type { KvResult } from './command.ts';
+import type { KvRules } from './rules.ts';
+import { canonical, HashedMap, hashText, type SetHash } from './state-hash.ts';
 
 /** The state of one session. Immutable, because a capture may still hold it. */
 export interface Session {
@@ -35,7 +32,7 @@ export class Sessions {
 
   constructor(hash: SetHash, rules: KvRules) {
     this.#rules = rules;
-    this.#sessions = new HashedMap(hash, (id, session) => hashOf(textOf(id, session)));
+    this.#sessions = new HashedMap(hash, (id, session) => hashText(serializeSession(id, session)));
   }
 
   /** The replicated time, in ms since 1970. */
@@ -68,7 +65,7 @@ export class Sessions {
 
   /** Restores a session from a snapshot. */
   restore(id: number, session: Session): void {
-    this.#expiries.move(id, expiryOf(this.#sessions.get(id)), expiryOf(session));
+    this.#expiries.move(id, computeExpiryMs(this.#sessions.get(id)), computeExpiryMs(session));
     this.#sessions.set(id, session);
   }
 
@@ -108,22 +105,22 @@ export class Sessions {
   }
 
   #hasExpired(session: Session): boolean {
-    return this.#rules.hasExpired(expiryOf(session), this.#timeMs);
+    return this.#rules.hasExpired(computeExpiryMs(session), this.#timeMs);
   }
 
   #expire(id: number, session: Session): void {
-    this.#expiries.move(id, expiryOf(session), null);
+    this.#expiries.move(id, computeExpiryMs(session), null);
     this.#sessions.delete(id);
   }
 }
 
 /** When the session expires if it is not used again; null if it never does or does not exist. */
-function expiryOf(session: Session | undefined): number | null {
+function computeExpiryMs(session: Session | undefined): number | null {
   if (session === undefined || session.timeoutMs === null) return null;
   return session.usedAt + session.timeoutMs;
 }
 
-function textOf(id: number, { lastSeq, lastResult, usedAt, timeoutMs }: Session): string {
+function serializeSession(id: number, { lastSeq, lastResult, usedAt, timeoutMs }: Session): string {
   const answer = lastResult === null ? '' : answerText(lastResult);
   return `s ${id} ${lastSeq} ${usedAt} ${timeoutMs} ${answer}`;
 }
@@ -131,4 +128,48 @@ function textOf(id: number, { lastSeq, lastResult, usedAt, timeoutMs }: Session)
 /** Written by hand, because every server does this for every command. */
 function answerText(result: KvResult): string {
   return result.ok ? `= ${canonical(result.value)}` : `! ${result.error}`;
+}
+
+const MINUTE_MS = 60_000;
+
+/**
+ * Groups sessions by the minute of replicated time in which they expire, so that expired sessions
+ * are found without a search through all of them. Using a session moves it to another minute at
+ * most once per minute. Snapshots do not contain this, because it follows from the sessions.
+ */
+export class SessionExpiries {
+  readonly #idsByMinute = new Map<number, Set<number>>();
+
+  /** Changes when a session expires. Null: never, or the session does not exist. */
+  move(id: number, fromMs: number | null, toMs: number | null): void {
+    const from = fromMs === null ? null : toMinute(fromMs);
+    const to = toMs === null ? null : toMinute(toMs);
+    if (from === to) return;
+    if (from !== null) this.#remove(id, from);
+    if (to === null) return;
+    const ids = this.#idsByMinute.get(to);
+    if (ids === undefined) this.#idsByMinute.set(to, new Set([id]));
+    else ids.add(id);
+  }
+
+  /** The sessions that expire in the minute of `timeMs` or earlier. */
+  upTo(timeMs: number): number[] {
+    const last = toMinute(timeMs);
+    return [...this.#idsByMinute].flatMap(([minute, ids]) => (minute <= last ? [...ids] : []));
+  }
+
+  #remove(id: number, minute: number): void {
+    const ids = this.#idsByMinute.get(minute);
+    ids?.delete(id);
+    if (ids?.size === 0) this.#idsByMinute.delete(minute);
+  }
+}
+
+/** Whether a new minute starts after `beforeMs` and not after `afterMs`. */
+export function isNewMinute(beforeMs: number, afterMs: number): boolean {
+  return toMinute(afterMs) > toMinute(beforeMs);
+}
+
+function toMinute(timeMs: number): number {
+  return Math.floor(timeMs / MINUTE_MS);
 }
