@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { FolderDisk } from '../../src/node/host/disk/folder-disk.ts';
+import { FolderDisk } from '../../src/node/host/folder-disk.ts';
 import { NODE_RULES } from '../../src/node/rules.ts';
 import { WAL_START, Wal } from '../../src/node/wal/wal.ts';
 import { Loopback } from './loopback.ts';

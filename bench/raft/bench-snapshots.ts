@@ -1,10 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Applier } from '../../src/node/apply/applier.ts';
-import { FolderDisk } from '../../src/node/host/disk/folder-disk.ts';
+import { Applier } from '../../src/node/applier.ts';
+import { FolderDisk } from '../../src/node/host/folder-disk.ts';
 import { NODE_RULES } from '../../src/node/rules.ts';
-import { SnapshotParser } from '../../src/node/snapshots/snapshot-parser.ts';
 import { SnapshotTaker, type TakerDependencies } from '../../src/node/snapshots/snapshot-taker.ts';
-import { PART_LENGTH } from '../../src/node/snapshots/snapshot-text.ts';
+import { PART_LENGTH, SnapshotParser } from '../../src/node/snapshots/snapshot-text.ts';
 import { WAL_START, Wal } from '../../src/node/wal/wal.ts';
 
 const KEYS = 100_000;

@@ -1,7 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../base/plural.ts';
-import { readSnapshots, type SnapshotFile } from '../node/host/inspect/snapshot-files.ts';
-import { readWal, type WalFile } from '../node/host/inspect/wal-files.ts';
+import { readSnapshots, readWal, type SnapshotFile, type WalFile } from '../node/host/inspect.ts';
 import type { WalRecord } from '../node/wal/record-types.ts';
 import { print, printJson, printWhileRead, tell } from './terminal/print.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';

@@ -1,10 +1,7 @@
 import type { Cause, Effect, Entry, NodeId, RaftMessage } from '../raft/index.ts';
-import { ApplyQueue, SLICE_ENTRIES } from './apply/apply-queue.ts';
+import { ApplyQueue, SLICE_ENTRIES } from './applier.ts';
 import type { Host } from './host.ts';
-import type { LinkTraffic } from './peers/link-traffic.ts';
-import { Outbox } from './peers/outbox.ts';
-import { SentVotes } from './peers/sent-votes.ts';
-import { addCrc } from './peers/snapshot-part-crc.ts';
+import { addCrc, type LinkTraffic, Outbox, SentVotes } from './peer-messages.ts';
 import type { ServerConfig } from './protocol.ts';
 import type { NodeRules } from './rules.ts';
 import type { ServerParts } from './server-parts.ts';

@@ -1,5 +1,5 @@
 import { Raft } from '../raft/index.ts';
-import { Applier } from './apply/applier.ts';
+import { Applier } from './applier.ts';
 import { Clients } from './clients/clients.ts';
 import type { Host } from './host.ts';
 import type { ConfigurationStatus, ServerConfig, Status } from './protocol.ts';
@@ -89,14 +89,18 @@ function makeCorrections({ position, state, entries }: RecoveredNode, raft: Raft
   // entries after the snapshot, although the log has the right length.
   const isFromOtherLeader = entryAtSnapshot !== undefined && entryAtSnapshot.term !== snapshot.term;
   if (isFromOtherLeader || lastIndex !== raft.lastIndex) {
-    const place = { index: snapshot.index, term: snapshot.term };
-    corrections.push({ type: 'snapshot', ...place, keepsSuffix: false });
+    corrections.push({
+      type: 'snapshot',
+      index: snapshot.index,
+      term: snapshot.term,
+      keepsSuffix: false,
+    });
   }
   return corrections;
 }
 
 /** The status of a server. */
-export function statusOf(
+export function collectStatus(
   { raft, applier, incarnation }: ServerParts,
   host: Host,
   links: Status['links'],
@@ -123,8 +127,8 @@ export function statusOf(
   };
 }
 
-function getConfigurationStatus({ configuration: place, commitIndex }: Raft): ConfigurationStatus {
-  const { index } = place;
-  const { voters, outgoing, learners } = place.configuration;
+function getConfigurationStatus({ configuration: logged, commitIndex }: Raft): ConfigurationStatus {
+  const { index } = logged;
+  const { voters, outgoing, learners } = logged.configuration;
   return { voters, outgoing, learners, index, isCommitted: index <= commitIndex };
 }

@@ -7,11 +7,9 @@ import {
   type RaftMessage,
 } from '../raft/index.ts';
 import { executeOrder } from './admin/admin.ts';
-import { Alarm } from './alarm.ts';
 import { EffectRunner } from './effect-runner.ts';
-import type { Host } from './host.ts';
-import { LinkTraffic } from './peers/link-traffic.ts';
-import { isIntact } from './peers/snapshot-part-crc.ts';
+import type { Host, Timer } from './host.ts';
+import { isIntact, LinkTraffic } from './peer-messages.ts';
 import type {
   AdminOrder,
   AdminReply,
@@ -21,7 +19,7 @@ import type {
   Status,
 } from './protocol.ts';
 import { type RecoveredNode, recover } from './recovery/recovery.ts';
-import { assembleServer, type ServerParts, statusOf } from './server-parts.ts';
+import { assembleServer, collectStatus, type ServerParts } from './server-parts.ts';
 import { type AllRules, type ServerRules, withDefaults } from './server-rules.ts';
 import { CorruptionError } from './wal/corruption.ts';
 
@@ -142,7 +140,7 @@ export class Server {
     if (this.#parts === null) return null;
     const links = hasTraffic ? this.#traffic.copy() : {};
     const clients = hasTraffic ? { ...this.#clientRequests } : {};
-    return statusOf(this.#parts, this.#host, links, clients);
+    return collectStatus(this.#parts, this.#host, links, clients);
   }
 
   /** The time for the Raft core. */
@@ -219,5 +217,40 @@ export class Server {
       this.#parts?.effects.trace({ ev, message });
       this.#host.fatal(message);
     }
+  }
+}
+
+/** Wakes the server up at the time that the Raft core asks for. */
+class Alarm {
+  readonly #host: Host;
+  readonly #nowMs: () => number;
+  readonly #onWakeUp: () => void;
+  #timer: Timer | null = null;
+  #dueMs = Number.POSITIVE_INFINITY;
+
+  /**
+   * @param nowMs the clock that the deadlines refer to
+   * @param onWakeUp may be called earlier than requested, and must then set the alarm again
+   */
+  constructor(host: Host, nowMs: () => number, onWakeUp: () => void) {
+    this.#host = host;
+    this.#nowMs = nowMs;
+    this.#onWakeUp = onWakeUp;
+  }
+
+  set(dueMs: number): void {
+    // Keep the timer for a later deadline: it fires early and is then set again.
+    if (dueMs >= this.#dueMs) return;
+    this.#timer?.cancel();
+    this.#dueMs = dueMs;
+    const delayMs = Math.max(0, dueMs - this.#nowMs());
+    this.#timer = this.#host.setTimer(delayMs, () => {
+      this.#dueMs = Number.POSITIVE_INFINITY;
+      this.#onWakeUp();
+    });
+  }
+
+  cancel(): void {
+    this.#timer?.cancel();
   }
 }

@@ -1,6 +1,6 @@
 import type { KvResult, SessionCommand } from '../../kv/index.ts';
 import type { Entry, NodeId, Raft } from '../../raft/index.ts';
-import type { Applier } from '../apply/applier.ts';
+import type { Applier } from '../applier.ts';
 import {
   CLIENT_ERRORS,
   type ClientErrorCode,
@@ -9,7 +9,6 @@ import {
   type ServerConfig,
 } from '../protocol.ts';
 import type { NodeRules } from '../rules.ts';
-import { PendingCommands } from './pending-commands.ts';
 import { checkRequest, MAX_REQUEST_BYTES } from './request-check.ts';
 
 /** Maximum number of commands and reads in progress. Further ones are refused as `busy`. */
@@ -115,7 +114,7 @@ export class Clients {
 
   /**
    * Must be called when time has passed. Without a leader, refuses reads that wait for entries that
-   * are not committed: those may never arrive, and a removed node is not told about its removal.
+   * are not committed: those may never arrive, and a removed node may not learn of its removal.
    * Reads whose entries are committed only wait for them to be applied.
    */
   onTick(): void {
@@ -191,4 +190,40 @@ export class Clients {
 /** A character takes at most three bytes, so most texts need not be counted. */
 function isTooLarge(text: string): boolean {
   return 3 * text.length > MAX_REQUEST_BYTES && Buffer.byteLength(text) > MAX_REQUEST_BYTES;
+}
+
+/** Client commands that were proposed by this server and wait for their entry to be applied. */
+export class PendingCommands<Reply> {
+  readonly #byIndex = new Map<number, { readonly term: number; readonly reply: Reply }>();
+  readonly #rules: NodeRules;
+
+  constructor(rules: NodeRules) {
+    this.#rules = rules;
+  }
+
+  get size(): number {
+    return this.#byIndex.size;
+  }
+
+  add(index: number, term: number, reply: Reply): void {
+    this.#byIndex.set(index, { term, reply });
+  }
+
+  /**
+   * Removes and returns the command that waits at the index of this entry. It is superseded if
+   * another leader's entry replaced it.
+   */
+  complete(entry: Entry): { readonly reply: Reply; readonly isSuperseded: boolean } | null {
+    const pending = this.#byIndex.get(entry.index);
+    if (pending === undefined) return null;
+    this.#byIndex.delete(entry.index);
+    const isSuperseded = !this.#rules.completesCommand(pending.term, entry);
+    return { reply: pending.reply, isSuperseded };
+  }
+
+  removeAll(): Reply[] {
+    const replies = [...this.#byIndex.values()].map((pending) => pending.reply);
+    this.#byIndex.clear();
+    return replies;
+  }
 }

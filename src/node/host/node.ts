@@ -8,8 +8,8 @@ import type {
   ServerConfig,
   Status,
 } from '../protocol.ts';
-import { FolderDisk } from './disk/folder-disk.ts';
 import { Turn } from './event-loop-turn.ts';
+import { FolderDisk } from './folder-disk.ts';
 import { HttpPort } from './http/http-port.ts';
 import { ClientPort } from './network/client-port.ts';
 import { Peers } from './network/peers.ts';
@@ -104,7 +104,7 @@ export async function runNode(
     onRequest,
     onBatchEnd: turn.flushLater,
     beforeSend: flushTrace,
-    status: () => ({ ...statusOf(server), disk: { syncs: disk.syncs } }),
+    status: () => ({ ...requireStatus(server), disk: { syncs: disk.syncs } }),
     order: (order) => server.order(order),
   });
   const stop = async (): Promise<void> => {
@@ -119,14 +119,14 @@ export async function runNode(
   };
   try {
     await startServer(server);
-    const { incarnation } = statusOf(server);
+    const { incarnation } = requireStatus(server);
     const at = (port: number): { host: string; port: number } => ({ host: settings.host, port });
     const ports = {
       peer: await peers.open(at(settings.ports.peer), incarnation),
       client: await clients.open(at(settings.ports.client), incarnation),
       http: await http.open(at(settings.ports.http)),
     };
-    return { ports, status: () => statusOf(server), stop };
+    return { ports, status: () => requireStatus(server), stop };
   } catch (error) {
     await stop();
     throw error;
@@ -139,7 +139,7 @@ function startServer(server: NodeServer): Promise<void> {
   });
 }
 
-function statusOf(server: NodeServer): Status {
+function requireStatus(server: NodeServer): Status {
   const status = server.status();
   if (status === null) throw new Error('the server has no status before it has started');
   return status;

@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import type { NodeId, RaftMessage } from '../../raft/messages.ts';
 import type { Disk, Host, Timer } from '../host.ts';
 import type { TraceRecord } from '../trace.ts';
-import { Clocks } from './clock.ts';
 import type { Uptime } from './uptime.ts';
 
 /** The parts that a `RealHost` is made of. */
@@ -16,12 +15,12 @@ export interface HostParts {
   readonly fatal: (reason: string) => void;
 }
 
-/** The Host of a real process: libc's clocks, the kernel's random numbers, sockets and files. */
+/** The Host of a real process: libc's clocks, the kernel's random numbers, sockets and files. Both clocks go through libc, so that a run can skew them in a container. */
 export class RealHost implements Host {
   readonly id: NodeId;
   readonly disk: Disk;
   readonly #parts: HostParts;
-  readonly #clocks = new Clocks();
+  #latestMs = 0;
 
   constructor(parts: HostParts) {
     this.id = parts.id;
@@ -29,17 +28,25 @@ export class RealHost implements Host {
     this.#parts = parts;
   }
 
+  /** Never goes backwards, whatever the machine's clock does. */
   monotonicMs(): number {
     this.#parts.uptime?.update();
-    return this.#clocks.monotonicMs();
+    this.#latestMs = Math.max(this.#latestMs, performance.now());
+    return this.#latestMs;
   }
 
   wallMs(): number {
-    return this.#clocks.wallMs();
+    return Date.now();
   }
 
   setTimer(delayMs: number, callback: () => void): Timer {
-    return this.#clocks.setTimer(delayMs, callback);
+    // The shortest timer takes a millisecond.
+    if (delayMs <= 0) {
+      const immediate = setImmediate(callback);
+      return { cancel: () => clearImmediate(immediate) };
+    }
+    const timer = setTimeout(callback, delayMs);
+    return { cancel: () => clearTimeout(timer) };
   }
 
   randomInt(limit: number): number {

@@ -45,14 +45,14 @@ export class TraceFile {
     // Append six zeros as text: as a number, nanoseconds would exceed 2^53.
     const time = `${Math.round(this.#wallMs())}000000`;
     const rest = JSON.stringify(record).slice(1);
-    this.#lines += `{"time":${time},"node":${this.#node},${this.#uptimeOf(record)}${rest}\n`;
+    this.#lines += `{"time":${time},"node":${this.#node},${this.#formatUptime(record)}${rest}\n`;
   }
 
   /**
    * For a lease, the uptime when its step began; for a role change, the uptime now. So even if the
    * process is paused in between, a lease is never traced too late and an election never too early.
    */
-  #uptimeOf({ ev }: TraceRecord): string {
+  #formatUptime({ ev }: TraceRecord): string {
     if (this.#uptime === null) return '';
     if (ev === 'start') return `"bootId":"${this.#uptime.bootId}",`;
     if (ev === 'lease') return `"uptimeMs":${this.#uptime.lastReadMs},`;

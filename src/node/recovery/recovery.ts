@@ -1,18 +1,20 @@
 import type { Recovered } from '../../raft/index.ts';
 import { type DiskStep, runInOrder } from '../disk-steps.ts';
-import type { Disk } from '../host.ts';
+import type { Disk, DiskCallback } from '../host.ts';
 import { type AllRules, withDefaults } from '../server-rules.ts';
 import { snapshotsAmong } from '../snapshots/snapshot-file.ts';
 import { CorruptionError, corruptionMessage } from '../wal/corruption.ts';
 import type { SegmentHeader } from '../wal/record-types.ts';
-import type { Segment } from '../wal/segment-files.ts';
-import { segmentNumber, segmentsAmong, separateStaleSegments } from '../wal/segment-files.ts';
+import {
+  type Segment,
+  segmentNumber,
+  segmentsAmong,
+  separateStaleSegments,
+} from '../wal/segment-files.ts';
 import { readHeader } from '../wal/segment-reader.ts';
 import { WAL_START, type WalPosition } from '../wal/wal.ts';
 import { WalReader } from '../wal/wal-reader.ts';
-import { findLogGap } from './log-gap.ts';
-import { LogReplay } from './log-replay.ts';
-import { rewriteSegment, unfinishedRewrites } from './segment-rewrite.ts';
+import { findLogGap, LogReplay } from './log-replay.ts';
 import { olderSnapshots, type RecoveredSnapshot, recoverSnapshot } from './snapshot-recovery.ts';
 
 /** What a server reads from its disk when it starts. */
@@ -180,4 +182,32 @@ class Recovery {
     // syncing the folder.
     return steps.length === 0 && this.#state === null ? [] : [...steps, sync];
   }
+}
+
+/** Temporary files of rewrites that a process did not finish. */
+function unfinishedRewrites(names: readonly string[]): string[] {
+  return names.filter((name) => /^wal-\d+\.log\.tmp$/.test(name));
+}
+
+/**
+ * Writes the content of a segment to a new file that replaces it. The new name becomes durable with
+ * the next sync of the folder. If anything fails, the new file is removed, so that repeated starts
+ * do not fill the disk.
+ *
+ * Rewriting makes sure that what was read is really on disk. A killed process may not have synced
+ * it. And after a failed sync, Linux keeps the pages in memory but marks them as clean: they can
+ * still be read, but later syncs succeed without writing them. The pages of a new file are dirty,
+ * so a successful sync has written them.
+ */
+function rewriteSegment(disk: Disk, name: string, bytes: Uint8Array, done: DiskCallback): void {
+  const temporary = `${name}.tmp`;
+  const steps: readonly DiskStep[] = [
+    (then) => disk.append(temporary, bytes, then),
+    (then) => disk.syncFile(temporary, then),
+    (then) => disk.rename(temporary, name, then),
+  ];
+  runInOrder(steps, (error) => {
+    if (error === null) done(null);
+    else disk.remove(temporary, () => done(error));
+  });
 }

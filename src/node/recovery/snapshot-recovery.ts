@@ -2,10 +2,13 @@ import { messageOf } from '../../base/errors.ts';
 import type { KvRules, KvStore } from '../../kv/index.ts';
 import type { Snapshot } from '../../raft/index.ts';
 import type { Disk } from '../host.ts';
-import { readSnapshotFile, snapshotIndexOf, snapshotsAmong } from '../snapshots/snapshot-file.ts';
-import { SnapshotParser } from '../snapshots/snapshot-parser.ts';
-import type { Corruption } from '../wal/corruption.ts';
-import { CorruptionError, corruptionMessage } from '../wal/corruption.ts';
+import {
+  parseSnapshotIndex,
+  readSnapshotFile,
+  snapshotsAmong,
+} from '../snapshots/snapshot-file.ts';
+import { SnapshotParser } from '../snapshots/snapshot-text.ts';
+import { type Corruption, CorruptionError, corruptionMessage } from '../wal/corruption.ts';
 
 /** A snapshot and the store that it contains. */
 export interface RecoveredSnapshot {
@@ -36,7 +39,7 @@ export function recoverSnapshot(
   });
 }
 
-/** Reads a snapshot file, or tells where it is corrupted. */
+/** Reads a snapshot file, or reports where it is corrupted. */
 export function readSnapshot(
   name: string,
   bytes: Uint8Array,
@@ -45,7 +48,7 @@ export function readSnapshot(
   const read = readSnapshotFile(name, bytes);
   if ('corruption' in read) return read;
   try {
-    return restore(snapshotIndexOf(name), read.parts, rules);
+    return restore(parseSnapshotIndex(name), read.parts, rules);
   } catch (broken) {
     const problem = messageOf(broken);
     return { corruption: { file: name, offset: 0, bytes: bytes.length, problem } };

@@ -1,10 +1,12 @@
 import type { Snapshot } from '../../raft/index.ts';
+import { runInOrder } from '../disk-steps.ts';
+import type { Disk, DiskCallback } from '../host.ts';
 import type { Corruption } from '../wal/corruption.ts';
 import { crcAt, FRAME_BYTES, typeAt, verifiedEnd, writeFrame } from '../wal/record-frame.ts';
 import { RECORD_TYPES } from '../wal/record-types.ts';
 
 /**
- * A snapshot file is a chain of records (../log/record-frame.ts): one for each part, with the
+ * A snapshot file is a chain of records (../wal/record-frame.ts): one for each part, with the
  * number of characters before it, and an end record with the total number of characters.
  */
 const OFFSET_BYTES = 6;
@@ -31,8 +33,51 @@ export function snapshotsAmong(names: readonly string[]): {
 }
 
 /** The index in a snapshot's file name. */
-export function snapshotIndexOf(name: string): number {
+export function parseSnapshotIndex(name: string): number {
   return Number(/\d+/.exec(name)?.[0]);
+}
+
+/**
+ * Writes one snapshot file, part by part. It has a temporary name until everything is synced. So a
+ * file with the final name is always complete, even after a power cut.
+ */
+export class SnapshotWriter {
+  readonly #disk: Disk;
+  readonly #index: number;
+  readonly #encoder = new SnapshotEncoder();
+
+  /** @param index last entry that the snapshot covers */
+  constructor(disk: Disk, index: number) {
+    this.#disk = disk;
+    this.#index = index;
+  }
+
+  add(part: string, done: DiskCallback): void {
+    this.#disk.append(temporaryName(this.#index), this.#encoder.part(part), done);
+  }
+
+  /** Calls `done` when the snapshot is durable under its final name. */
+  finish(done: DiskCallback): void {
+    const [temporary, name] = [temporaryName(this.#index), snapshotName(this.#index)];
+    const disk = this.#disk;
+    runInOrder(
+      [
+        (then) => disk.append(temporary, this.#encoder.end(), then),
+        (then) => disk.syncFile(temporary, then),
+        (then) => disk.rename(temporary, name, then),
+        (then) => disk.syncDirectory(then),
+      ],
+      done,
+    );
+  }
+
+  /**
+   * Removes the unfinished file. Must not be called while another call is in progress, and must be
+   * the last call.
+   */
+  abandon(done: DiskCallback): void {
+    this.#disk.remove(temporaryName(this.#index), done);
+  }
 }
 
 /** Encodes the records of one snapshot file, in order. */
@@ -62,7 +107,7 @@ export class SnapshotEncoder {
 }
 
 /**
- * Reads the parts of a snapshot file, or tells where it is corrupted. A file with this name was
+ * Reads the parts of a snapshot file, or reports where it is corrupted. A file with this name was
  * complete once.
  */
 export function readSnapshotFile(

@@ -2,8 +2,8 @@ import { messageOf } from '../../base/errors.ts';
 import type { KvRules, KvStore } from '../../kv/index.ts';
 import { isSameConfiguration, RaftAssertionError, type Snapshot } from '../../raft/index.ts';
 import type { Disk, DiskCallback } from '../host.ts';
-import { SnapshotParser } from './snapshot-parser.ts';
-import { SnapshotWriter } from './snapshot-writer.ts';
+import { SnapshotWriter } from './snapshot-file.ts';
+import { SnapshotParser } from './snapshot-text.ts';
 
 /** What `installSnapshot` needs from the server. */
 export interface InstallerDependencies {

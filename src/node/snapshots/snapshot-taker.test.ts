@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { configurationOf } from '../../raft/index.ts';
-import { Applier } from '../apply/applier.ts';
+import { Applier } from '../applier.ts';
 import { NODE_RULES } from '../rules.ts';
 import { TestDisk } from '../testing/test-disk.ts';
 import { WAL_START, Wal } from '../wal/wal.ts';

@@ -1,10 +1,10 @@
 import type { Capture } from '../../kv/index.ts';
 import type { Configuration, Snapshot } from '../../raft/index.ts';
-import type { Applier } from '../apply/applier.ts';
+import type { Applier } from '../applier.ts';
 import type { Disk, DiskCallback } from '../host.ts';
 import type { Wal } from '../wal/wal.ts';
+import { SnapshotWriter } from './snapshot-file.ts';
 import { formatLabel, PartSplitter } from './snapshot-text.ts';
-import { SnapshotWriter } from './snapshot-writer.ts';
 
 /** How many lines to read from the store at a time, until a part is full: one for each 4 KiB. */
 function linesAtATime(partLength: number): number {

@@ -1,8 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { makeSnapshot } from '../testing/snapshot.ts';
-import { SnapshotParser } from './snapshot-parser.ts';
-import { formatLabel, LineReader, PART_LENGTH, PartSplitter, parseLabel } from './snapshot-text.ts';
+import {
+  formatLabel,
+  LineReader,
+  PART_LENGTH,
+  PartSplitter,
+  parseLabel,
+  SnapshotParser,
+} from './snapshot-text.ts';
 
 const SEED = 20_260_105;
 

@@ -1,10 +1,10 @@
 import type { KvStore } from '../../kv/index.ts';
 import type { Snapshot } from '../../raft/index.ts';
-import type { Host } from '../host.ts';
+import type { Disk, DiskCallback, Host } from '../host.ts';
 import type { ServerConfig } from '../protocol.ts';
 import type { ServerParts } from '../server-parts.ts';
 import type { TraceEvent } from '../trace.ts';
-import { NewestSnapshotFile } from './newest-snapshot.ts';
+import { snapshotName } from './snapshot-file.ts';
 import { installSnapshot } from './snapshot-installer.ts';
 import { SnapshotTaker } from './snapshot-taker.ts';
 import { PART_LENGTH } from './snapshot-text.ts';
@@ -112,5 +112,26 @@ export class Snapshots {
     const { index } = snapshot;
     raft.compact(snapshot, Math.max(0, index - Math.floor(entries / KEPT_SHARE)));
     wal.compact(index);
+  }
+}
+
+/** Keeps only the newest snapshot on disk. */
+class NewestSnapshotFile {
+  readonly #disk: Disk;
+  readonly #onDone: DiskCallback;
+  #index: number | null;
+
+  /** @param index last entry that the existing snapshot covers; null if there is none */
+  constructor(disk: Disk, index: number | null, onDone: DiskCallback) {
+    this.#disk = disk;
+    this.#index = index;
+    this.#onDone = onDone;
+  }
+
+  /** Must be called when a new snapshot is durable. Removes the older of the two. */
+  add(index: number): void {
+    const other = this.#index;
+    this.#index = Math.max(index, other ?? 0);
+    if (other !== null) this.#disk.remove(snapshotName(Math.min(index, other)), this.#onDone);
   }
 }

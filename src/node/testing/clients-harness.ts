@@ -1,7 +1,7 @@
 import type { RaftMessage } from '../../raft/messages.ts';
 import { acceptedAppend } from '../../raft/testing/messages.ts';
 import { TestServer } from '../../raft/testing/server.ts';
-import { Applier } from '../apply/applier.ts';
+import { Applier } from '../applier.ts';
 import { Clients } from '../clients/clients.ts';
 import type { ClientReply, ClientRequest, ReadMode } from '../protocol.ts';
 import { NODE_RULES, type NodeRules } from '../rules.ts';

@@ -1,5 +1,4 @@
-import { encodeHeader } from '../wal/record-codec.ts';
-import { RecordEncoder } from '../wal/record-encoder.ts';
+import { encodeHeader, RecordEncoder } from '../wal/record-codec.ts';
 import type { SegmentHeader, WalRecord } from '../wal/record-types.ts';
 import { readSegment, type SegmentEnd } from '../wal/segment-reader.ts';
 import { EMPTY_SUMMARY, WalSummarizer } from '../wal/wal-summary.ts';

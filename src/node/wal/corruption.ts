@@ -17,6 +17,6 @@ export function corruptionMessage(
   what: 'log' | 'snapshot',
   { file, offset, bytes, problem }: Corruption,
 ): string {
-  const place = `${file}, byte ${offset} of ${bytes}`;
-  return `the ${what} is corrupted at ${place}: ${problem}; restore this node from a copy`;
+  const location = `${file}, byte ${offset} of ${bytes}`;
+  return `the ${what} is corrupted at ${location}: ${problem}; restore this node from a copy`;
 }

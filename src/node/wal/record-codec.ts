@@ -1,5 +1,4 @@
-import type { CommandDecoder } from './command-decoder.ts';
-import { FRAME_BYTES, typeAt, uint48At, verifiedEnd, writeFrame } from './record-frame.ts';
+import { crcAt, FRAME_BYTES, typeAt, uint48At, verifiedEnd, writeFrame } from './record-frame.ts';
 import { RECORD_TYPES, type SegmentHeader, type WalRecord } from './record-types.ts';
 
 /** Segment (4), position (6), CRC (4), incarnation (6), term (6), vote (6), last index (6). */
@@ -131,4 +130,95 @@ export function readRecord(
     default:
       return null;
   }
+}
+
+const INITIAL_BYTES = 64 * 1024;
+
+/**
+ * Encodes records into one buffer and chains their CRCs. Two buffers take turns: one is filled
+ * while the disk still reads the other.
+ */
+export class RecordEncoder {
+  #bytes: Buffer = Buffer.allocUnsafe(INITIAL_BYTES);
+  #spare: Buffer = Buffer.allocUnsafe(INITIAL_BYTES);
+  #length = 0;
+  #crc: number;
+
+  /** @param crc CRC of the record before the first one */
+  constructor(crc: number) {
+    this.#crc = crc;
+  }
+
+  get isEmpty(): boolean {
+    return this.#length === 0;
+  }
+
+  /** CRC of the last record. */
+  get crc(): number {
+    return this.#crc;
+  }
+
+  add(record: WalRecord): void {
+    const needed = this.#length + maxRecordBytes(record);
+    if (needed > this.#bytes.length) {
+      const larger = Buffer.allocUnsafe(Math.max(needed, 2 * this.#bytes.length));
+      this.#bytes.copy(larger, 0, 0, this.#length);
+      this.#bytes = larger;
+    }
+    const at = this.#length;
+    this.#length = writeRecord(this.#bytes, at, record, this.#crc);
+    this.#crc = crcAt(this.#bytes, at);
+  }
+
+  /** Returns the bytes added since the last call. They stay valid until the next call. */
+  take(): Uint8Array {
+    const taken = this.#bytes.subarray(0, this.#length);
+    [this.#bytes, this.#spare] = [this.#spare, this.#bytes];
+    this.#length = 0;
+    return taken;
+  }
+}
+
+/**
+ * Size of the text that is decoded in one piece. It stays in memory as long as one of its commands.
+ */
+const WINDOW_BYTES = 512 * 1024;
+
+/**
+ * Decodes the commands in a segment. Most are pure ASCII, where every byte is one character. For
+ * those, a large part of the segment becomes one string and each command is a slice of it. With a
+ * million separate strings, every garbage collection would copy them until they are promoted to the
+ * old generation.
+ */
+export class CommandDecoder {
+  readonly #bytes: Buffer;
+  readonly #view: DataView;
+  /** The text of the bytes from `#from`, one character per byte. */
+  #window = '';
+  #from = 0;
+
+  constructor(bytes: Buffer) {
+    this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  /** Decodes the UTF-8 text from byte `from` up to, but not including, byte `to`. */
+  decode(from: number, to: number): string {
+    const isLong = to - from > WINDOW_BYTES;
+    if (isLong || !isAscii(this.#view, from, to)) return this.#bytes.toString('utf8', from, to);
+    if (from < this.#from || to > this.#from + this.#window.length) {
+      this.#window = this.#bytes.toString('latin1', from, from + WINDOW_BYTES);
+      this.#from = from;
+    }
+    return this.#window.slice(from - this.#from, to - this.#from);
+  }
+}
+
+/** Whether all bytes are ASCII. Checks four bytes at a time. */
+function isAscii(view: DataView, from: number, to: number): boolean {
+  let all = 0;
+  let at = from;
+  for (; at + 4 <= to; at += 4) all |= view.getInt32(at);
+  for (; at < to; at++) all |= view.getInt8(at);
+  return (all & 0x80808080) === 0;
 }

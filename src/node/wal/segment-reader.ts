@@ -1,5 +1,4 @@
-import { CommandDecoder } from './command-decoder.ts';
-import { decodeHeader, HEADER_BYTES, readRecord } from './record-codec.ts';
+import { CommandDecoder, decodeHeader, HEADER_BYTES, readRecord } from './record-codec.ts';
 import { computedCrc, crcAt, statedEnd, verifiedEnd } from './record-frame.ts';
 import type { SegmentHeader, WalRecord } from './record-types.ts';
 

@@ -1,7 +1,6 @@
 import type { Disk } from '../host.ts';
 import type { NodeRules } from '../rules.ts';
-import { encodeHeader } from './record-codec.ts';
-import { RecordEncoder } from './record-encoder.ts';
+import { encodeHeader, RecordEncoder } from './record-codec.ts';
 import type { WalRecord, WalSummary } from './record-types.ts';
 import { type Segment, SegmentFiles, segmentName } from './segment-files.ts';
 import { EMPTY_SUMMARY, WalSummarizer } from './wal-summary.ts';

@@ -26,6 +26,7 @@
  * it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { messageOf } from '../../../base/errors.ts';
 import type { Command } from '../../../kv/command.ts';
 import type {
   AdminOrder,
@@ -163,6 +164,6 @@ export class HttpPort {
 
 function refusalOf(node: NodeId, error: unknown): ClientReply {
   const tooLarge = error instanceof RangeError;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   return makeRefusal(node, tooLarge ? 'too_large' : 'bad_request', message);
 }

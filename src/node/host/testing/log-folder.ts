@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeSegment } from '../../../testing/segment.ts';
-import type { WalRecord } from '../../../wal/record-types.ts';
-import { segmentName } from '../../../wal/segment-files.ts';
+import { makeSegment } from '../../testing/segment.ts';
+import type { WalRecord } from '../../wal/record-types.ts';
+import { segmentName } from '../../wal/segment-files.ts';
 
 /** An entry of term 2 with a unique command. */
 export function entryAt(index: number): WalRecord {

@@ -11,17 +11,15 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { UsageError } from '../../../base/errors.ts';
-import { recover } from '../../recovery/recovery.ts';
-import { snapshotName } from '../../snapshots/snapshot-file.ts';
-import { FIRST_HEADER, makeSegment } from '../../testing/segment.ts';
-import { makeSnapshot } from '../../testing/snapshot.ts';
-import { segmentName } from '../../wal/segment-files.ts';
-import { FolderDisk } from '../disk/folder-disk.ts';
-import { readContent } from './read-files.ts';
-import { readSnapshots } from './snapshot-files.ts';
+import { UsageError } from '../../base/errors.ts';
+import { recover } from '../recovery/recovery.ts';
+import { snapshotName } from '../snapshots/snapshot-file.ts';
+import { FIRST_HEADER, makeSegment } from '../testing/segment.ts';
+import { makeSnapshot } from '../testing/snapshot.ts';
+import { segmentName } from '../wal/segment-files.ts';
+import { FolderDisk } from './folder-disk.ts';
+import { readContent, readSnapshots, readWal } from './inspect.ts';
 import { entryAt, flipByte, writeLog } from './testing/log-folder.ts';
-import { readWal } from './wal-files.ts';
 
 let folder: string;
 let first: string;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { CommandDecoder } from './command-decoder.ts';
+import { CommandDecoder } from './record-codec.ts';
 
 const SEED = 20_261_126;
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { configurationOf } from '../../raft/index.ts';
-import { voteReply } from '../../raft/testing/messages.ts';
-import { addCrc, isIntact } from './snapshot-part-crc.ts';
+import { configurationOf } from '../raft/index.ts';
+import { voteReply } from '../raft/testing/messages.ts';
+import { addCrc, isIntact } from './peer-messages.ts';
 
 const PART = {
   type: 'snapshotRequest',

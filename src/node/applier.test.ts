@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Entry } from '../../raft/index.ts';
-import { ApplyQueue } from './apply-queue.ts';
+import type { Entry } from '../raft/index.ts';
+import { ApplyQueue } from './applier.ts';
 
 let slices: number[][];
 let waiting: (() => void)[];

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Disk, DiskCallback } from '../../host.ts';
+import type { Disk, DiskCallback } from '../host.ts';
 
 /**
  * A Disk that stores its files in a folder. Calls for the same file run in order, calls for
