@@ -1,10 +1,13 @@
 /** Something happened that Raft rules out. The server must stop at once. */
 export class RaftAssertionError extends Error {
   override readonly name = 'RaftAssertionError';
+  /** The message without the details. */
+  readonly problem: string;
   readonly detail: Readonly<Record<string, unknown>>;
 
-  constructor(message: string, detail: Readonly<Record<string, unknown>>) {
-    super(`${message} ${JSON.stringify(detail)}`);
+  constructor(problem: string, detail: Readonly<Record<string, unknown>>) {
+    super(`${problem} ${JSON.stringify(detail)}`);
+    this.problem = problem;
     this.detail = detail;
   }
 }

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../src/raft/index.ts';
+import { RaftAssertionError, type Rules } from '../../../src/raft/index.ts';
 import { InvariantBroken } from '../../../src/raft/testing/invariants.ts';
 import * as profiles from '../../../src/raft/testing/profiles.ts';
 import { type BrokenSeed, findBrokenSeed } from '../../../src/raft/testing/seeds.ts';
@@ -58,5 +58,6 @@ export function brokenInvariantOf(mutant: DetectedMutant): string {
   const found = simulateCore(mutant, mutant.seeds);
   if (found === null) return 'nothing';
   const { error } = found;
-  return error instanceof InvariantBroken ? error.invariant : error.message.replace(/ \{.*/, '');
+  if (error instanceof InvariantBroken) return error.invariant;
+  return error instanceof RaftAssertionError ? error.problem : error.message;
 }

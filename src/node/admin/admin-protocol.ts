@@ -62,9 +62,6 @@ export const ADMIN_ERRORS: Readonly<Record<AdminErrorCode, (nodes: RefusedNodes)
     `${receiver} has no address for ${target}; add it to the peers in the settings of every node`,
 };
 
-/** Added to a refusal if the two nodes of a `replace` are probably swapped. */
-export const REPLACE_HINT = 'replace takes the voter first, then the learner';
-
 /** The configuration that a node uses, as shown in its status. */
 export interface ConfigurationStatus extends Configuration {
   /** Index of its log entry; 0 for the initial configuration of the cluster. */

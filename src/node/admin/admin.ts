@@ -5,7 +5,6 @@ import {
   type AdminOrder,
   type AdminReply,
 } from '../protocol.ts';
-import { REPLACE_HINT } from './admin-protocol.ts';
 
 /**
  * Executes an operator's order, or refuses it with a reason. `ok` means that it was started, not
@@ -56,10 +55,12 @@ function explain(
 ): string {
   const target = findTarget(error, order, raft) ?? receiver;
   const names = { receiver: `node ${receiver}`, target: `node ${target}` };
-  const isSwapped =
-    order.type === 'replace' && (error === 'not_voter' || error === 'already_voter');
-  const [reason = ''] = ADMIN_ERRORS[error](names).split(';');
-  return isSwapped ? `${reason}: ${REPLACE_HINT}` : ADMIN_ERRORS[error](names);
+  if (order.type === 'replace' && (error === 'not_voter' || error === 'already_voter')) {
+    // The two nodes are probably swapped.
+    const state = error === 'not_voter' ? 'not a voter' : 'already a voter';
+    return `${names.target} is ${state}: replace takes the voter first, then the learner`;
+  }
+  return ADMIN_ERRORS[error](names);
 }
 
 /** The node that a refusal is about; null if the order names none. */

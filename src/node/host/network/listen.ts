@@ -15,7 +15,9 @@ export function listen(server: Server, { host, port }: Port): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const busy = error.code === 'EADDRINUSE' ? ': another process is listening there' : '';
-      reject(new Error(`cannot listen on ${host}:${port}${busy} (${error.code})`));
+      reject(
+        new Error(`cannot listen on ${host}:${port}${busy} (${error.code})`, { cause: error }),
+      );
     });
     server.listen({ host, port }, () => {
       const address = server.address();

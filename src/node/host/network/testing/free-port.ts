@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
-import { messageOf } from '../../../../base/errors.ts';
 import { listen } from '../listen.ts';
 
 /**
@@ -14,7 +13,8 @@ export async function freePort(): Promise<number> {
     await new Promise((resolve) => server.close(resolve));
     return port;
   } catch (error) {
-    if (!messageOf(error).includes('EADDRINUSE')) throw error;
+    const cause = (error as Error).cause as NodeJS.ErrnoException | undefined;
+    if (cause?.code !== 'EADDRINUSE') throw error;
     return freePort();
   }
 }
