@@ -4,11 +4,9 @@ import type { MachineEvents } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
 import type { SimProgramDisk } from './disk/sim-program-disk.ts';
-import { OutputLines } from './output-lines.ts';
 import { InputBuffer } from './thread/input-buffer.ts';
 import type { Clocks, Order, ProgramStart, Request } from './thread/messages.ts';
-import type { NodeThread } from './thread/node-thread.ts';
-import type { Failure } from './thread/wait-for-node.ts';
+import type { Failure, NodeThread } from './thread/node-thread.ts';
 
 /** The parts of a machine that a program runs on. */
 export interface Parts {
@@ -30,9 +28,9 @@ export class ProgramRun {
   #alarms: Timer[] = [];
   #wakesOnInput = false;
   #isPaused = false;
-  /** With what the program continues after its pause. */
+  /** The order with which the program continues after its pause. */
   #postponed: Order | null = null;
-  /** How far the program's own time has come. It may be ahead of the simulator's. */
+  /** The program's own time. It may be ahead of the simulator's. */
   #reachedNs: number;
   #state: 'new' | 'started' | 'over' = 'new';
 
@@ -69,7 +67,7 @@ export class ProgramRun {
     this.#postponed = null;
   }
 
-  /** A clock was set. A program that sleeps calculates anew how long. */
+  /** A clock was set. A sleeping program must compute its deadline again. */
   noteNewTime(): void {
     if (this.#alarms.length > 0) this.#wakeSoon(CONTINUE);
   }
@@ -111,7 +109,7 @@ export class ProgramRun {
     }
   }
 
-  /** Returns with what the program continues at once, if it does. */
+  /** Returns the next order if the program continues at once, otherwise null. */
   #handle(request: Request): Order | null {
     const { timeline, disk } = this.#parts;
     if (this.#lines.isTooLong) {
@@ -192,5 +190,52 @@ export class ProgramRun {
       // Whole microseconds hide the rounding errors of the sum.
       wallMinusMonotonicMs: Math.round((clock.wallMs() - monotonicMs) * 1_000) / 1_000,
     };
+  }
+}
+
+/** A program that writes more without a line end is broken. */
+const MAX_LINE_BYTES = 64 << 20;
+const LINE_END = 10;
+
+/** Splits a program's output into lines. */
+class OutputLines {
+  readonly #take: (line: string, atNs: number) => void;
+  /** The beginning of the next line. */
+  #parts: Uint8Array[] = [];
+  #bytes = 0;
+  #atNs = 0;
+
+  constructor(take: (line: string, atNs: number) => void) {
+    this.#take = take;
+  }
+
+  /** Whether the current line is longer than any sensible program writes. */
+  get isTooLong(): boolean {
+    return this.#bytes > MAX_LINE_BYTES;
+  }
+
+  add(bytes: Uint8Array, atNs: number): void {
+    this.#atNs = atNs;
+    let from = 0;
+    for (let end = bytes.indexOf(LINE_END); end !== -1; end = bytes.indexOf(LINE_END, from)) {
+      this.#parts.push(bytes.subarray(from, end));
+      this.#finish();
+      from = end + 1;
+    }
+    if (from === bytes.length) return;
+    this.#parts.push(bytes.subarray(from));
+    this.#bytes += bytes.length - from;
+  }
+
+  /** The program has ended: what it wrote after the last line end is a line, too. */
+  end(): void {
+    if (this.#bytes > 0) this.#finish();
+  }
+
+  #finish(): void {
+    const line = Buffer.concat(this.#parts).toString();
+    this.#parts = [];
+    this.#bytes = 0;
+    this.#take(line, this.#atNs);
   }
 }

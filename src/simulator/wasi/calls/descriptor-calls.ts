@@ -1,5 +1,5 @@
 import { type DiskAnswer, diskCall } from '../disk/disk-call.ts';
-import { FILE_TYPE } from '../disk/list-folder.ts';
+import { FILE_TYPE } from '../disk/names.ts';
 import { ERRNO } from '../errno.ts';
 import type { Host, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';

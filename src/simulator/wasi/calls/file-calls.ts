@@ -1,14 +1,20 @@
 import { diskCall, END, MAX_TRANSFER } from '../disk/disk-call.ts';
 import { ERRNO } from '../errno.ts';
-import type { Host, WasiCalls } from './host.ts';
-import type { Range } from './memory.ts';
-import { APPEND, isStream, type OpenFile, type OpenFiles, SYNCED } from './open-files.ts';
-import { readStream, writeStream } from './stream-calls.ts';
+import type { Host, Range, WasiCalls } from './host.ts';
+import {
+  APPEND,
+  isStream,
+  NONBLOCK,
+  type OpenFile,
+  type OpenFiles,
+  type Stream,
+  SYNCED,
+} from './open-files.ts';
 
 const FROM_START = 0;
 const FROM_HERE = 1;
 
-/** Calls that read and write open files. */
+/** Calls that read and write open files and the standard streams. */
 export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
@@ -137,4 +143,45 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
       resize(descriptor, (size) => Math.max(size, Number(from + length))),
     fd_advise: () => ERRNO.success,
   };
+}
+
+const WRITE_NS = 1_000;
+const WRITE_NS_PER_BYTE = 1;
+
+/** Writes to standard output or standard error. */
+function writeStream(
+  host: Host,
+  { stream }: Stream,
+  buffers: readonly Range[],
+  to: number,
+): number {
+  if (stream === 0) return ERRNO.badf;
+  let written = 0;
+  for (const { at, length } of buffers) {
+    host.write(stream, host.memory.read(at, length));
+    written += length;
+  }
+  host.spend(WRITE_NS + written * WRITE_NS_PER_BYTE);
+  host.memory.view.setUint32(to, written, true);
+  return ERRNO.success;
+}
+
+/** Reads standard input. Waits for input unless the stream is non-blocking. */
+function readStream(
+  host: Host,
+  { stream, flags }: Stream,
+  buffers: readonly Range[],
+  to: number,
+): number {
+  const { input, memory, clock } = host;
+  if (stream !== 0) return ERRNO.badf;
+  while (input.length === 0) {
+    if ((flags & NONBLOCK) !== 0) return ERRNO.again;
+    host.wait(Number.POSITIVE_INFINITY, true);
+    clock.rest();
+  }
+  let read = 0;
+  for (const { at, length } of buffers) read += input.read(memory.read(at, length));
+  memory.view.setUint32(to, read, true);
+  return ERRNO.success;
 }

@@ -1,5 +1,4 @@
 import type { ProgramDisk } from '../disk/disk-call.ts';
-import type { ProgramMemory } from './memory.ts';
 import type { ProgramClock } from './program-clock.ts';
 
 /** An import of a program. It returns an error number. Integers of 64 bits are BigInts. */
@@ -26,4 +25,54 @@ export interface Host {
   wait(deadlineNs: number, wakesOnInput: boolean): void;
   /** Writes to standard output (1) or standard error (2). */
   write(stream: 1 | 2, bytes: Uint8Array): void;
+}
+
+/** A part of a program's memory that a call reads or fills. */
+export interface Range {
+  readonly at: number;
+  readonly length: number;
+}
+
+/** The memory of a program. Its views are replaced when it grows. */
+export class ProgramMemory {
+  #memory: WebAssembly.Memory | null = null;
+  #view = new DataView(new ArrayBuffer(0));
+  #bytes = new Uint8Array(0);
+
+  /** The memory exists only after the program was instantiated with its imports. */
+  attach(memory: WebAssembly.Memory): void {
+    this.#memory = memory;
+  }
+
+  get view(): DataView {
+    if (this.#view.buffer !== this.#memory?.buffer) this.#renewViews();
+    return this.#view;
+  }
+
+  get bytes(): Uint8Array {
+    if (this.#view.buffer !== this.#memory?.buffer) this.#renewViews();
+    return this.#bytes;
+  }
+
+  /** Valid until the program continues. */
+  read(at: number, length: number): Uint8Array {
+    return this.bytes.subarray(at, at + length);
+  }
+
+  /** The buffers of a read or a write, from a list of (address, length). */
+  buffers(at: number, count: number): Range[] {
+    const { view } = this;
+    const buffers: Range[] = [];
+    for (let n = 0; n < count; n++) {
+      const length = view.getUint32(at + 8 * n + 4, true);
+      if (length > 0) buffers.push({ at: view.getUint32(at + 8 * n, true), length });
+    }
+    return buffers;
+  }
+
+  #renewViews(): void {
+    const buffer = this.#memory?.buffer ?? new ArrayBuffer(0);
+    this.#view = new DataView(buffer);
+    this.#bytes = new Uint8Array(buffer);
+  }
 }

@@ -1,13 +1,12 @@
+import { ERRNO } from '../errno.ts';
 import type { ProgramStart } from '../thread/messages.ts';
-import { clockCalls } from './clock-calls.ts';
+import { clockCalls, pollCalls } from './clock-calls.ts';
 import { descriptorCalls } from './descriptor-calls.ts';
 import { fileCalls } from './file-calls.ts';
 import { folderCalls } from './folder-calls.ts';
 import type { Host, WasiCalls } from './host.ts';
 import { OpenFiles } from './open-files.ts';
-import { pollCalls } from './poll-calls.ts';
 import { processCalls } from './process-calls.ts';
-import { socketCalls } from './socket-calls.ts';
 
 /** All calls of WASI preview 1, for one run of a program. */
 export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
@@ -27,4 +26,18 @@ export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
 export function wasiNames(): string[] {
   const nothing = {} as Host;
   return Object.keys(wasiCalls(nothing, { args: [], env: {}, seed: 0 }));
+}
+
+const NO_SOCKETS =
+  'splitbrain: this program uses sockets, which WebAssembly programs do not have here. Nodes talk to each other in lines on standard input and output.\n';
+
+/** Calls for sockets. They fail, and the node's log says why. */
+function socketCalls(host: Host): WasiCalls {
+  let isExplained = false;
+  const refuse = () => {
+    if (!isExplained) host.write(2, Buffer.from(NO_SOCKETS));
+    isExplained = true;
+    return ERRNO.notsup;
+  };
+  return { sock_accept: refuse, sock_recv: refuse, sock_send: refuse, sock_shutdown: refuse };
 }

@@ -18,8 +18,8 @@ const ABORTED = 134;
 
 export function processCalls(host: Host, program: ProgramStart): WasiCalls {
   const { memory } = host;
-  const args = program.args.map(textOf);
-  const env = Object.entries(program.env).map(([name, value]) => textOf(`${name}=${value}`));
+  const args = program.args.map(toCString);
+  const env = Object.entries(program.env).map(([name, value]) => toCString(`${name}=${value}`));
   let drawn = 0;
 
   const writeSizes = (texts: readonly Uint8Array[], count: number, size: number) => {
@@ -62,6 +62,6 @@ export function processCalls(host: Host, program: ProgramStart): WasiCalls {
 }
 
 /** Texts end with a zero. */
-function textOf(text: string): Uint8Array {
+function toCString(text: string): Uint8Array {
   return Buffer.from(`${text}\0`);
 }

@@ -1,11 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
-import { answerCall } from '../disk/answer.ts';
+import { answerCall } from '../disk/operations.ts';
 import { Volume } from '../disk/volume.ts';
 import { ERRNO } from '../errno.ts';
 import { InputBuffer } from '../thread/input-buffer.ts';
-import type { Host, WasiCalls } from './host.ts';
+import { type Host, ProgramMemory, type WasiCalls } from './host.ts';
 import { wasiCalls } from './imports.ts';
-import { ProgramMemory } from './memory.ts';
 import { ProgramClock } from './program-clock.ts';
 
 const START = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 1_000_000 };

@@ -1,6 +1,5 @@
 import type { Random } from '../../../base/random.ts';
-import { drawTornLength, SECTOR_BYTES } from './tear.ts';
-import { type Change, Unsynced } from './unsynced.ts';
+import { type Change, drawTornLength, SECTOR_BYTES, Unsynced } from './data-loss.ts';
 
 interface Write extends Change {
   readonly from: number;

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ERRNO } from '../errno.ts';
 import { OPEN } from './disk-call.ts';
-import { FILE_TYPE } from './list-folder.ts';
+import { FILE_TYPE } from './names.ts';
 import { TestDisk } from './testing.ts';
 import { Volume } from './volume.ts';
 

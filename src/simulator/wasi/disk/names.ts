@@ -1,7 +1,7 @@
 import type { Random } from '../../../base/random.ts';
 import { ERRNO, WasiError } from '../errno.ts';
+import { type Change, Unsynced } from './data-loss.ts';
 import type { FileContent } from './file-content.ts';
-import { type Change, Unsynced } from './unsynced.ts';
 
 interface Node {
   readonly number: number;
@@ -21,7 +21,7 @@ export interface Folder extends Node {
 export type Entry = File | Folder;
 
 /** A place in a folder, with what is there. */
-export interface Place {
+export interface ResolvedPath {
   readonly folder: Folder;
   readonly name: string;
   readonly entry: Entry | undefined;
@@ -41,7 +41,7 @@ export class Names {
   readonly #unsynced = new Unsynced<NameChange>();
 
   /** @throws WasiError if there is no such folder, or if the path leaves the disk */
-  find(start: Folder, path: string): Place {
+  find(start: Folder, path: string): ResolvedPath {
     const parts = path.split('/').filter((part) => part !== '' && part !== '.');
     const name = parts.pop();
     if (name === undefined) return { folder: start, name: '.', entry: start };
@@ -52,7 +52,7 @@ export class Names {
   }
 
   /** Puts an entry at each place, or removes what is there. A power cut undoes all or nothing. */
-  change(...changes: readonly (readonly [Place, Entry | undefined])[]): void {
+  change(...changes: readonly (readonly [ResolvedPath, Entry | undefined])[]): void {
     const before = changes.map(([{ folder, name }]) => folder.entries.get(name));
     for (const [place, entry] of changes) put(place, entry);
     const undo = () => {
@@ -75,7 +75,7 @@ export class Names {
   }
 }
 
-function put({ folder, name }: Place, entry: Entry | undefined): void {
+function put({ folder, name }: ResolvedPath, entry: Entry | undefined): void {
   const old = folder.entries.get(name);
   if (old !== undefined && !isFolder(old)) old.links -= 1;
   if (entry === undefined) {
@@ -101,4 +101,29 @@ function folderOf(entry: Entry): Folder {
 
 function bytesOf(entry: Entry | undefined): number {
   return entry === undefined || isFolder(entry) ? 0 : entry.content.size;
+}
+
+const HEADER_BYTES = 24;
+export const FILE_TYPE = { terminal: 2, folder: 3, file: 4 } as const;
+
+/**
+ * The entries of a folder in the format of fd_readdir: where the next one begins, number, length of the name, type,
+ * name. The order does not depend on the order in which they were created.
+ */
+export function listFolder(folder: Folder): Uint8Array {
+  const entries = [...folder.entries].sort(([a], [b]) => (a < b ? -1 : 1));
+  const all = [['.', folder] as const, ['..', folder.parent ?? folder] as const, ...entries];
+  const size = all.reduce((sum, [name]) => sum + HEADER_BYTES + name.length, 0);
+  const bytes = Buffer.alloc(size);
+  let at = 0;
+  for (const [name, entry] of all) {
+    const next = at + HEADER_BYTES + name.length;
+    bytes.writeBigUInt64LE(BigInt(next), at);
+    bytes.writeBigUInt64LE(BigInt(entry.number), at + 8);
+    bytes.writeUInt32LE(name.length, at + 16);
+    bytes.writeUInt8(isFolder(entry) ? FILE_TYPE.folder : FILE_TYPE.file, at + 20);
+    bytes.write(name, at + HEADER_BYTES, 'latin1');
+    at = next;
+  }
+  return bytes;
 }

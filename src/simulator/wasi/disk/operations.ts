@@ -1,18 +1,56 @@
-import { ERRNO, WasiError } from '../errno.ts';
-import { type DiskCall, type DiskOperation, END } from './disk-call.ts';
-import { listFolder } from './list-folder.ts';
-import { link, open, remove, rename } from './name-operations.ts';
-import { type Entry, isFolder } from './names.ts';
+import { ERRNO, type Errno, WasiError } from '../errno.ts';
+import {
+  type DiskAnswer,
+  type DiskCall,
+  type DiskOperation,
+  END,
+  NO_BYTES,
+  OPEN,
+} from './disk-call.ts';
+import {
+  type Entry,
+  type File,
+  type Folder,
+  isFolder,
+  listFolder,
+  type ResolvedPath,
+} from './names.ts';
 import type { Volume } from './volume.ts';
 
-/** What a call results in. Missing: nothing. */
-export interface Result {
+/**
+ * Runs one disk call of a program.
+ *
+ * @param nowMs the modification time of the files that it changes
+ */
+export function answerCall(volume: Volume, call: DiskCall, nowMs: number): DiskAnswer {
+  try {
+    const { entry, length = 0, bytes = NO_BYTES } = OPERATIONS[call.operation](volume, call, nowMs);
+    return { ...describe(entry), errno: ERRNO.success, length, bytes };
+  } catch (error) {
+    if (error instanceof WasiError) return failure(error.errno);
+    throw error;
+  }
+}
+
+export function failure(errno: Errno): DiskAnswer {
+  return { ...describe(undefined), errno, length: 0, bytes: NO_BYTES };
+}
+
+function describe(entry: Entry | undefined): Omit<DiskAnswer, 'errno' | 'length' | 'bytes'> {
+  if (entry === undefined) return { node: 0, isFolder: false, size: 0, links: 0, modifiedMs: 0 };
+  const { number: node, modifiedMs } = entry;
+  if (isFolder(entry)) return { node, modifiedMs, isFolder: true, size: 0, links: 1 };
+  return { node, modifiedMs, isFolder: false, size: entry.content.size, links: entry.links };
+}
+
+/** The result of a call. Each call sets only the properties that apply to it. */
+interface Result {
   readonly entry?: Entry;
   readonly length?: number;
   readonly bytes?: Uint8Array;
 }
 
-export type Operation = (volume: Volume, call: DiskCall, nowMs: number) => Result;
+type Operation = (volume: Volume, call: DiskCall, nowMs: number) => Result;
 
 const write: Operation = (volume, { node, position, bytes }, nowMs) => {
   const file = volume.file(node);
@@ -29,8 +67,84 @@ const sync: Operation = (volume, { node }) => {
   return { entry };
 };
 
-/** How each call works. @throws WasiError if it fails */
-export const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
+/** Opens a file or folder. The flags say whether to create it, and whether to empty it. */
+const open: Operation = (volume, call, nowMs) => {
+  const resolved = volume.resolve(call);
+  const wants = (flag: keyof typeof OPEN) => (call.length & OPEN[flag]) !== 0;
+  if (resolved.entry === undefined && !wants('create')) throw new WasiError(ERRNO.noent);
+  const entry = resolved.entry ?? volume.newFile(nowMs);
+  if (resolved.entry === undefined) volume.changeNames(nowMs, [resolved, entry]);
+  else if (wants('create') && wants('exclusive')) throw new WasiError(ERRNO.exist);
+  if (isFolder(entry)) {
+    if (wants('create') || wants('truncate') || wants('write')) throw new WasiError(ERRNO.isdir);
+  } else if (wants('folder')) throw new WasiError(ERRNO.notdir);
+  else if (wants('truncate') && entry.content.size > 0) {
+    volume.changeContent(entry, 0, nowMs, () => entry.content.resize(0));
+  }
+  volume.open(entry);
+  return { entry };
+};
+
+const remove: Operation = (volume, call, nowMs) => {
+  const resolved = volume.resolve(call);
+  const entry = found(resolved);
+  if (call.operation === 'remove file') {
+    if (isFolder(entry)) throw new WasiError(ERRNO.isdir);
+  } else {
+    if (!isFolder(entry)) throw new WasiError(ERRNO.notdir);
+    if (resolved.name === '.') throw new WasiError(ERRNO.inval);
+    if (resolved.name === '..' || entry.entries.size > 0) throw new WasiError(ERRNO.notempty);
+  }
+  volume.changeNames(nowMs, [resolved, undefined]);
+  return {};
+};
+
+const rename: Operation = (volume, call, nowMs) => {
+  const from = volume.resolve(call);
+  const to = volume.target(call);
+  const entry = found(from);
+  if (isDot(from) || isDot(to)) throw new WasiError(ERRNO.inval);
+  if (isFolder(entry) && isInside(to.folder, entry)) throw new WasiError(ERRNO.inval);
+  if (entry === to.entry) return { entry };
+  if (to.entry !== undefined) checkReplaceable(entry, to.entry);
+  volume.changeNames(nowMs, [from, undefined], [to, entry]);
+  return { entry };
+};
+
+/** Gives a file a second name. */
+const link: Operation = (volume, call, nowMs) => {
+  const entry = found(volume.resolve(call));
+  const to = volume.target(call);
+  if (to.entry !== undefined) throw new WasiError(ERRNO.exist);
+  if (isFolder(entry)) throw new WasiError(ERRNO.perm);
+  volume.changeNames(nowMs, [to, entry]);
+  return { entry };
+};
+
+function found({ entry }: ResolvedPath): Entry {
+  if (entry === undefined) throw new WasiError(ERRNO.noent);
+  return entry;
+}
+
+function isDot({ name }: ResolvedPath): boolean {
+  return name === '.' || name === '..';
+}
+
+function isInside(folder: Folder, ancestor: Folder): boolean {
+  return folder === ancestor || (folder.parent !== null && isInside(folder.parent, ancestor));
+}
+
+function checkReplaceable(entry: File | Folder, target: Entry): void {
+  if (!isFolder(target)) {
+    if (isFolder(entry)) throw new WasiError(ERRNO.notdir);
+    return;
+  }
+  if (!isFolder(entry)) throw new WasiError(ERRNO.isdir);
+  if (target.entries.size > 0) throw new WasiError(ERRNO.notempty);
+}
+
+/** The implementation of each call. A call that fails throws a `WasiError`. */
+const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
   open,
   close: (volume, { node }) => {
     volume.close(node);
@@ -53,12 +167,12 @@ export const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
   },
   sync,
   stat: (volume, call) => {
-    const { entry } = volume.place(call);
+    const { entry } = volume.resolve(call);
     if (entry === undefined) throw new WasiError(ERRNO.noent);
     return { entry };
   },
   'set time': (volume, call) => {
-    const { entry } = volume.place(call);
+    const { entry } = volume.resolve(call);
     if (entry === undefined) throw new WasiError(ERRNO.noent);
     entry.modifiedMs = call.position;
     return { entry };
@@ -69,10 +183,10 @@ export const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
     return { entry, bytes: listFolder(entry).subarray(position, position + length) };
   },
   'create folder': (volume, call, nowMs) => {
-    const place = volume.place(call);
-    if (place.entry !== undefined) throw new WasiError(ERRNO.exist);
+    const resolved = volume.resolve(call);
+    if (resolved.entry !== undefined) throw new WasiError(ERRNO.exist);
     const entry = volume.newFolder(nowMs);
-    volume.changeNames(nowMs, [place, entry]);
+    volume.changeNames(nowMs, [resolved, entry]);
     return { entry };
   },
   'remove folder': remove,

@@ -5,9 +5,9 @@ import type { SimClock } from '../../sim-clock.ts';
 import { SLOW_SYNC_PERCENT, SLOW_SYNC_US, SYNC_US, WRITE_US } from '../../sim-disk.ts';
 import type { Timeline } from '../../timeline.ts';
 import { ERRNO } from '../errno.ts';
-import { answerCall, failure } from './answer.ts';
+import { drawTornLength, PAGE_BYTES } from './data-loss.ts';
 import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, END } from './disk-call.ts';
-import { drawTornLength, PAGE_BYTES } from './tear.ts';
+import { answerCall, failure } from './operations.ts';
 import { Volume } from './volume.ts';
 
 /** Calls that need no disk, because the system remembers what they ask for. */

@@ -1,5 +1,5 @@
-import { answerCall } from './answer.ts';
 import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, OPEN } from './disk-call.ts';
+import { answerCall } from './operations.ts';
 import type { Volume } from './volume.ts';
 
 export const ROOT = 1;

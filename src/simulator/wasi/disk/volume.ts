@@ -2,7 +2,7 @@ import type { Random } from '../../../base/random.ts';
 import { ERRNO, WasiError } from '../errno.ts';
 import type { DiskCall } from './disk-call.ts';
 import { FileContent } from './file-content.ts';
-import { type Entry, type File, type Folder, isFolder, Names, type Place } from './names.ts';
+import { type Entry, type File, type Folder, isFolder, Names, type ResolvedPath } from './names.ts';
 
 const CAPACITY_BYTES = 1 << 30;
 
@@ -54,12 +54,12 @@ export class Volume {
   }
 
   /** Where the path of a call leads. */
-  place({ node, path }: DiskCall): Place {
+  resolve({ node, path }: DiskCall): ResolvedPath {
     return this.#find(node, path);
   }
 
   /** Where the new path of a call leads. */
-  target({ toNode, bytes }: DiskCall): Place {
+  target({ toNode, bytes }: DiskCall): ResolvedPath {
     return this.#find(toNode, bytes);
   }
 
@@ -71,7 +71,10 @@ export class Volume {
     return { number: ++this.#lastNumber, modifiedMs, entries: new Map(), parent: null };
   }
 
-  changeNames(nowMs: number, ...changes: readonly (readonly [Place, Entry | undefined])[]): void {
+  changeNames(
+    nowMs: number,
+    ...changes: readonly (readonly [ResolvedPath, Entry | undefined])[]
+  ): void {
     for (const [{ folder }] of changes) folder.modifiedMs = nowMs;
     this.#names.change(...changes);
     this.#hasChanged = true;
@@ -97,7 +100,7 @@ export class Volume {
     for (const file of this.#files()) file.content.cutPower(random);
   }
 
-  #find(start: number, path: Uint8Array): Place {
+  #find(start: number, path: Uint8Array): ResolvedPath {
     const entry = this.entry(start);
     if (isFolder(entry)) return this.#names.find(entry, nameOf(path));
     if (path.length > 0) throw new WasiError(ERRNO.notdir);

@@ -1,4 +1,4 @@
-import { numberBytes } from '../limit-memory.ts';
+import { numberBytes } from '../read-program.ts';
 
 /** Instructions of WebAssembly as nested lists of bytes. */
 export type Code = readonly (number | Code)[];

@@ -1,5 +1,5 @@
-import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
-import { readAnswer, readCall, writeAnswer, writeCall } from './disk-messages.ts';
+import { DISK_OPERATIONS, type DiskAnswer, type DiskCall } from '../disk/disk-call.ts';
+import type { Errno } from '../errno.ts';
 import type { SharedMemory } from './shared-memory.ts';
 
 /** The clocks of a node at a moment. */
@@ -20,7 +20,7 @@ export interface ProgramStart {
   readonly seed: number;
 }
 
-/** What the simulator tells the thread of a node. */
+/** An order from the simulator to a node's thread. */
 export type Order =
   | { readonly kind: 'start'; readonly program: ProgramStart }
   | { readonly kind: 'continue'; readonly answer: DiskAnswer | null }
@@ -136,12 +136,12 @@ export function readRequest(memory: SharedMemory): Request {
   }
 }
 
-export function nowOf({ numbers }: SharedMemory): number {
+export function readNowNs({ numbers }: SharedMemory): number {
   return numbers[NOW] ?? 0;
 }
 
 /** How much input or output came with a message. */
-export function streamBytesOf({ numbers }: SharedMemory): number {
+export function readStreamBytes({ numbers }: SharedMemory): number {
   return numbers[STREAM_BYTES] ?? 0;
 }
 
@@ -153,4 +153,59 @@ function writeText(memory: SharedMemory, text: string): void {
 
 function readText({ bytes, numbers }: SharedMemory): string {
   return Buffer.from(bytes.slice(0, numbers[TEXT_BYTES])).toString();
+}
+
+/** The first field of a disk call or its answer, after the common fields. */
+const DISK = 6;
+
+function writeCall({ numbers, bytes }: SharedMemory, call: DiskCall): void {
+  numbers[DISK] = DISK_OPERATIONS.indexOf(call.operation);
+  numbers[DISK + 1] = call.node;
+  numbers[DISK + 2] = call.toNode;
+  numbers[DISK + 3] = call.position;
+  numbers[DISK + 4] = call.length;
+  numbers[DISK + 5] = call.path.length;
+  numbers[DISK + 6] = call.bytes.length;
+  bytes.set(call.path);
+  bytes.set(call.bytes, call.path.length);
+}
+
+/** Its paths and data are copies. */
+function readCall({ numbers, bytes }: SharedMemory): DiskCall {
+  const pathBytes = numbers[DISK + 5] ?? 0;
+  return {
+    operation: DISK_OPERATIONS[numbers[DISK] ?? 0] ?? 'stat',
+    node: numbers[DISK + 1] ?? 0,
+    toNode: numbers[DISK + 2] ?? 0,
+    position: numbers[DISK + 3] ?? 0,
+    length: numbers[DISK + 4] ?? 0,
+    path: bytes.slice(0, pathBytes),
+    bytes: bytes.slice(pathBytes, pathBytes + (numbers[DISK + 6] ?? 0)),
+  };
+}
+
+function writeAnswer({ numbers, bytes }: SharedMemory, answer: DiskAnswer): void {
+  numbers[DISK] = answer.errno;
+  numbers[DISK + 1] = answer.node;
+  numbers[DISK + 2] = answer.isFolder ? 1 : 0;
+  numbers[DISK + 3] = answer.size;
+  numbers[DISK + 4] = answer.links;
+  numbers[DISK + 5] = answer.modifiedMs;
+  numbers[DISK + 6] = answer.length;
+  numbers[DISK + 7] = answer.bytes.length;
+  bytes.set(answer.bytes);
+}
+
+/** Its data is valid until the next message. */
+function readAnswer({ numbers, bytes }: SharedMemory): DiskAnswer {
+  return {
+    errno: (numbers[DISK] ?? 0) as Errno,
+    node: numbers[DISK + 1] ?? 0,
+    isFolder: numbers[DISK + 2] === 1,
+    size: numbers[DISK + 3] ?? 0,
+    links: numbers[DISK + 4] ?? 0,
+    modifiedMs: numbers[DISK + 5] ?? 0,
+    length: numbers[DISK + 6] ?? 0,
+    bytes: bytes.subarray(0, numbers[DISK + 7]),
+  };
 }

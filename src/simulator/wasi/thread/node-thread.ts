@@ -1,19 +1,18 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { packageFolder } from '../../../base/package-folder.ts';
 import {
   type Clocks,
-  nowOf,
   type Order,
   type Request,
+  readNowNs,
   readRequest,
-  streamBytesOf,
+  readStreamBytes,
   writeOrder,
 } from './messages.ts';
 import { type Output, readOutput } from './output-records.ts';
-import { NODE, newSharedMemory, type SharedMemory, TURN } from './shared-memory.ts';
-import { type Failure, waitForNode } from './wait-for-node.ts';
+import { NODE, newSharedMemory, type SharedMemory, THREAD_ID, TURN } from './shared-memory.ts';
 import type { ThreadData } from './worker.ts';
 
 /** Recursion in WebAssembly uses this stack. Go and others expect that it is large. */
@@ -28,8 +27,7 @@ export interface Turn {
 }
 
 /**
- * The thread that runs the programs of one node. It works only while the simulator waits for it, so that the same seed
- * does the same.
+ * The thread that runs the programs of one node. It works only while the simulator waits for it, so that the same seed gives the same run.
  */
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
@@ -65,8 +63,8 @@ export class NodeThread {
     this.#give(order, clocks, input.length);
     const failure = waitForNode(this.#shared);
     if (failure !== null) return failure;
-    const output = readOutput(this.#shared, streamBytesOf(this.#shared));
-    return { request: readRequest(this.#shared), endNs: nowOf(this.#shared), output };
+    const output = readOutput(this.#shared, readStreamBytes(this.#shared));
+    return { request: readRequest(this.#shared), endNs: readNowNs(this.#shared), output };
   }
 
   /** Ends the program, which waits for an answer. */
@@ -89,5 +87,55 @@ export class NodeThread {
     writeOrder(this.#shared, order, clocks, inputBytes);
     Atomics.store(state, TURN, NODE);
     Atomics.notify(state, TURN);
+  }
+}
+
+/** How long a program may work without a call. */
+const CPU_LIMIT_S = 10;
+/** The limit in real time, where a thread's CPU time is unknown. */
+const WALL_LIMIT_S = 60;
+const POLL_MS = 500;
+
+/** Why a thread does not give the turn back. The message puts the time between `what` and `why`. */
+export interface Failure {
+  readonly what: string;
+  readonly why: string;
+}
+
+const HANGS = ' without waiting for anything: an endless loop?';
+
+/** Returns null as soon as it is the simulator's turn. */
+function waitForNode({ state }: SharedMemory): Failure | null {
+  const wallStartMs = Date.now();
+  let cpuStartMs: number | null = null;
+  while (Atomics.load(state, TURN) === NODE) {
+    // A notification may be an old one, from before the last turn of the node.
+    if (Atomics.wait(state, TURN, NODE, POLL_MS) !== 'timed-out') continue;
+    const threadId = Atomics.load(state, THREAD_ID);
+    if (threadId === 0) {
+      if (Date.now() - wallStartMs < WALL_LIMIT_S * 1000) continue;
+      return { what: `worked for ${WALL_LIMIT_S} s`, why: HANGS };
+    }
+    const cpuMs = cpuTimeMs(threadId);
+    if (cpuMs === null) return { what: 'crashed', why: ': it used too much memory' };
+    cpuStartMs ??= cpuMs;
+    if (cpuMs - cpuStartMs < CPU_LIMIT_S * 1000) continue;
+    return { what: `worked for ${CPU_LIMIT_S} s of CPU time`, why: HANGS };
+  }
+  return null;
+}
+
+/** On every machine, Linux reports CPU time in hundredths of a second. */
+const TICK_MS = 10;
+
+/** The CPU time of a thread of this process. Null if it has ended, or this is not Linux. */
+function cpuTimeMs(threadId: number): number | null {
+  try {
+    const text = readFileSync(`/proc/self/task/${threadId}/stat`, 'latin1');
+    // The name in parentheses may hold spaces. User time and system time are fields 14 and 15.
+    const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+    return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
+  } catch {
+    return null;
   }
 }

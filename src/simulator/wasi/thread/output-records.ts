@@ -31,7 +31,7 @@ export class OutputWriter {
     this.#view.setUint32(this.#length + 8, stream);
     this.#view.setUint32(this.#length + 12, length);
     this.#output.set(bytes.subarray(0, length), this.#length + HEADER_BYTES);
-    this.#length = endOf(this.#length, length);
+    this.#length = findRecordEnd(this.#length, length);
     return length;
   }
 
@@ -56,11 +56,11 @@ export function readOutput({ output }: SharedMemory, length: number): Output[] {
       stream: view.getUint32(at + 8) === 1 ? 1 : 2,
       bytes: output.slice(bytesFrom, bytesFrom + size),
     });
-    at = endOf(at, size);
+    at = findRecordEnd(at, size);
   }
   return records;
 }
 
-function endOf(at: number, length: number): number {
+function findRecordEnd(at: number, length: number): number {
   return Math.ceil((at + HEADER_BYTES + length) / 8) * 8;
 }

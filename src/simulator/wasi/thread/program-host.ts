@@ -1,5 +1,4 @@
-import type { Host } from '../calls/host.ts';
-import { ProgramMemory } from '../calls/memory.ts';
+import { type Host, ProgramMemory } from '../calls/host.ts';
 import { ProgramClock } from '../calls/program-clock.ts';
 import type { DiskAnswer, ProgramDisk } from '../disk/disk-call.ts';
 import { InputBuffer } from './input-buffer.ts';
@@ -8,7 +7,7 @@ import {
   type Request,
   readClocks,
   readOrder,
-  streamBytesOf,
+  readStreamBytes,
   writeRequest,
 } from './messages.ts';
 import { OutputWriter } from './output-records.ts';
@@ -91,7 +90,7 @@ export class ProgramHost implements Host {
   #takeTurn(): Order {
     const { input } = this.#shared;
     this.clock.continueAt(readClocks(this.#shared));
-    this.input.add(input.slice(0, streamBytesOf(this.#shared)));
+    this.input.add(input.slice(0, readStreamBytes(this.#shared)));
     return readOrder(this.#shared);
   }
 }

@@ -1,5 +1,6 @@
 import { readlinkSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
+import { messageOf } from '../../../base/errors.ts';
 import { wasiCalls } from '../calls/imports.ts';
 import { Exit } from '../calls/process-calls.ts';
 import type { ProgramStart, Request } from './messages.ts';
@@ -36,7 +37,7 @@ function run(host: ProgramHost, program: ProgramStart): Request {
 
 function describe(error: unknown): string {
   if (error instanceof Exit) return `exited with code ${error.exitCode}`;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   if (error instanceof RangeError && message.includes('call stack')) {
     return 'crashed: stack overflow. Does a function call itself without end?';
   }
@@ -45,7 +46,7 @@ function describe(error: unknown): string {
   return `crashed: ${message}`;
 }
 
-/** The operating system's number of this thread, with which others can see how much it works. Only Linux tells. */
+/** The operating system's id of this thread, for measuring its CPU time. 0 except on Linux. */
 function threadId(): number {
   try {
     return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
