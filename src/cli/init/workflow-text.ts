@@ -1,5 +1,4 @@
 import { stringify } from 'yaml';
-import { expression, jobOfMachine, jobsOfMachines } from './workflow-jobs.ts';
 
 /** What a workflow tests, and where. */
 export interface WorkflowParts {
@@ -27,8 +26,103 @@ export function workflowText(parts: WorkflowParts): string {
     permissions: { contents: 'read' },
     ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }),
     env: { BUDGET: expression(`inputs.budget || '${BUDGET}'`) },
-    jobs: machines === 1 ? jobOfMachine(parts) : jobsOfMachines(parts),
+    jobs: machines === 1 ? makeSingleJob(parts) : makeShardedJobs(parts),
   };
   const text = stringify(workflow, { aliasDuplicateObjects: false, lineWidth: 0 });
   return `# Tests every night what the store promises. Written by: splitbrain init --github\n${text}`;
+}
+
+/** A part of a workflow, as GitHub documents it. */
+type Part = Readonly<Record<string, unknown>>;
+
+const MACHINE = { 'runs-on': 'ubuntu-latest' };
+
+/** One machine does the whole night. */
+function makeSingleJob(parts: WorkflowParts): Part {
+  const run = nightly(parts, '--budget "$BUDGET"');
+  return { night: { ...MACHINE, steps: [...prepare(parts), run, ...keep(parts)] } };
+}
+
+/** Several machines share the night. Another job then makes one page of their results. */
+function makeShardedJobs(parts: WorkflowParts): Part {
+  const { machines, folder } = parts;
+  const shard = Array.from({ length: machines }, (_, i) => `${i + 1}/${machines}`);
+  const run = nightly(parts, `--budget "$BUDGET" --shard ${expression('matrix.shard')}`);
+  const download = {
+    uses: 'actions/download-artifact@v7',
+    with: { pattern: 'shard-*', path: inFolder(folder, 'shards') },
+  };
+  const merge = nightly(parts, 'merge shards/*');
+  return {
+    shard: {
+      ...MACHINE,
+      strategy: { 'fail-fast': false, matrix: { shard } },
+      // Each shard has only a part of the evidence, so the verdict comes from the job below.
+      steps: [
+        ...prepare(parts),
+        { ...run, 'continue-on-error': true },
+        upload(parts, `shard-${expression('strategy.job-index')}`),
+      ],
+    },
+    night: {
+      ...MACHINE,
+      needs: 'shard',
+      if: 'always()',
+      steps: [...prepare(parts), download, merge, ...keep(parts)],
+    },
+  };
+}
+
+function prepare({ folder }: WorkflowParts): readonly Part[] {
+  const lockFile =
+    folder === '' ? {} : { 'cache-dependency-path': inFolder(folder, 'package-lock.json') };
+  return [
+    { uses: 'actions/checkout@v6' },
+    { uses: 'actions/setup-node@v6', with: { 'node-version': 24, cache: 'npm', ...lockFile } },
+    { run: 'npm ci' },
+    {
+      name: 'Remember earlier nights',
+      uses: 'actions/cache/restore@v5',
+      with: { ...memory(folder), 'restore-keys': 'nights-' },
+    },
+  ];
+}
+
+function nightly({ target }: WorkflowParts, words: string): Part {
+  return { run: ['npx splitbrain nightly', words, ...target].join(' ') };
+}
+
+/** Saves what the next night needs to know, and the pages for people. */
+function keep(parts: WorkflowParts): readonly Part[] {
+  const save = {
+    name: 'Remember this night',
+    if: 'always()',
+    uses: 'actions/cache/save@v5',
+    with: memory(parts.folder),
+  };
+  return [save, upload(parts, 'night')];
+}
+
+function upload({ folder }: WorkflowParts, name: string): Part {
+  // A job that runs again replaces its results.
+  const what = { name, path: inFolder(folder, 'results'), overwrite: true };
+  return { if: 'always()', uses: 'actions/upload-artifact@v7', with: what };
+}
+
+/** The small files by which the next night recognizes known failures. */
+function memory(folder: string): Part {
+  const files = ['results/night-*/night.json', 'results/night-*/failures.jsonl'];
+  return {
+    path: files.map((file) => `${inFolder(folder, file)}\n`).join(''),
+    key: `nights-${expression('github.run_id')}-${expression('github.run_attempt')}`,
+  };
+}
+
+/** An expression that GitHub replaces by its value. */
+function expression(name: string): string {
+  return `\${{ ${name} }}`;
+}
+
+function inFolder(folder: string, path: string): string {
+  return folder === '' ? path : `${folder}/${path}`;
 }
