@@ -5,8 +5,8 @@ import { thisProcess } from '../../src/base/process-identity.ts';
 import type { NodeAddress } from '../../src/containers/client-factory.ts';
 import { compose, findCompose } from '../../src/containers/docker/compose-tool.ts';
 import { docker } from '../../src/containers/docker/docker-cli.ts';
+import { makeComposeLabels } from '../../src/containers/docker/layout.ts';
 import { cleanRun } from '../../src/containers/docker/leftovers/clean.ts';
-import { runLabels } from '../../src/containers/docker/leftovers/run-labels.ts';
 import type { SystemDefinition } from '../../src/systems/compose/definition.ts';
 
 /** A user's project as `docker compose up` starts it, with its ports published and nothing in between. */
@@ -22,7 +22,7 @@ export async function startPlain(
 ): Promise<PlainProject> {
   const runId = `bench-${process.pid}-plain`;
   const project = `splitbrain-${runId}`;
-  const labels = runLabels({ runId, harness: thisProcess(), runFolder: folder });
+  const labels = makeComposeLabels({ runId, harness: thisProcess(), runFolder: folder });
   const text = readFileSync(composeFile, 'utf8');
   const { services, volumes: named = {} } = parse(text, { merge: true });
   for (const node of nodes) {

@@ -8,10 +8,10 @@ export interface NodeAddress {
   readonly port: number;
 }
 
-/** What a node says about itself, as much as the store can tell. */
+/** What a node reports about itself. Each store reports only some of these properties. */
 export type NodeReport = Omit<Partial<NodeStatus>, 'node' | 'incarnation' | 'links' | 'clients'>;
 
-/** Creates the clients of a cluster, and speaks with its nodes on paths that no fault touches. */
+/** Creates the clients of a cluster, and talks to its nodes on paths that no fault touches. */
 export interface ClientFactory {
   /**
    * Creates what the client needs in the store, if that is possible on this node.
@@ -29,15 +29,15 @@ export interface ClientFactory {
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
   ): Session;
-  /** Whether this node leads. Null if it does not answer in time; undefined if it can never tell. */
+  /** Whether this node leads. Null if it does not answer in time; undefined if the store never reports it. */
   leads?(control: NodeAddress): Promise<boolean | null | undefined>;
   /** Why `leads` last returned null. */
   readonly leadsError?: string | null;
   /** Makes this node the leader. Returns false if that fails. */
   lead?(control: NodeAddress): Promise<boolean>;
-  /** Takes the place of `leads` if the store can tell more. Null if the node does not answer in time. */
+  /** Replaces `leads` if the store reports more. Null if the node does not answer in time. */
   status?(control: NodeAddress): Promise<NodeReport | null>;
-  /** Its `appliedIndex` and `stateHash`. To compute them can take longer than a status. */
+  /** Its `appliedIndex` and `stateHash`. Computing them can take longer than a status. */
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
   order?(control: NodeAddress, order: Order): Promise<OrderReply | null | undefined>;

@@ -6,7 +6,7 @@ import type { Holders } from './network/holders.ts';
 
 /**
  * The folder in a node's container with `clock.so`, which gives the node its time, and the file `clock`, through
- * which splitbrain sees what the node was told. See `docker/clock.c`.
+ * which splitbrain sees the time that the node last read. See `docker/clock.c`.
  */
 export const CLOCK_FOLDER = '/splitbrain';
 
@@ -17,7 +17,7 @@ const SKEW_TIMEOUT_MS = 1000;
 /** Long enough, because even idle servers ask for the time several times a second. */
 const FIRST_ANSWER_TIMEOUT_MS = 5000;
 
-/** What a node was told when it last asked for the time. */
+/** The time that a node last read from its clocks. */
 export interface NodeClocks {
   /** How far its wall clock was ahead of the true time. */
   readonly wallOffsetMs: number;

@@ -11,7 +11,7 @@ import { docker } from './docker/docker-cli.ts';
 import { baseImage } from './docker/images.ts';
 import { findRuns } from './docker/leftovers/engine-runs.ts';
 import { skipsDocker } from './docker/testing/engine.ts';
-import { LIST_TRAFFIC, parseTraffic } from './network/traffic.ts';
+import { LIST_TRAFFIC, parseTraffic } from './network/rules.ts';
 import { askNode, CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('clusters from compose files');

@@ -20,14 +20,14 @@ import { RealClock } from './docker/clock.ts';
 import { type ContainerState, Containers } from './docker/containers.ts';
 import { controlProxyName, proxyName } from './docker/layout.ts';
 import { cleanRun } from './docker/leftovers/clean.ts';
-import { ToxiproxyWatch } from './docker/toxiproxy/toxiproxy-watch.ts';
 import { planCluster } from './layout.ts';
-import { type Exit, NodeProcesses } from './processes/node-processes.ts';
-import { Restarts } from './processes/restarts.ts';
+import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
+import { type Exit, NodeProcesses } from './node-processes.ts';
+import { Restarts } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {
-  addressOf,
   type ClusterParts,
+  findAddress,
   type RunningCluster,
   startCluster,
 } from './start-cluster.ts';
@@ -128,7 +128,7 @@ export class ComposeCluster implements Cluster {
     const running = this.#requireRunning();
     const host = clientHostOf(i);
     const addresses = this.nodes.map((node) =>
-      addressOf(layout, running, node, proxyName(host, node)),
+      findAddress(layout, running, node, proxyName(host, node)),
     );
     return clients.session(addresses, options, (node) => offered.add(host, node));
   }
@@ -229,7 +229,7 @@ export class ComposeCluster implements Cluster {
     if (clients.order !== undefined) {
       // The kernel of a paused node would queue the order, and the node would execute it when it resumes.
       if (processes.state(node) !== 'running') return null;
-      const address = addressOf(layout, running, node, controlProxyName(node));
+      const address = findAddress(layout, running, node, controlProxyName(node));
       const reply = await clients.order(address, order);
       if (reply !== undefined) return reply;
     }
@@ -237,7 +237,7 @@ export class ComposeCluster implements Cluster {
       return { ok: false, error: 'this store does not know this order' };
     }
     if (processes.state(order.to) !== 'running') return null;
-    const address = addressOf(layout, running, order.to, controlProxyName(order.to));
+    const address = findAddress(layout, running, order.to, controlProxyName(order.to));
     const isAccepted = await clients.lead?.(address);
     return isAccepted ? { ok: true } : { ok: false, error: 'the node did not take over' };
   }
@@ -252,7 +252,10 @@ export class ComposeCluster implements Cluster {
     const { layout, processes, containers } = this.#parts;
     const { restarting, portWatch, observer, links } = running;
     return new Restarts({
-      ...{ clock: this.clock, services: layout.services, restarting, firstStartMs },
+      clock: this.clock,
+      services: layout.services,
+      restarting,
+      firstStartMs,
       processes: {
         start: (node) => this.#inTurn(node, () => processes.start(node)),
         state: (node) => processes.state(node),

@@ -1,6 +1,6 @@
 /** A compose file, some services of which are the nodes of a store. */
 export interface ComposeProject {
-  /** The store's. */
+  /** The name of the store. */
   readonly name: string;
   /** Absolute path. */
   readonly composeFile: string;
@@ -8,11 +8,11 @@ export interface ComposeProject {
   readonly nodes: readonly string[];
   /** The port inside the container to which clients connect. */
   readonly port: number;
-  /** The port on which nodes tell what they do, and take orders. Default: `port`. */
+  /** The port on which nodes report their status and take orders. Default: `port`. */
   readonly adminPort?: number;
   /** Creates the compose file and its images, if they do not exist before a run. */
   readonly prepare?: (signal: AbortSignal) => Promise<void>;
-  /** If nodes write down what they do, for `System.checkTraces`. */
+  /** Set if nodes write traces, for `System.checkTraces`. */
   readonly trace?: NodeTrace;
 }
 

@@ -8,7 +8,7 @@ import { HolderShell } from './network/holder-shell.ts';
 
 /** Only what a store writes takes space on this machine. */
 const SIZE = '8G';
-/** How often Linux writes down by itself what no program has synced. By default it does so after 5 s. */
+/** How often Linux commits data that no program has synced. By default it does so after 5 s. */
 const COMMIT_S = 300;
 const MOUNT_OPTIONS = `commit=${COMMIT_S}`;
 

@@ -6,8 +6,8 @@ import type { ClientFactory, NodeAddress, NodeReport } from './client-factory.ts
 import type { Clocks, NodeClocks } from './clocks.ts';
 import type { Holders } from './network/holders.ts';
 import type { PortWatch } from './network/port-watch.ts';
-import type { Traffic } from './network/traffic.ts';
-import type { NodeProcesses } from './processes/node-processes.ts';
+import type { Traffic } from './network/rules.ts';
+import type { NodeProcesses } from './node-processes.ts';
 
 export interface ObserverOptions {
   readonly clock: Clock;
@@ -28,11 +28,11 @@ export interface ObserverOptions {
 interface Answer {
   /** Whether its process runs and accepts connections. */
   readonly isServing: boolean;
-  /** Null if unknown now, undefined if the client can never tell. */
+  /** Null if unknown now, undefined if the client never reports it. */
   readonly leads: boolean | null | undefined;
   /** What else it said about itself. */
   readonly report?: NodeReport | undefined;
-  /** How far its wall clock was off, if it told its time. */
+  /** How far its wall clock was off, if it reported its time. */
   readonly wallOffsetMs?: number | undefined;
 }
 
@@ -59,7 +59,7 @@ export class Observer {
   async observe(hasTraffic: boolean, hasState: boolean): Promise<readonly Observation[]> {
     const { holders, offered } = this.#options;
     const all = await Promise.all(
-      holders.places.map(({ node }) => this.#observeNode(node, hasTraffic, hasState)),
+      holders.nodes.map(({ node }) => this.#observeNode(node, hasTraffic, hasState)),
     );
     const terms = this.#terms.update(new Map(all.map(({ node, leads }) => [node, leads ?? null])));
     return all.map((raw) => ({
@@ -81,7 +81,7 @@ export class Observer {
     if (state === 'down') return { isServing: false, isAnswering: false, leads: false };
     const address = control.get(node);
     // The kernel of a paused node would queue the questions, and the node would answer all of them when it resumes.
-    if (state === 'paused' || address === undefined || !portWatch.portsOf(node).open.has(port)) {
+    if (state === 'paused' || address === undefined || !portWatch.getPorts(node).open.has(port)) {
       return { isServing: false, isAnswering: false, leads: null };
     }
     const askedMs = Date.now();

@@ -25,7 +25,7 @@ export async function saveNodes(layout: ClusterLayout, folder: string): Promise<
   const { trace } = layout;
   const notData = [CLOCK_FOLDER, ...(trace === null ? [] : [posix.dirname(trace.file)])];
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
-  const services = (await containersOf(layout)).filter(({ service }) => !isOurs(layout, service));
+  const services = (await listContainers(layout)).filter(({ service }) => !isOurs(layout, service));
   if (services.length === 0) return;
   // Files that change while they are copied would be inconsistent.
   await tryDocker(['kill', ...services.map(({ container }) => container)]);
@@ -47,7 +47,7 @@ interface ServiceContainer {
   readonly container: string;
 }
 
-async function containersOf({ runId }: ClusterLayout): Promise<readonly ServiceContainer[]> {
+async function listContainers({ runId }: ClusterLayout): Promise<readonly ServiceContainer[]> {
   const format = '{{.Label "com.docker.compose.service"}} {{.Names}}';
   const filter = ['--filter', `label=${RUN_LABEL}=${runId}`];
   const lines = (await docker(['ps', '--all', ...filter, '--format', format])).split('\n');

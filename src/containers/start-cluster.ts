@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../base/clock.ts';
-import { HarnessError, messageOf } from '../base/errors.ts';
+import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress } from './client-factory.ts';
@@ -11,12 +12,10 @@ import { controlProxyName, networkService, nodeContainer } from './docker/layout
 import type { ClusterLayout } from './layout.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, startNetwork } from './network/start-network.ts';
+import { type NodeProcesses, watchContainers } from './node-processes.ts';
 import { Observer } from './observer.ts';
-import { watchContainers } from './processes/container-events.ts';
-import type { NodeProcesses } from './processes/node-processes.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
-import { setUpStore } from './set-up-store.ts';
 import { waitForNodes } from './wait-for-nodes.ts';
 
 export interface ClusterParts extends ProjectParts {
@@ -99,7 +98,7 @@ export async function startCluster(
 }
 
 /** The address of a node on a route from this machine. */
-export function addressOf(
+export function findAddress(
   { services }: ClusterLayout,
   { ports }: Network,
   node: NodeId,
@@ -113,6 +112,41 @@ function controlAddresses(
   network: Network,
 ): ReadonlyMap<NodeId, NodeAddress> {
   return new Map(
-    layout.nodes.map((node) => [node, addressOf(layout, network, node, controlProxyName(node))]),
+    layout.nodes.map((node) => [node, findAddress(layout, network, node, controlProxyName(node))]),
   );
+}
+
+/** Long, because nodes may answer long before they have elected a leader, and a setup often needs one. */
+const SETUP_TIMEOUT_MS = 30_000;
+const POLL_MS = 200;
+
+/**
+ * Lets the user's client create what it needs, on the first node that can do it.
+ *
+ * @param port the nodes' own port, for the error message
+ * @throws UsageError with the error of each node if none can
+ */
+export async function setUpStore(
+  clients: Pick<ClientFactory, 'setUp'>,
+  nodes: readonly NodeAddress[],
+  port: number,
+  signal: AbortSignal,
+  timeoutMs: number = SETUP_TIMEOUT_MS,
+): Promise<void> {
+  const untilMs = performance.now() + timeoutMs;
+  for (;;) {
+    const errors: string[] = [];
+    for (const node of nodes) {
+      signal.throwIfAborted();
+      const error = (await clients.setUp?.(node)) ?? null;
+      if (error === null) return;
+      errors.push(`${node.name}: ${error}`);
+    }
+    if (performance.now() > untilMs) {
+      throw new UsageError(
+        `the client's setup failed on port ${port} of every node. ${errors.join('; ')}`,
+      );
+    }
+    await sleep(POLL_MS);
+  }
 }

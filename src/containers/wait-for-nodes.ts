@@ -4,9 +4,8 @@ import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory } from './client-factory.ts';
 import type { Containers } from './docker/containers.ts';
 import type { PortWatch } from './network/port-watch.ts';
+import type { NodeProcesses } from './node-processes.ts';
 import type { Observer } from './observer.ts';
-import type { NodeProcesses } from './processes/node-processes.ts';
-import { whySilent } from './why-silent.ts';
 
 /** Some stores need a minute to start, and even longer on a busy machine. */
 const START_TIMEOUT_MS = 180_000;
@@ -57,7 +56,7 @@ export async function waitForNodes(
     if (first === undefined) return;
     if (!isReported && performance.now() - beganMs > DELAY_MS) {
       const names = silent.map((node) => services.get(node)).join(', ');
-      onDelay(`waiting for ${names} to answer on port ${port}${reasonOf(starting, first)}`);
+      onDelay(`waiting for ${names} to answer on port ${port}${explainSilence(starting, first)}`);
       isReported = true;
     }
     for (const node of silent) await checkNode(starting, node, performance.now() - beganMs);
@@ -74,7 +73,7 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
       `${name} exited while it was starting. ${await containers.describeLog(node)}`,
     );
   }
-  const { open, local } = portWatch.portsOf(node);
+  const { open, local } = portWatch.getPorts(node);
   if (waitedMs > LOCAL_PORT_TIMEOUT_MS && local.has(port)) {
     throw new UsageError(
       `${name} listens on port ${port} only at 127.0.0.1, where nobody else can reach it. ` +
@@ -90,11 +89,32 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
   if (waitedMs > START_TIMEOUT_MS) {
     const what = `${name} did not answer on port ${port} within ${START_TIMEOUT_MS / 1000} s`;
     const log = await containers.describeLog(node);
-    throw new HarnessError(`${what}${reasonOf(starting, node)}. ${log}`);
+    throw new HarnessError(`${what}${explainSilence(starting, node)}. ${log}`);
   }
 }
 
-function reasonOf({ services, port, portWatch, clients }: StartingNodes, node: NodeId): string {
-  const { open } = portWatch.portsOf(node);
+function explainSilence(
+  { services, port, portWatch, clients }: StartingNodes,
+  node: NodeId,
+): string {
+  const { open } = portWatch.getPorts(node);
   return whySilent(services.get(node) ?? '', port, open, clients.leadsError ?? null);
+}
+
+/**
+ * Why a node does not answer although its port is open: the port is not the one for clients, or the client has a bug. It continues a sentence, and is empty if nothing is known.
+ *
+ * @param open all ports on which the node listens
+ * @param leadsError why the client's `leads` failed
+ */
+export function whySilent(
+  name: string,
+  port: number,
+  open: ReadonlySet<number>,
+  leadsError: string | null,
+): string {
+  if (!open.has(port) || leadsError === null) return '';
+  const others = [...open].filter((other) => other !== port).sort((a, b) => a - b);
+  const hint = `. If ${name} serves clients on ${others.join(' or ')}, correct 'port' in splitbrain.yaml`;
+  return `, because the client's leads failed: ${leadsError}${others.length === 0 ? '' : hint}`;
 }

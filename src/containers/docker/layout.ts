@@ -1,4 +1,5 @@
 import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../base/network.ts';
+import type { ProcessIdentity } from '../../base/process-identity.ts';
 
 /** The names and labels of everything that a run creates in Docker. They are known before anything exists. */
 
@@ -66,4 +67,34 @@ export function toxiproxyContainer({ project }: Layout): string {
 
 function projectName(runId: string): string {
   return `splitbrain-${runId.toLowerCase().replaceAll(/[^a-z0-9_-]+/g, '-')}`;
+}
+
+interface RunOwner {
+  readonly runId: string;
+  readonly harness: ProcessIdentity;
+  /** The run's results folder on this machine. */
+  readonly runFolder: string;
+}
+
+/** The labels of everything that a run creates. `clean` uses them to find killed runs. */
+export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<string, string> {
+  const [own = OWN_LABEL, value = ''] = OWN_LABEL.split('=');
+  return {
+    [RUN_LABEL]: runId,
+    [own]: value,
+    [HARNESS_LABEL]: JSON.stringify(harness),
+    [FOLDER_LABEL]: runFolder,
+  };
+}
+
+/** The same labels, for a compose file. */
+export function makeComposeLabels(owner: RunOwner): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(makeLabels(owner)).map(([name, value]) => [name, escapeDollars(value)]),
+  );
+}
+
+/** Escapes dollar signs, which start a variable in a compose file. */
+function escapeDollars(text: string): string {
+  return text.replaceAll('$', '$$$$');
 }

@@ -2,11 +2,17 @@ import { HarnessError } from '../../base/errors.ts';
 import { hashOf } from '../../base/random.ts';
 import type { Link, NodeId } from '../../contract/system.ts';
 import { proxyName } from '../docker/layout.ts';
-import { type Stream, streamKey, streamsOf } from '../docker/toxiproxy/streams.ts';
-import type { LinkFault, Toxics } from '../docker/toxiproxy/toxics.ts';
 import { FIRST_PROXY_PORT, LAST_PROXY_PORT, type PeerRoute, type Route } from '../layout.ts';
 import type { Holders } from './holders.ts';
 import { acceptRules, cutRules, delayRules, NO_DELAYS, redirectRule } from './rules.ts';
+import {
+  faultKey,
+  findStreams,
+  type LinkFault,
+  type Stream,
+  streamKey,
+  type Toxics,
+} from './toxics.ts';
 
 export interface LinksOptions {
   readonly toxics: Toxics;
@@ -51,15 +57,15 @@ export class Links {
       const { holders, toxiproxyAddress } = this.#options;
       const fresh = findFresh();
       if (fresh.length === 0) return;
-      const peers = holders.places.filter(({ node }) => node !== to);
+      const peers = holders.nodes.filter(({ node }) => node !== to);
       // Toxiproxy refuses an empty list.
       if (peers.length === 0) return;
       const routes = fresh
         .flatMap((port) => peers.map(({ node: from }) => ({ from, to, port })))
         .map((route, i) => this.#addProxyPort(route, i));
       await this.#open(routes);
-      const target = holders.place(to);
-      const accept = routes.flatMap((route) => acceptRules(route, holders.place(route.from)));
+      const target = holders.find(to);
+      const accept = routes.flatMap((route) => acceptRules(route, holders.find(route.from)));
       await holders.setRules(to, accept.join('\n'));
       const redirect = peers.map(({ node }) => {
         const own = routes.filter(({ from }) => from === node);
@@ -74,9 +80,10 @@ export class Links {
   /** Injects a fault on all routes of these links. UDP and other protocols can only be blocked, not slowed. */
   inject(links: readonly Link[], fault: LinkFault): Promise<void> {
     return this.#inTurn(async () => {
-      const streams = streamsOf(links);
-      for (const stream of streams) this.#inForce.set(key(stream, fault.kind), [stream, fault]);
-      await this.#options.toxics.inject(routesOf(streams, this.#routes), fault);
+      const streams = findStreams(links);
+      for (const stream of streams)
+        this.#inForce.set(faultKey(stream, fault.kind), [stream, fault]);
+      await this.#options.toxics.inject(findRouteStreams(streams, this.#routes), fault);
       if (fault.kind === 'block') await this.#setCutRules();
     });
   }
@@ -84,12 +91,12 @@ export class Links {
   /** @param jitterMs each connection carries data again after a part of this time. Default: at once */
   heal(links: readonly Link[], kind: LinkFault['kind'], jitterMs = 0): Promise<void> {
     return this.#inTurn(async () => {
-      const streams = streamsOf(links);
-      for (const stream of streams) this.#inForce.delete(key(stream, kind));
+      const streams = findStreams(links);
+      for (const stream of streams) this.#inForce.delete(faultKey(stream, kind));
       if (jitterMs > 0) await this.#delayConnections(streams, jitterMs);
       // The rules go first. They would drop the news that Toxiproxy closes the connections of healed links.
       if (kind === 'block') await this.#setCutRules();
-      await this.#options.toxics.heal(routesOf(streams, this.#routes), kind);
+      await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
     });
   }
 
@@ -97,7 +104,7 @@ export class Links {
     return this.#inTurn(async () => {
       this.#inForce.clear();
       const { holders, toxics } = this.#options;
-      await Promise.all(holders.places.map(({ node }) => holders.setRules(node, NO_DELAYS)));
+      await Promise.all(holders.nodes.map(({ node }) => holders.setRules(node, NO_DELAYS)));
       await this.#setCutRules();
       await toxics.healAll();
     });
@@ -108,12 +115,12 @@ export class Links {
     const proxies = routes.map(({ name, to, proxyPort: port }) => ({
       name,
       port,
-      upstream: `${holders.place(to).address}:${port}`,
+      upstream: `${holders.find(to).address}:${port}`,
     }));
     await toxics.populate({ proxies });
     this.#routes.push(...routes);
     for (const [stream, fault] of this.#inForce.values()) {
-      await toxics.inject(routesOf([stream], routes), fault);
+      await toxics.inject(findRouteStreams([stream], routes), fault);
     }
     if ([...this.#inForce.values()].some(([, { kind }]) => kind === 'block')) {
       await this.#setCutRules();
@@ -124,8 +131,8 @@ export class Links {
   async #delayConnections(streams: readonly Stream[], jitterMs: number): Promise<void> {
     const { holders } = this.#options;
     this.#delays += 1;
-    const healed = new Set(routesOf(streams, this.#routes).map(streamKey));
-    const delays = holders.places.map(async ({ node }) => {
+    const healed = new Set(findRouteStreams(streams, this.#routes).map(streamKey));
+    const delays = holders.nodes.map(async ({ node }) => {
       // Data arrives at the node that accepted the connection, or at the one that opened it.
       const arriving = this.#routes.filter(
         ({ name: proxy, from, to }) =>
@@ -150,13 +157,13 @@ export class Links {
   async #setCutRules(): Promise<void> {
     const { holders } = this.#options;
     const isCut = (from: NodeId, to: NodeId, stream: Stream['stream']): boolean =>
-      this.#inForce.has(key({ proxy: proxyName(from, to), stream }, 'block'));
+      this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, 'block'));
     const ports = (from: NodeId, to: NodeId): readonly number[] =>
       this.#routes
         .filter((route) => route.from === from && route.to === to)
         .map(({ proxyPort }) => proxyPort);
-    const setRules = holders.places.map(({ node }) => {
-      const peers = holders.places.filter((place) => place.node !== node);
+    const setRules = holders.nodes.map(({ node }) => {
+      const peers = holders.nodes.filter((peer) => peer.node !== node);
       const cuts = peers.map((peer) => ({
         peer,
         losesRequests: isCut(peer.node, node, 'upstream'),
@@ -179,14 +186,10 @@ export class Links {
 }
 
 /** Translates streams of links into the streams of all their routes. */
-function routesOf(streams: readonly Stream[], routes: readonly Route[]): readonly Stream[] {
+function findRouteStreams(streams: readonly Stream[], routes: readonly Route[]): readonly Stream[] {
   return streams.flatMap(({ proxy, stream }) =>
     routes
       .filter(({ from, to }) => from !== 'control' && proxyName(from, to) === proxy)
       .map(({ name }) => ({ proxy: name, stream })),
   );
-}
-
-function key(stream: Stream, kind: LinkFault['kind']): string {
-  return `${streamKey(stream)}/${kind}`;
 }

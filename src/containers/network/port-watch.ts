@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../contract/system.ts';
-import type { Holders } from './holders.ts';
+import type { Holders, ListeningPorts } from './holders.ts';
 import type { Links } from './links.ts';
-import type { ListeningPorts } from './listening-ports.ts';
 
 /** How often to look for new ports during the start. Until a port is found, its connections are refused. */
 const START_PERIOD_MS = 200;
@@ -24,7 +23,7 @@ export class PortWatch {
   }
 
   /** The ports at the last check. */
-  portsOf(node: NodeId): ListeningPorts {
+  getPorts(node: NodeId): ListeningPorts {
     return this.#ports.get(node) ?? NONE;
   }
 
@@ -35,7 +34,7 @@ export class PortWatch {
    */
   async run(): Promise<void> {
     while (!this.#isStopped) {
-      await Promise.all(this.#holders.places.map(({ node }) => this.update(node)));
+      await Promise.all(this.#holders.nodes.map(({ node }) => this.update(node)));
       await sleep(this.#periodMs);
     }
   }

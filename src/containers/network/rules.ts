@@ -1,5 +1,5 @@
 import { hashOf } from '../../base/random.ts';
-import type { NodeId } from '../../contract/system.ts';
+import type { NodeId, TrafficCounters } from '../../contract/system.ts';
 import type { Route } from '../layout.ts';
 
 /**
@@ -9,16 +9,16 @@ import type { Route } from '../layout.ts';
  * port on which they listen, nothing tells which one asks and which one replies.
  */
 
-export const TABLE = 'inet splitbrain';
+const TABLE = 'inet splitbrain';
 
 /** A node, and its address in the run's network. */
-export interface Place {
+export interface NetworkNode {
   readonly node: NodeId;
   readonly address: string;
 }
 
 /** The rules that a node has before it starts. They refuse connections to peers until `redirectRule` adds a route. */
-export function initialRules(peers: readonly Place[], fromHarness: readonly Route[]): string {
+export function initialRules(peers: readonly NetworkNode[], fromHarness: readonly Route[]): string {
   return `
 table ${TABLE} {
   set delayed { type inet_service . inet_service; flags timeout; }
@@ -51,7 +51,7 @@ table ${TABLE} {
  * peer opened to this node. If a connection still goes directly to the peer after all redirects, it is a stray and
  * refused.
  */
-function peerRules({ node, address }: Place): string {
+function peerRules({ node, address }: NetworkNode): string {
   const opened = `ct original ip daddr ${address}`;
   const accepted = `ct reply ip daddr ${address}`;
   const count = (match: string, counter: string): string =>
@@ -114,12 +114,16 @@ export function delayRules(ports: readonly number[], jitterMs: number, seed: num
 }
 
 /** For the node that opens the connections of a route. */
-export function redirectRule({ port, proxyPort }: Route, to: Place, toxiproxy: string): string {
+export function redirectRule(
+  { port, proxyPort }: Route,
+  to: NetworkNode,
+  toxiproxy: string,
+): string {
   return `add rule ${TABLE} to_peers ip daddr ${to.address} tcp dport ${port} dnat ip to ${toxiproxy}:${proxyPort}`;
 }
 
 /** For the node that accepts the connections of a route. To it, they seem to come from the peer's own address. */
-export function acceptRules({ port, proxyPort }: Route, from: Place): readonly string[] {
+export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): readonly string[] {
   return [
     `add rule ${TABLE} from_toxiproxy tcp dport ${proxyPort} redirect to :${port}`,
     `add rule ${TABLE} as_peers meta l4proto tcp ct original proto-dst ${proxyPort} snat ip to ${from.address}`,
@@ -128,7 +132,7 @@ export function acceptRules({ port, proxyPort }: Route, from: Place): readonly s
 
 /** What is cut between a node and one of its peers. */
 export interface Cut {
-  readonly peer: Place;
+  readonly peer: NetworkNode;
   /** Whether the peer's requests do not arrive, and the ports of the routes on which it sends them. */
   readonly losesRequests: boolean;
   readonly requestPorts: readonly number[];
@@ -173,4 +177,47 @@ export function cutRules(cuts: readonly Cut[]): string {
  */
 function closes(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
   return ports.map((port) => `cut_closes tcp ${field} ${port} tcp flags & (fin | rst) != 0 drop`);
+}
+
+/** The counters of a node's rules, since they were created. */
+export interface Traffic {
+  /** By the number of the other node. */
+  readonly links: Readonly<Record<string, TrafficCounters>>;
+  /** Requests received, by client host. */
+  readonly clients: Readonly<Record<string, number>>;
+  /** Connections to peers that had no route through Toxiproxy, and were refused. */
+  readonly strays: number;
+}
+
+export const LIST_TRAFFIC: string = `nft --json list counters table ${TABLE}`;
+
+interface Listed {
+  readonly nftables: readonly {
+    readonly counter?: { readonly name: string; readonly packets: number };
+  }[];
+}
+
+/** Reads what `LIST_TRAFFIC` printed. */
+export function parseTraffic(output: string): Traffic {
+  const { nftables } = JSON.parse(output) as Listed;
+  const packets = new Map(nftables.map(({ counter }) => [counter?.name, counter?.packets ?? 0]));
+  const names = [...packets.keys()].filter((name) => name !== undefined);
+  const endings = (prefix: string): readonly string[] =>
+    names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
+  const count = (name: string): number => packets.get(name) ?? 0;
+  return {
+    links: Object.fromEntries(
+      endings('requests_offered_').map((peer) => [
+        peer,
+        {
+          requestsOffered: count(`requests_offered_${peer}`),
+          requestsReceived: count(`requests_received_${peer}`),
+          repliesOffered: count(`replies_offered_${peer}`),
+          repliesReceived: count(`replies_received_${peer}`),
+        },
+      ]),
+    ),
+    clients: Object.fromEntries(endings('client_').map((host) => [host, count(`client_${host}`)])),
+    strays: endings('strays_').reduce((sum, peer) => sum + count(`strays_${peer}`), 0),
+  };
 }

@@ -3,11 +3,11 @@ import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { Containers } from '../docker/containers.ts';
 import { docker } from '../docker/docker-cli.ts';
 import { networkContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../docker/layout.ts';
-import { Toxics } from '../docker/toxiproxy/toxics.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { initialRules } from './rules.ts';
+import { Toxics } from './toxics.ts';
 
 const API_TIMEOUT_MS = 20_000;
 const POLL_MS = 50;
@@ -41,8 +41,8 @@ export async function startNetwork(
     containers.publishedPorts(),
   ]);
   const [toxiproxyAddress = '', ...addresses] = inspected.trim().split('\n');
-  const places = layout.nodes.map((node, i) => ({ node, address: addresses[i] ?? '' }));
-  const holders = new Holders(layout, places);
+  const nodes = layout.nodes.map((node, i) => ({ node, address: addresses[i] ?? '' }));
+  const holders = new Holders(layout, nodes);
   onHolders(holders);
   const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`);
   await waitForToxiproxy(toxics);
@@ -58,7 +58,7 @@ export async function startNetwork(
 
 async function setInitialRules(layout: ClusterLayout, holders: Holders): Promise<void> {
   const setRules = layout.nodes.map((node) => {
-    const peers = holders.places.filter((place) => place.node !== node);
+    const peers = holders.nodes.filter((peer) => peer.node !== node);
     const fromHarness = layout.published.filter(({ to }) => to === node);
     return holders.setRules(node, initialRules(peers, fromHarness));
   });

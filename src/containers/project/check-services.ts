@@ -1,5 +1,5 @@
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
-import type { Attachment, Project, Service } from './read-project.ts';
+import { attachments, type Device, type Project, type Service } from './read-project.ts';
 
 /** The user's compose file, for errors that name the line. */
 export type ComposeFile = Pick<YamlFile, 'error'>;
@@ -52,10 +52,88 @@ function networksWithFixedAddresses({ services }: Project): readonly string[] {
   return [...new Set(fixed.map(([network]) => network))];
 }
 
-/** The networks that a service is in, by name. */
-export function attachments({
-  networks = {},
-}: Service): readonly (readonly [string, Attachment])[] {
-  if (Array.isArray(networks)) return networks.map((name) => [name, {}]);
-  return Object.entries(networks).map(([name, attachment]) => [name, attachment ?? {}]);
+/** A namespace of this machine, or of a container of another project. */
+const OUTSIDE = /^(?:host$|container:)/;
+
+/** Devices that hold no data. Any other name may be a disk. */
+const DATALESS_DEVICE =
+  /^\/dev\/(?:dri|fuse|infiniband|kfd|kvm|net\/tun|null|nvidia|ptmx|ptp|random|rtc|sgx|snd|tty|urandom|vfio|vhost|video|zero)/;
+
+/** Block devices, or all devices, with the right to write. */
+const DISK_RULE = /^[ab]\b.*w/;
+
+interface Access {
+  /** Whether this value lets a service reach things outside of its project. */
+  readonly isOutside: (value: unknown) => boolean;
+  /** What the service could do. Continues a sentence that begins with its name. */
+  readonly problem: string;
+  /** What to do instead of removing the key. */
+  readonly fix?: string;
+}
+
+/**
+ * The keys that name something outside of a project. Networks and volumes of other projects are not among them: a
+ * run does not join those networks, and `checkMounts` checks volumes. Keys that only grant rights, such as
+ * `privileged`, are allowed, because many stores need them to start.
+ */
+const ACCESS: Readonly<Record<string, Access>> = {
+  volumes_from: {
+    isOutside: isSet,
+    problem: 'uses the volumes of another container, which may hold real data',
+    fix: "List its own volumes under 'volumes' instead",
+  },
+  use_api_socket: {
+    isOutside: isSet,
+    problem: 'can control Docker, and with it other projects',
+  },
+  provider: {
+    isOutside: isSet,
+    problem: 'is started by another program, whose work splitbrain cannot remove after a run',
+  },
+  network_mode: { isOutside, problem: 'uses a network outside of this project' },
+  pid: { isOutside, problem: 'can stop processes outside of this project and open their files' },
+  ipc: { isOutside, problem: 'shares memory with processes outside of this project' },
+  devices: {
+    isOutside: (value) => (value as readonly Device[]).some(isDisk),
+    problem: 'can write to a device, which may hold real data',
+    fix: "If it only reads the device, say so, as in '/dev/sdb:/dev/sdb:r'",
+  },
+  device_cgroup_rules: {
+    isOutside: (value) => (value as readonly string[]).some((rule) => DISK_RULE.test(rule)),
+    problem: 'can write to the disks of this machine, which may hold real data',
+  },
+};
+
+/**
+ * Refuses services that name something outside of the project, through which they could change real data.
+ *
+ * @throws UsageError with line and fix
+ */
+export function checkAccess(project: Project, file: ComposeFile): void {
+  for (const [name, service] of Object.entries(project.services)) {
+    for (const [key, { isOutside, problem, fix }] of Object.entries(ACCESS)) {
+      const value = service[key];
+      if (value === undefined || value === null || !isOutside(value)) continue;
+      const setting = typeof value === 'string' ? `${key}: ${value}` : key;
+      const message = `${name} ${problem}. ${fix ?? `Remove '${setting}'`}.`;
+      throw file.error(['services', name, key], message);
+    }
+  }
+}
+
+function isSet(value: unknown): boolean {
+  return value !== false && !(Array.isArray(value) && value.length === 0);
+}
+
+function isOutside(value: unknown): boolean {
+  return OUTSIDE.test(String(value));
+}
+
+function isDisk(device: Device): boolean {
+  const [source = '', , permissions = 'rwm'] =
+    typeof device === 'string'
+      ? device.split(':')
+      : [device.source, device.target, device.permissions];
+  // Other names, such as `nvidia.com/gpu=all`, are of device plugins.
+  return source.startsWith('/') && !DATALESS_DEVICE.test(source) && permissions.includes('w');
 }

@@ -5,7 +5,7 @@ import type { ComposeFile } from './check-services.ts';
 import type { Mount, Project } from './read-project.ts';
 
 /** What is mounted. A volume without a source is new for each container. */
-interface Place {
+interface ParsedMount {
   readonly kind: 'folder' | 'volume' | 'empty' | 'unknown';
   readonly source: string | undefined;
   readonly isReadOnly: boolean;
@@ -25,15 +25,15 @@ const EMPTY_TYPES = ['tmpfs', 'image'];
  */
 export function checkMounts(project: Project, nodes: readonly string[], file: ComposeFile): void {
   for (const [name, service] of Object.entries(project.services)) {
-    for (const place of (service.volumes ?? []).map(placeOf)) {
-      const problem = problemOf(project, name, place);
+    for (const mount of (service.volumes ?? []).map(parseMount)) {
+      const problem = findProblem(project, name, mount);
       if (problem !== null) throw file.error(['services', name, 'volumes'], problem);
     }
   }
   const owners = new Map<string, string>();
   for (const node of nodes) {
     for (const { kind, source, isReadOnly } of (project.services[node]?.volumes ?? []).map(
-      placeOf,
+      parseMount,
     )) {
       if (kind !== 'volume' || source === undefined || isReadOnly) continue;
       const other = owners.get(source);
@@ -53,13 +53,13 @@ export function checkMounts(project: Project, nodes: readonly string[], file: Co
  * @param nodes service names by node
  * @throws UsageError with line and fix, if a node has none, or does not have it for itself
  */
-export function volumesOfNodes(
+export function findNodeVolumes(
   { services }: Project,
   nodes: ReadonlyMap<NodeId, string>,
   file: ComposeFile,
 ): NodeVolume[] {
   const mounted = Object.entries(services).flatMap(([service, { volumes = [] }]) =>
-    volumes.map(placeOf).flatMap(({ kind, source, isReadOnly }) => {
+    volumes.map(parseMount).flatMap(({ kind, source, isReadOnly }) => {
       return kind === 'volume' && source !== undefined ? [{ service, source, isReadOnly }] : [];
     }),
   );
@@ -83,8 +83,8 @@ export function volumesOfNodes(
   });
 }
 
-function problemOf(project: Project, service: string, place: Place): string | null {
-  const { kind, source = '', isReadOnly } = place;
+function findProblem(project: Project, service: string, mount: ParsedMount): string | null {
+  const { kind, source = '', isReadOnly } = mount;
   if (kind === 'folder' && (ENGINE_SOCKET.test(source) || SOCKET_FOLDERS.includes(source))) {
     return `${service} can control Docker through ${source}, and with it other projects. Remove this mount.`;
   }
@@ -112,7 +112,7 @@ export function isStoredElsewhere(project: Project, name: string): boolean {
   return options.device !== undefined && options.type !== 'tmpfs';
 }
 
-function placeOf(mount: Mount): Place {
+function parseMount(mount: Mount): ParsedMount {
   if (typeof mount !== 'string') {
     const { type, source, read_only: isReadOnly = false, bind } = mount;
     if (EMPTY_TYPES.includes(type)) return { kind: 'empty', source, isReadOnly };

@@ -6,16 +6,14 @@ import type { Settings } from '../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
 import { Disks } from '../disks.ts';
 import { type ComposeTool, compose, findCompose } from '../docker/compose-tool.ts';
-import { labelsOf, runLabels } from '../docker/leftovers/run-labels.ts';
+import { makeComposeLabels, makeLabels } from '../docker/layout.ts';
 import type { ClusterLayout } from '../layout.ts';
-import { checkAccess } from './check-access.ts';
-import { checkServices } from './check-services.ts';
+import { checkAccess, checkServices } from './check-services.ts';
 import { deriveProject } from './derive-project.ts';
 import { environmentOf } from './environment.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
-import { checkMounts, volumesOfNodes } from './mounts.ts';
-import { type Project, readProject } from './read-project.ts';
-import { restartPolicy } from './restart-policy.ts';
+import { checkMounts, findNodeVolumes } from './mounts.ts';
+import { type Project, readProject, restartPolicy } from './read-project.ts';
 
 /** Long, because a build may compile the store. */
 const BUILD_TIMEOUT_MS = 1_800_000;
@@ -80,7 +78,7 @@ export async function prepareProject(
   const project = await checkProject(tool, definition, settings);
   const { runId, project: name, hasClocks, hasPowerCuts } = layout;
   const volumes = hasPowerCuts
-    ? volumesOfNodes(project, layout.services, new YamlFile(definition.composeFile, 'other'))
+    ? findNodeVolumes(project, layout.services, new YamlFile(definition.composeFile, 'other'))
     : [];
   const needs = { hasClocks, hasPowerCuts, signal, onDelay };
   const { diskImage, ...images } = await ensureClusterImages(project, needs);
@@ -89,9 +87,13 @@ export async function prepareProject(
   const disks =
     diskImage === null
       ? null
-      : await Disks.create(layout, volumes, { image: diskImage, labels: labelsOf(owner) });
+      : await Disks.create(layout, volumes, { image: diskImage, labels: makeLabels(owner) });
   const derived = deriveProject({
-    ...{ project, layout, labels: runLabels(owner), ...images, systemName },
+    project,
+    layout,
+    labels: makeComposeLabels(owner),
+    ...images,
+    systemName,
     disks: disks?.volumes ?? new Map(),
   });
   await mkdir(workFolder, { recursive: true });

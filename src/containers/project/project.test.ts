@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { planCluster } from '../layout.ts';
-import { checkAccess } from './check-access.ts';
-import { type ComposeFile, checkServices } from './check-services.ts';
+import { type ComposeFile, checkAccess, checkServices } from './check-services.ts';
 import { deriveProject } from './derive-project.ts';
-import { checkMounts, volumesOfNodes } from './mounts.ts';
+import { checkMounts, findNodeVolumes } from './mounts.ts';
 import type { Project, Service } from './read-project.ts';
 
 const NODES = ['db1', 'db2'];
@@ -197,7 +196,7 @@ describe('a project is refused', () => {
 
 describe('a power cut', () => {
   const find = (services: Record<string, Service>) => () =>
-    volumesOfNodes(projectOf(services), new Map(NODES.map((name, i) => [i + 1, name])), FILE);
+    findNodeVolumes(projectOf(services), new Map(NODES.map((name, i) => [i + 1, name])), FILE);
   const db1 = { volumes: ['data1:/data', 'logs1:/logs', 'keys:/keys:ro', '/cache'] };
   const db2 = { volumes: [{ type: 'volume', source: 'data2', target: '/data' }] };
 

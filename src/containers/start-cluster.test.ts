@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setUpStore } from './set-up-store.ts';
+import { setUpStore } from './start-cluster.ts';
 
 const NODES = ['a', 'b'].map((name) => ({ name, host: '127.0.0.1', port: 1 }));
 const { signal } = new AbortController();

@@ -1,10 +1,11 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { HarnessError } from '../../base/errors.ts';
-import type { NodeId } from '../../contract/system.ts';
-import type { ContainerState, Containers } from '../docker/containers.ts';
-import { nodeContainer } from '../docker/layout.ts';
-import type { ClusterLayout } from '../layout.ts';
-import type { ContainerEvent } from './container-events.ts';
+import { HarnessError } from '../base/errors.ts';
+import type { NodeId } from '../contract/system.ts';
+import type { ContainerState, Containers } from './docker/containers.ts';
+import { nodeContainer, RUN_LABEL } from './docker/layout.ts';
+import type { ClusterLayout } from './layout.ts';
 
 /** Usually the engine reports an event within milliseconds, but a busy machine may take much longer. */
 const REPORT_TIMEOUT_MS = 20_000;
@@ -130,4 +131,51 @@ export class NodeProcesses {
     if (process === undefined) throw new HarnessError(`there is no node ${node}`);
     return process;
   }
+}
+
+const EVENT_KINDS = ['start', 'die', 'oom', 'pause', 'unpause'] as const;
+
+interface ContainerEvent {
+  readonly kind: (typeof EVENT_KINDS)[number];
+  readonly container: string;
+  /** Only for `die`. */
+  readonly exitCode: number;
+}
+
+/**
+ * Reports what happens to a run's containers, in order. Unlike polling, this costs nothing while nothing happens.
+ *
+ * @param onEnd called if the engine stops reporting
+ * @returns a function that stops this
+ */
+export function watchContainers(
+  runId: string,
+  onEvent: (event: ContainerEvent) => void,
+  onEnd: () => void,
+): () => void {
+  const fields = ['.Action', '.Actor.Attributes.name', '.Actor.Attributes.exitCode'];
+  const process: ChildProcess = spawn(
+    'docker',
+    [
+      ...['events', '--filter', 'type=container', '--filter', `label=${RUN_LABEL}=${runId}`],
+      ...EVENT_KINDS.flatMap((kind) => ['--filter', `event=${kind}`]),
+      // Includes events from before the engine accepted this request.
+      ...['--since', '5m', '--format', fields.map((field) => `{{${field}}}`).join(' ')],
+    ],
+    // In its own process group, Ctrl-C in a terminal does not reach it.
+    { detached: true, stdio: ['ignore', 'pipe', 'ignore'] },
+  );
+  process.on('error', onEnd);
+  process.on('exit', onEnd);
+  if (process.stdout !== null) {
+    createInterface({ input: process.stdout }).on('line', (line) => {
+      const [kind, container = '', exitCode] = line.split(' ');
+      const known = EVENT_KINDS.find((each) => each === kind);
+      if (known !== undefined) onEvent({ kind: known, container, exitCode: Number(exitCode) });
+    });
+  }
+  return () => {
+    process.off('exit', onEnd);
+    process.kill('SIGKILL');
+  };
 }

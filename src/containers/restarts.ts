@@ -1,7 +1,7 @@
-import type { Clock } from '../../base/clock.ts';
-import { describeStartMoment, mentionsFullDisk, RestartError } from '../../base/failed-restart.ts';
-import type { NodeId } from '../../contract/system.ts';
-import { exitError, isKilledByMachine } from './exit-error.ts';
+import type { Clock } from '../base/clock.ts';
+import { HarnessError } from '../base/errors.ts';
+import { describeStartMoment, mentionsFullDisk, RestartError } from '../base/failed-restart.ts';
+import type { NodeId } from '../contract/system.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
 /** How long a fault waits for the first answer of a restarted node. */
@@ -145,4 +145,31 @@ export class Restarts {
     const isUp = (peer: NodeId) => processes.state(peer) === 'running' && !this.#isStarting(peer);
     return !hasLinkFaults() && [...services.keys()].every((peer) => peer === node || isUp(peer));
   }
+}
+
+const SIGKILL_EXIT_CODE = 137;
+
+/** Whether the kernel or somebody else killed the node, which says nothing about the store. */
+function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {
+  return isOutOfMemory || exitCode === SIGKILL_EXIT_CODE;
+}
+
+/**
+ * The error for a node that exited although nobody stopped it.
+ *
+ * @param log from `Containers.describeLog`
+ */
+function exitError({ exitCode, isOutOfMemory }: Exit, name: string, log: string): HarnessError {
+  if (isOutOfMemory) {
+    return new HarnessError(
+      `${name} ran out of memory and was killed. Raise its memory limit. ${log}`,
+    );
+  }
+  // This run kills nodes too, but does not report them as unexpected exits.
+  if (exitCode === SIGKILL_EXIT_CODE) {
+    return new HarnessError(
+      `${name} was killed from outside, most likely because this machine ran out of memory. ${log}`,
+    );
+  }
+  return new HarnessError(`${name} exited unexpectedly with code ${exitCode}. ${log}`);
 }

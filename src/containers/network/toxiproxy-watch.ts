@@ -1,4 +1,4 @@
-import { HarnessError } from '../../../base/errors.ts';
+import { HarnessError } from '../../base/errors.ts';
 
 const PERIOD_MS = 1000;
 /** Failed checks in a row before Toxiproxy counts as dead. On a busy machine, a single check may fail. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { whySilent } from './why-silent.ts';
+import { whySilent } from './wait-for-nodes.ts';
 
 test('a node that is silent on an open port may serve clients on its other ports', () => {
   expect(whySilent('db1', 4002, new Set([4003, 4002, 4001]), 'socket closed')).toBe(

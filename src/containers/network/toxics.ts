@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Proxy as ProxyHandle, type Toxic, Toxiproxy } from 'toxiproxy-node-client';
-import { HarnessError, messageOf } from '../../../base/errors.ts';
-import { within } from '../../../base/within.ts';
-import { type Stream, streamKey } from './streams.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import type { Link } from '../../base/network.ts';
+import { within } from '../../base/within.ts';
+import { proxyName } from '../docker/layout.ts';
 
 /** A call to Toxiproxy's API that takes longer counts as failed. */
 const CALL_TIMEOUT_MS = 5_000;
@@ -83,13 +84,13 @@ export class Toxics {
    * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
   async inject(streams: readonly Stream[], fault: LinkFault): Promise<void> {
-    const fresh = streams.filter((stream) => !this.#inForce.has(key(stream, fault.kind)));
+    const fresh = streams.filter((stream) => !this.#inForce.has(faultKey(stream, fault.kind)));
     const slowed = fault.kind === 'slow' ? streams.filter((s) => !fresh.includes(s)) : [];
     await inTime(
       Promise.all([
         ...fresh.map((stream) => this.#addToxic(stream, fault)),
         ...slowed.map((stream) =>
-          this.#inForce.get(key(stream, 'slow'))?.update(body(stream, fault)),
+          this.#inForce.get(faultKey(stream, 'slow'))?.update(body(stream, fault)),
         ),
       ]),
     );
@@ -103,8 +104,8 @@ export class Toxics {
    * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
   async heal(streams: readonly Stream[], kind: LinkFault['kind']): Promise<void> {
-    const held = streams.filter((stream) => this.#inForce.has(key(stream, kind)));
-    await inTime(Promise.all(held.map((stream) => this.#removeToxic(key(stream, kind)))));
+    const held = streams.filter((stream) => this.#inForce.has(faultKey(stream, kind)));
+    await inTime(Promise.all(held.map((stream) => this.#removeToxic(faultKey(stream, kind)))));
     await this.#verify(held, kind, false);
   }
 
@@ -124,7 +125,7 @@ export class Toxics {
     const proxy = this.#proxies[stream.proxy];
     if (proxy === undefined) throw new HarnessError(`there is no proxy '${stream.proxy}'`);
     const toxic = await proxy.addToxic(body(stream, fault));
-    this.#inForce.set(key(stream, fault.kind), toxic);
+    this.#inForce.set(faultKey(stream, fault.kind), toxic);
   }
 
   async #removeToxic(name: string): Promise<void> {
@@ -181,7 +182,7 @@ function toxicName(kind: LinkFault['kind'], stream: Stream['stream']): string {
   return `${kind}_${stream}`;
 }
 
-function key(stream: Stream, kind: LinkFault['kind']): string {
+export function faultKey(stream: Stream, kind: LinkFault['kind']): string {
   return `${streamKey(stream)}/${kind}`;
 }
 
@@ -193,4 +194,35 @@ async function inTime<T>(call: Promise<T>): Promise<T> {
     if (error instanceof HarnessError) throw error;
     throw new HarnessError(`Toxiproxy failed: ${messageOf(error)}`, { cause: error });
   }
+}
+
+/** One direction of one proxy. `upstream` is what the side that opened the connection sends. */
+export interface Stream {
+  readonly proxy: string;
+  readonly stream: 'upstream' | 'downstream';
+}
+
+/**
+ * The streams that carry these links, without duplicates. Requests from a to b flow upstream on the connections
+ * that a opens to b. Replies from a to b flow downstream on the connections that b opens to a. Nodes never connect to
+ * clients, so a client sends only requests and receives only replies.
+ */
+export function findStreams(links: readonly Link[]): readonly Stream[] {
+  const streams = new Map<string, Stream>();
+  const add = (stream: Stream): void => {
+    streams.set(streamKey(stream), stream);
+  };
+  for (const { from, to, carries } of links) {
+    if (carries !== 'replies' && typeof to === 'number') {
+      add({ proxy: proxyName(from, to), stream: 'upstream' });
+    }
+    if (carries !== 'requests' && typeof from === 'number') {
+      add({ proxy: proxyName(to, from), stream: 'downstream' });
+    }
+  }
+  return [...streams.values()];
+}
+
+export function streamKey({ proxy, stream }: Stream): string {
+  return `${proxy}/${stream}`;
 }
