@@ -5,6 +5,7 @@ import {
   type CommandResult,
   lastLine,
   MissingProgramError,
+  PrerequisiteError,
   tryCommand,
 } from './docker-cli.ts';
 
@@ -35,9 +36,9 @@ export async function findCompose(): Promise<ComposeTool> {
     // Without the plugin, some versions of docker print their help instead of an error.
     if (/^v?\d+\.\d+/.test(version)) return { file, args, version };
   }
-  throw new HarnessError(
-    "there is neither 'docker compose' nor 'docker-compose'; install one (on Debian: " +
-      'apt-get install docker-compose)',
+  throw new PrerequisiteError(
+    "there is neither 'docker compose' nor 'docker-compose'",
+    'install one (on Debian: apt-get install docker-compose)',
   );
 }
 

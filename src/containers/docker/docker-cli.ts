@@ -20,10 +20,24 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
-export class MissingProgramError extends HarnessError {
+/** A prerequisite of runs in containers is missing. */
+export class PrerequisiteError extends HarnessError {
+  readonly problem: string;
+  /** The command that fixes it, for `splitbrain doctor`. Undefined if the usual fix applies. */
+  readonly fix: string | undefined;
+
+  /** @param advice what to do, as the end of the message */
+  constructor(problem: string, advice: string, fix?: string) {
+    super(`${problem}; ${advice}`);
+    this.problem = problem;
+    this.fix = fix;
+  }
+}
+
+export class MissingProgramError extends PrerequisiteError {
   constructor(file: string) {
-    const fix = 'install Docker (on Debian: apt-get install docker.io docker-compose)';
-    super(`there is no '${file}' command; ${fix}`);
+    const fix = 'apt-get install docker.io docker-compose';
+    super(`there is no '${file}' command`, `install Docker (on Debian: ${fix})`, fix);
   }
 }
 
@@ -77,7 +91,7 @@ export async function docker(
 ): Promise<string> {
   const result = await tryDocker(args, options);
   if (result.ok) return result.stdout;
-  if (isEngineGone(result.stderr)) throw new HarnessError(engineDown(result.stderr));
+  if (isEngineGone(result.stderr)) throw explainEngineFailure(result.stderr);
   throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
 }
 
@@ -88,7 +102,7 @@ export async function engineVersion(): Promise<string> {
   const result = await tryDocker(['version', '--format', '{{.Server.Version}}'], {
     timeoutMs: 15_000,
   });
-  if (!result.ok) throw new HarnessError(engineDown(result.stderr));
+  if (!result.ok) throw explainEngineFailure(result.stderr);
   return result.stdout.trim();
 }
 
@@ -104,10 +118,17 @@ function isEngineGone(stderr: string): boolean {
   );
 }
 
-function engineDown(stderr: string): string {
-  const denied = /permission denied/i.test(stderr);
-  return denied
-    ? "this user has no access to the Docker engine; join the group 'docker', or run as root"
-    : 'no Docker engine answers; start it with: systemctl start docker (without ' +
-        `systemd: ${shellWord(join(packageFolder(), 'docker/engine.sh'))} start)`;
+function explainEngineFailure(stderr: string): PrerequisiteError {
+  if (/permission denied/i.test(stderr)) {
+    return new PrerequisiteError(
+      'this user has no access to the Docker engine',
+      "join the group 'docker', or run as root",
+      'usermod --append --groups docker <user>',
+    );
+  }
+  const script = shellWord(join(packageFolder(), 'docker/engine.sh'));
+  return new PrerequisiteError(
+    'no Docker engine answers',
+    `start it with: systemctl start docker (without systemd: ${script} start)`,
+  );
 }

@@ -3,7 +3,7 @@ import { shellWord } from '../../base/command-line.ts';
 import { messageOf } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { findCompose } from './compose-tool.ts';
-import { engineVersion } from './docker-cli.ts';
+import { engineVersion, PrerequisiteError } from './docker-cli.ts';
 import { baseImage, hasImage, toxiproxyImage } from './images.ts';
 
 /** One prerequisite of runs in containers, and whether this machine has it. */
@@ -41,20 +41,23 @@ export async function checkDocker(): Promise<readonly Check[]> {
 /**
  * Checks one prerequisite.
  *
- * @param fixFor returns the command that fixes the problem described by `detail`
+ * @param usualFix returns the command that fixes it, unless the error names another
  * @param find returns what was found, or throws if the prerequisite is missing
  */
 export async function check(
   name: string,
-  fixFor: (detail: string) => string,
+  usualFix: () => string,
   find: () => Promise<string>,
 ): Promise<Check> {
   try {
     return { name, ok: true, detail: await find(), fix: null };
   } catch (error) {
-    // Everything after the semicolon is the fix, which `fixFor` already provides.
+    if (error instanceof PrerequisiteError) {
+      return { name, ok: false, detail: error.problem, fix: error.fix ?? usualFix() };
+    }
+    // Everything after the semicolon is the fix, which `usualFix` already provides.
     const detail = messageOf(error).split('; ')[0] ?? '';
-    return { name, ok: false, detail, fix: fixFor(detail) };
+    return { name, ok: false, detail, fix: usualFix() };
   }
 }
 
@@ -69,9 +72,7 @@ async function checkPullable(name: string, image: string): Promise<Check> {
   };
 }
 
-function engineFix(detail: string): string {
-  if (detail.includes('command')) return 'apt-get install docker.io docker-compose';
-  if (detail.includes('this user')) return 'usermod --append --groups docker <user>';
+function engineFix(): string {
   const start = shellWord(join(packageFolder(), 'docker/engine.sh'));
   return `systemctl start docker (without systemd, as root: ${start} start)`;
 }
