@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { NS_PER_S } from '../../src/base/time.ts';
 import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
@@ -78,7 +79,7 @@ async function measureProcesses(program: string, folder: string, seconds: number
   rmSync(results, { recursive: true });
   return {
     place: 'processes',
-    operationsPerSecond: verdict.operations.ok / (verdict.ending.atNs / 1e9),
+    operationsPerSecond: verdict.operations.ok / (verdict.ending.atNs / NS_PER_S),
     simulatedPerCpuSecond: null,
     ...{ memoryMb, startSeconds: loadSeconds },
   };

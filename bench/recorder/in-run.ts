@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import { NS_PER_MS } from '../../src/base/time.ts';
 import { Recorder } from '../../src/run/clients/recorder.ts';
 import type { Connection } from '../../src/systems/compose/client/index.ts';
 import type { Invocation, Session } from '../../workloads/index.ts';
@@ -19,7 +20,7 @@ export async function loadInRun(
 ): Promise<number> {
   const name = join(folder, randomUUID());
   const files = { history: `${name}.jsonl`, observations: `${name}-observations.jsonl` };
-  const recorder = new Recorder(files, () => Math.round(performance.now() * 1e6));
+  const recorder = new Recorder(files, () => Math.round(performance.now() * NS_PER_MS));
   try {
     const clients = sessions.map((session, process) => recorded(session, process, recorder));
     return await load(clients, operations);

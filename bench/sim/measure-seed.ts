@@ -1,3 +1,4 @@
+import { NS_PER_S } from '../../src/base/time.ts';
 import type { System } from '../../src/contract/system.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
@@ -40,7 +41,7 @@ export async function measureSeed(plan: PlannedRun): Promise<Measured> {
   const { ending, operations, phases } = await simulate({ ...plan, system });
   return {
     seed: plan.config.seed,
-    simulatedSeconds: ending.atNs / 1e9,
+    simulatedSeconds: ending.atNs / NS_PER_S,
     operations: operations.ok + operations.fail + operations.info,
     byPhase: Object.fromEntries(
       phases.map(({ name, okReads, okWrites, fail, info }) => [

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { checkTransactions, type RecordedEvent } from '../../checker/index.ts';
+import { NS_PER_S } from '../../src/base/time.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { runCommand } from '../run-command.ts';
 import type { KnownBug } from './bugs.ts';
@@ -42,7 +43,7 @@ function runScript(root: string, bug: KnownBug, release: string) {
     verdict,
     isSeenByClients: verdict === 'violation',
     sentence: `${verdict}: ${counterexample?.explanation ?? 'no anomaly'}`,
-    foundS: counterexample && Math.round((events.at(-1)?.time ?? 0) / 1e9),
+    foundS: counterexample && Math.round((events.at(-1)?.time ?? 0) / NS_PER_S),
   };
 }
 
@@ -75,6 +76,7 @@ export async function runBug(
     ...{ bug: bug.id, release, seed, verdict, sentence },
     isSeenByClients: check?.verdict === 'violation',
     rounds: rounds.happened,
-    foundS: verdict === 'violation' && foundNs !== undefined ? Math.round(foundNs / 1e9) : null,
+    foundS:
+      verdict === 'violation' && foundNs !== undefined ? Math.round(foundNs / NS_PER_S) : null,
   };
 }

@@ -4,6 +4,7 @@ import type { Clock } from '../base/clock.ts';
 import { HarnessError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
 import { OfferedRequests } from '../base/offered-requests.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -107,7 +108,7 @@ export class ComposeCluster implements Cluster {
     const running = await this.#starting;
     this.#abort.signal.throwIfAborted();
     this.#running = running;
-    this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / 1e6);
+    this.#restarts = this.#makeRestarts(running, (this.clock.nowNs() - createdNs) / NS_PER_MS);
     this.#toxiproxyWatch.start();
   }
 

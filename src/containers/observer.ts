@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { LeaderTerms } from '../base/leader-terms.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { NodeId, NodeStatus, Observation } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from './client-factory.ts';
 import type { Clocks, NodeClocks } from './clocks.ts';
@@ -125,7 +126,7 @@ export class Observer {
     const counters = traffic && { links: traffic.links, clients: traffic.clients };
     const clock = clocks && {
       clock: {
-        monotonicMs: atNs / 1e6 + clocks.monotonicOffsetMs,
+        monotonicMs: atNs / NS_PER_MS + clocks.monotonicOffsetMs,
         wallMs: Date.now() + clocks.wallOffsetMs,
       },
     };

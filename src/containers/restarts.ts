@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { HarnessError } from '../base/errors.ts';
 import { describeStartMoment, mentionsFullDisk, RestartError } from '../base/failed-restart.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
@@ -79,7 +80,7 @@ export class Restarts {
     const restart = this.#restarts.get(node);
     const nowNs = this.#options.clock.nowNs();
     // Until then, `restart` asks the node itself, and others may know only the ports of its earlier process.
-    if (restart === undefined || nowNs - restart.startNs < RESTART_TIMEOUT_MS * 1e6) return;
+    if (restart === undefined || nowNs - restart.startNs < RESTART_TIMEOUT_MS * NS_PER_MS) return;
     restart.servingNs ??= nowNs;
   }
 
@@ -92,7 +93,7 @@ export class Restarts {
     const when =
       restart === undefined || isKilledByMachine(exit)
         ? null
-        : describeStartMoment(servingNs === null ? null : (clock.nowNs() - servingNs) / 1e6);
+        : describeStartMoment(servingNs === null ? null : (clock.nowNs() - servingNs) / NS_PER_MS);
     if (restart !== undefined && when !== null) {
       restart.exitCode = exitCode;
       if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
@@ -116,7 +117,7 @@ export class Restarts {
     stop: { readonly stopped: boolean },
   ): Promise<'over' | 'late'> {
     const { clock, processes, ask } = this.#options;
-    const endNs = clock.nowNs() + limitMs * 1e6;
+    const endNs = clock.nowNs() + limitMs * NS_PER_MS;
     while (clock.nowNs() < endNs) {
       const answer = await ask(node);
       const restart = this.#restarts.get(node);

@@ -1,5 +1,6 @@
 import TinyQueue from 'tinyqueue';
 import type { Scheduler, Timer } from '../base/clock.ts';
+import { NS_PER_MS } from '../base/time.ts';
 
 interface Event {
   readonly timeNs: number;
@@ -57,7 +58,7 @@ export class RealTime implements Scheduler {
   #wakeBy(timeNs: number): void {
     if (this.#next !== null && this.#next.timeNs <= timeNs) return;
     clearTimeout(this.#next?.timer);
-    const timer = setTimeout(() => this.#run(), (timeNs - this.nowNs()) / 1e6);
+    const timer = setTimeout(() => this.#run(), (timeNs - this.nowNs()) / NS_PER_MS);
     this.#next = { timeNs, timer };
   }
 

@@ -1,6 +1,7 @@
 import type { Scheduler } from '../base/clock.ts';
 import type { NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
+import { NS_PER_MS } from '../base/time.ts';
 
 /** How long it may live on. Often its disk is still busy. */
 const DELAYS_US = [1000, 8000, 30_000];
@@ -72,10 +73,10 @@ export class Ambush {
     this.#down = node;
     const downMs = this.#random.between(DOWN_MS.from, DOWN_MS.to);
     const pauseMs = this.#random.between(PAUSE_MS.from, PAUSE_MS.to);
-    this.#scheduler.after(1e6 * downMs, () => {
+    this.#scheduler.after(NS_PER_MS * downMs, () => {
       if (this.#down === node) this.#machines.restart(node);
     });
-    this.#scheduler.after(1e6 * (downMs + pauseMs), () => {
+    this.#scheduler.after(NS_PER_MS * (downMs + pauseMs), () => {
       this.#isReady = true;
     });
   }

@@ -1,4 +1,5 @@
 import type { Timer } from '../base/clock.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { Timeline } from './timeline.ts';
 
 interface SimTimer {
@@ -34,7 +35,8 @@ export class SimClock {
 
   monotonicMs(): number {
     return (
-      this.#rateChangedMs + ((this.#timeline.nowNs() - this.#rateChangedNs) / 1e6) * this.#rate
+      this.#rateChangedMs +
+      ((this.#timeline.nowNs() - this.#rateChangedNs) / NS_PER_MS) * this.#rate
     );
   }
 
@@ -44,7 +46,7 @@ export class SimClock {
 
   /** The difference between the wall clock and the true time. */
   wallErrorMs(): number {
-    return this.wallMs() - this.#timeline.epochMs - this.#timeline.nowNs() / 1e6;
+    return this.wallMs() - this.#timeline.epochMs - this.#timeline.nowNs() / NS_PER_MS;
   }
 
   setOffset(offsetMs: number): void {
@@ -80,7 +82,7 @@ export class SimClock {
 
   #schedule(timer: SimTimer): Timer {
     const leftMs = Math.max(0, timer.dueMs - this.monotonicMs());
-    return this.#timeline.after(Math.ceil((leftMs / this.#rate) * 1e6), () => {
+    return this.#timeline.after(Math.ceil((leftMs / this.#rate) * NS_PER_MS), () => {
       this.#timers.delete(timer);
       timer.callback();
     });

@@ -1,6 +1,7 @@
 import type { Disk, DiskCallback } from '../base/disk.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { Random } from '../base/random.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import { DiskContent, type SimFile } from './disk-content.ts';
 
 export interface Range {
@@ -216,7 +217,7 @@ export class SimDisk implements Disk {
     if (isStalled || latencyMs > 0) this.#affectedCalls += 1;
     this.#isWaiting = isStalled;
     if (isStalled) return;
-    this.#later(call.durationUs * 1000 + latencyMs * 1e6, () => {
+    this.#later(call.durationUs * 1000 + latencyMs * NS_PER_MS, () => {
       // The call may end the process. It is complete by then, so `kill` must not tear it.
       const complete: Call = { ...call, tear: () => {} };
       this.#calls[0] = complete;

@@ -1,6 +1,7 @@
 import TinyQueue from 'tinyqueue';
 import type { Scheduler, Timer } from '../base/clock.ts';
 import { hashOf } from '../base/random.ts';
+import { NS_PER_MS } from '../base/time.ts';
 
 interface Event {
   readonly timeNs: number;
@@ -84,7 +85,7 @@ export class Timeline implements Scheduler {
 
   sleep(durationMs: number): Promise<void> {
     return this.wait((done) => {
-      this.after(durationMs * 1e6, () => done());
+      this.after(durationMs * NS_PER_MS, () => done());
     });
   }
 

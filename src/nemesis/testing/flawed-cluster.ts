@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type {
   DiskProblem,
   Link,
@@ -74,7 +75,7 @@ export class FlawedCluster extends SimCluster {
 
   /** How long the test has taken. */
   get nowMs(): number {
-    return (this.clock.nowNs() - this.startNs) / 1e6;
+    return (this.clock.nowNs() - this.startNs) / NS_PER_MS;
   }
 
   /** Starts all nodes and lets `leader` lead them. The time of the test begins then. */

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import type { Fault } from '../faults/list.ts';
@@ -45,7 +46,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
     scenario: timedScenario('test', faults),
     startNs,
     runStartNs: startNs,
-    endNs: startNs + (setup.endMs ?? PHASE_MS) * 1e6,
+    endNs: startNs + (setup.endMs ?? PHASE_MS) * NS_PER_MS,
     electionTimeoutMs: ELECTION_TIMEOUT_MS,
     note: (note) => notes.push({ ...note.value, atMs: cluster.nowMs }),
     record: (record) => recorded.push(record),

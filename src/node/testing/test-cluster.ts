@@ -1,4 +1,5 @@
 import { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId, RaftMessage } from '../../raft/index.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { type SimEnvironment, SimNode } from '../../systems/raft-kv/sim/sim-node.ts';
@@ -163,13 +164,13 @@ export class TestCluster {
 
   /** Lets virtual time pass until `isDone`, or for `durationMs`. */
   run(durationMs: number, isDone?: () => boolean): void {
-    this.#timeline.advance(durationMs * 1e6, isDone);
+    this.#timeline.advance(durationMs * NS_PER_MS, isDone);
   }
 
   #send(from: NodeId, to: NodeId, message: RaftMessage): void {
     if (!this.passes(from, to, message)) return;
     for (let copy = 0; copy < this.copies(from, to, message); copy++) {
-      const delayNs = this.delayMs(from, to, message) * 1e6;
+      const delayNs = this.delayMs(from, to, message) * NS_PER_MS;
       this.#timeline.after(delayNs, () => this.node(to).receive(from, message));
     }
   }

@@ -1,5 +1,5 @@
 import type { Timer } from '../../base/clock.ts';
-import { formatSeconds } from '../../base/time.ts';
+import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { MachineEvents } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
@@ -140,7 +140,7 @@ export class ProgramRun {
   #sleep(deadlineNs: number, wakesOnInput: boolean): void {
     const { clock } = this.#parts;
     if (deadlineNs !== Number.POSITIVE_INFINITY) {
-      const delayMs = Math.max(0, deadlineNs / 1e6 - clock.monotonicMs());
+      const delayMs = Math.max(0, deadlineNs / NS_PER_MS - clock.monotonicMs());
       this.#alarms.push(clock.setTimer(delayMs, () => this.#continue(CONTINUE)));
     }
     this.#wakesOnInput = wakesOnInput;
@@ -185,7 +185,7 @@ export class ProgramRun {
     const aheadNs = (nowNs - timeline.nowNs()) * clock.rate;
     return {
       nowNs,
-      monotonicNs: monotonicMs * 1e6 + aheadNs,
+      monotonicNs: monotonicMs * NS_PER_MS + aheadNs,
       rate: clock.rate,
       // Whole microseconds hide the rounding errors of the sum.
       wallMinusMonotonicMs: Math.round((clock.wallMs() - monotonicMs) * 1_000) / 1_000,

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from '../../../base/time.ts';
 import { type DiskAnswer, diskCall } from '../disk/disk-call.ts';
 import { FILE_TYPE } from '../disk/names.ts';
 import { ERRNO } from '../errno.ts';
@@ -90,7 +91,8 @@ export function setTime(
 ): number {
   if ((flags & (SETS_GIVEN_TIME | SETS_NOW)) === 0) return ERRNO.success;
   const time = (flags & SETS_NOW) !== 0 ? host.clock.wallNs() : ns;
-  return host.disk.call(diskCall('set time', { node, path, position: Number(time) / 1e6 })).errno;
+  return host.disk.call(diskCall('set time', { node, path, position: Number(time) / NS_PER_MS }))
+    .errno;
 }
 
 /** Writes what is known about a file. */

@@ -1,7 +1,8 @@
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { Clocks } from '../thread/messages.ts';
 
 /** How far a program's time may run ahead of the simulator's. Then it lets others have their turn. */
-const MAX_AHEAD_NS = 1e6;
+const MAX_AHEAD_NS = NS_PER_MS;
 /** The more calls a program makes without a real wait, the longer each takes. So busy waits end soon. */
 const SLOW_AFTER_CALLS = [5_000, 50_000];
 const SLOWDOWN = 20;

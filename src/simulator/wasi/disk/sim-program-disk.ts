@@ -1,6 +1,7 @@
 import type { Timer } from '../../../base/clock.ts';
 import type { DiskProblem } from '../../../base/disk-problem.ts';
 import type { Random } from '../../../base/random.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { SimClock } from '../../sim-clock.ts';
 import { SLOW_SYNC_PERCENT, SLOW_SYNC_US, SYNC_US, WRITE_US } from '../../sim-disk.ts';
 import type { Timeline } from '../../timeline.ts';
@@ -58,7 +59,7 @@ export class SimProgramDisk {
     this.#isFilled = false;
     const { latencyMs = 0, isStalled = false } = problem;
     if (this.#pending?.timer !== null || isStalled) return;
-    this.#begin(this.#pending, latencyMs * 1e6);
+    this.#begin(this.#pending, latencyMs * NS_PER_MS);
   }
 
   /** @param inNs when the program makes the call, from now */
@@ -68,7 +69,7 @@ export class SimProgramDisk {
       ? {}
       : this.#problem;
     if (isStalled || latencyMs > 0) this.#affectedCalls += 1;
-    if (!isStalled) this.#begin(this.#pending, inNs + latencyMs * 1e6);
+    if (!isStalled) this.#begin(this.#pending, inNs + latencyMs * NS_PER_MS);
   }
 
   /** The program died. A write in progress is done up to the end of a page, whole, or not at all. */

@@ -1,4 +1,5 @@
 import { Random } from '../../../base/random.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
 import { Timeline } from '../../timeline.ts';
 import { compileProgram } from '../read-program.ts';
 import { WasmMachine, type WasmMachineOptions } from '../wasm-machine.ts';
@@ -28,7 +29,7 @@ export async function testMachine(
     timeline,
     random: new Random(1),
     events: {
-      line: (line, atNs) => lines.push([line, Math.floor(atNs / 1e6)]),
+      line: (line, atNs) => lines.push([line, Math.floor(atNs / NS_PER_MS)]),
       log: (bytes) => logs.push(bytes),
       ended: (how) => ends.push(how),
     },
