@@ -5,17 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
-import { benchControls } from './checker/controls.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { refuse } from './mutants/options.ts';
-import { benchNightly } from './nightly/bench-nightly.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
-import { benchElections } from './raft/bench-elections.ts';
-import { benchMemory, QUICK_COMMANDS } from './raft/bench-memory.ts';
 import { benchRaft } from './raft/bench-raft.ts';
-import { benchRestart } from './raft/bench-restart.ts';
-import { benchSnapshots } from './raft/bench-snapshots.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
 import { benchReport } from './report/bench-report.ts';
 import { makePictures } from './report/pictures.ts';
@@ -23,97 +17,86 @@ import { benchSim } from './sim/bench-sim.ts';
 import { benchTrackRecord } from './track-record/bench-track-record.ts';
 import { benchTransactions } from './transactions/bench-transactions.ts';
 
-/**
- * The command `npm run bench -- NAME`. `raft`, `snapshots`, `elections`, `restart` and `memory` are
- * in `raft/bench-NAME.ts`; `controls` in `checker/controls.ts`;
- * `checker`, `mutants`, `nightly`, `nodes`, `recorder`, `report`, `sim`, `track-record` and `transactions` in `NAME/bench-NAME.ts`;
- * `false-alarms` in `mutants/`; `pictures` in `report/`.
- *
- * A benchmark that writes a page refuses to start on a tree with changes, or on a busy machine: see `page.ts`.
- */
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
+const OPTIONS = {
+  quick: { type: 'boolean', default: false },
+  full: { type: 'boolean' },
+  'skip-growth': { type: 'boolean' },
+  seeds: { type: 'string' },
+  only: { type: 'string' },
+  budget: { type: 'string' },
+  minutes: { type: 'string' },
+  json: { type: 'boolean' },
+  docker: { type: 'boolean' },
+} as const;
+
+type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: typeof OPTIONS }>>;
+
+interface Benchmark {
+  /** Its options, one entry for each line of the usage. */
+  readonly usage: readonly string[];
+  /** @param folder for temporary files; it is removed afterwards */
+  run(folder: string, options: Arguments['values']): Promise<void>;
+}
+
+/**
+ * What `npm run bench -- NAME` runs. A benchmark that writes a page refuses to start on a tree with
+ * changes, or on a busy machine: see `page.ts`.
+ */
+const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
+  checker: {
+    usage: ['[--quick | --full | --only SHAPE] [--skip-growth]'],
+    run: (folder, options) => benchChecker(ROOT, folder, options),
+  },
+  transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
+  raft: { usage: ['[--quick]'], run: (folder, { quick }) => benchRaft(ROOT, folder, quick) },
+  recorder: {
+    usage: ['[--quick]'],
+    run: (folder, { quick }) => benchRecorder(ROOT, folder, quick),
+  },
+  nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
+  sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
+  report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
+  pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },
+  'track-record': {
+    usage: ['[--quick] [--only BUG,…] [--seeds N] [--minutes N]'],
+    run: (folder, options) => benchTrackRecord(ROOT, folder, options),
+  },
+  mutants: {
+    usage: [
+      '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
+      '--docker [--only ID,…] [--minutes N]',
+    ],
+    run: (folder, options) => benchMutants(ROOT, folder, options),
+  },
+  'false-alarms': {
+    usage: ['[--minutes N]'],
+    run: (_, { minutes }) => benchFalseAlarms(ROOT, minutes),
+  },
+};
+
 async function main(folder: string): Promise<void> {
-  const given = argumentsGiven();
-  if (given === null) return printUsage();
-  const { values, positionals } = given;
-  if (positionals.join() === 'raft') return await benchRaft(ROOT, folder, values.quick === true);
-  if (positionals.join() === 'snapshots') return await benchSnapshots(folder);
-  const isQuick = values.quick === true;
-  if (positionals.join() === 'elections') return await benchElections(ROOT, folder, isQuick);
-  if (positionals.join() === 'restart') return await benchRestart(ROOT, folder, isQuick);
-  if (positionals.join() === 'recorder') return await benchRecorder(ROOT, folder, isQuick);
-  if (positionals.join() === 'controls') return benchControls(ROOT, folder, isQuick);
-  if (positionals.join() === 'nightly') return await benchNightly(folder, isQuick);
-  if (positionals.join() === 'track-record') return await benchTrackRecord(ROOT, folder, values);
-  if (positionals.join() === 'nodes') return await benchNodes(ROOT, folder, isQuick);
-  if (positionals.join() === 'sim') return await benchSim(ROOT, isQuick);
-  if (positionals.join() === 'transactions') return await benchTransactions(ROOT, isQuick);
-  if (positionals.join() === 'pictures') return await makePictures(ROOT, folder);
-  if (positionals.join() === 'report') return await benchReport(ROOT, folder, isQuick);
-  if (positionals.join() === 'mutants') return await benchMutants(ROOT, folder, values);
-  if (positionals.join() === 'false-alarms') return await benchFalseAlarms(ROOT, values.minutes);
-  const commands = Number(values.commands);
-  if (positionals.join() === 'memory' && Number.isInteger(commands) && commands >= 1_000) {
-    return await benchMemory(ROOT, folder, commands);
-  }
-  if (positionals.join() !== 'checker') return printUsage();
-  await benchChecker(ROOT, folder, values);
+  const given = parseArguments();
+  const name = given?.positionals.join() ?? '';
+  if (given === null || !Object.hasOwn(BENCHMARKS, name)) return refuse(formatUsage());
+  await BENCHMARKS[name]?.run(folder, given.values);
 }
 
 /** Null if there is an unknown option. */
-function argumentsGiven() {
+function parseArguments(): Arguments | null {
   try {
-    return parseArgs({
-      allowPositionals: true,
-      options: {
-        quick: { type: 'boolean' },
-        full: { type: 'boolean' },
-        commands: { type: 'string', default: `${QUICK_COMMANDS}` },
-        'skip-growth': { type: 'boolean' },
-        seeds: { type: 'string' },
-        only: { type: 'string' },
-        budget: { type: 'string' },
-        minutes: { type: 'string' },
-        json: { type: 'boolean' },
-        docker: { type: 'boolean' },
-      },
-    });
+    return parseArgs({ allowPositionals: true, options: OPTIONS });
   } catch {
     return null;
   }
 }
 
-function printUsage(): void {
-  process.stderr.write(
-    'usage: npm run bench -- checker [--quick | --full | --only SHAPE] [--skip-growth]\n',
+function formatUsage(): string {
+  const lines = Object.entries(BENCHMARKS).flatMap(([name, { usage }]) =>
+    usage.map((options) => `npm run bench -- ${name} ${options}`.trimEnd()),
   );
-  for (const name of [
-    'raft',
-    'recorder',
-    'elections',
-    'restart',
-    'controls',
-    'nightly',
-    'nodes',
-    'sim',
-    'report',
-    'transactions',
-  ]) {
-    process.stderr.write(`       npm run bench -- ${name} [--quick]\n`);
-  }
-  process.stderr.write(
-    '       npm run bench -- track-record [--quick] [--only BUG,…] [--seeds N] [--minutes N]\n',
-  );
-  process.stderr.write('       npm run bench -- snapshots\n');
-  process.stderr.write('       npm run bench -- pictures\n');
-  process.stderr.write(
-    '       npm run bench -- mutants [--only ID | rare] [--budget SECONDS] [--minutes N] [--json]\n',
-  );
-  process.stderr.write('       npm run bench -- mutants --docker [--only ID,…] [--minutes N]\n');
-  process.stderr.write('       npm run bench -- false-alarms [--minutes N]\n');
-  process.stderr.write('       npm run bench -- memory [--commands N], N from 1,000 on\n');
-  process.exitCode = 64;
+  return `usage: ${lines.join('\n       ')}`;
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'));

@@ -44,7 +44,7 @@ export async function load(
   return figuresOf(latenciesMs, durationMs);
 }
 
-export function keyOf(number: number): string {
+function keyOf(number: number): string {
   return `k${String(number).padStart(LOAD.keyBytes - 1, '0')}`;
 }
 

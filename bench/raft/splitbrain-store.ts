@@ -9,31 +9,18 @@ const TIMES = { electionTimeoutMs: 1_000, heartbeatMs: 100 };
 export const SPLITBRAIN_PORTS: readonly string[] = ['peer', 'client', 'http'];
 
 /** The parts of a node's status that benchmarks need. */
-export interface StatusPart {
+interface StatusPart {
   readonly role: string;
-  readonly term: number;
-  readonly lastIndex: number;
-  readonly appliedIndex: number;
+
   readonly disk: { readonly syncs: number };
 }
 
-/** The settings of a node that do not depend on where it runs. */
-export interface NodePlan {
-  /** The path of the node's entry point, as the node sees it. */
-  readonly script: string;
-  readonly members: readonly number[];
-  readonly electionTimeoutMs: number;
-  readonly heartbeatMs: number;
-  readonly snapshotEveryEntries?: number;
-}
-
 /** Starts one of our nodes, with ReadIndex reads and without a trace. */
-export async function startNode(place: Place, id: number, plan: NodePlan): Promise<void> {
-  const { script, ...server } = plan;
-  const others = plan.members.filter((other) => other !== id);
+async function startNode(place: Place, id: number, script: string): Promise<void> {
+  const others = NODES.filter((other) => other !== id);
   const addressOf = (other: number) => `${place.hostOf(other)}:${place.portInside(other, 'peer')}`;
   const settings = {
-    server: { id, ...server, reads: 'index' },
+    server: { id, members: NODES, ...TIMES, reads: 'index' },
     peers: Object.fromEntries(others.map((other) => [other, addressOf(other)])),
     ports: Object.fromEntries(SPLITBRAIN_PORTS.map((name) => [name, place.portInside(id, name)])),
     host: place.listenHost,
@@ -45,7 +32,7 @@ export async function startNode(place: Place, id: number, plan: NodePlan): Promi
 }
 
 /** @throws Error if the node does not answer */
-export async function statusOf(place: Place, id: number): Promise<StatusPart> {
+async function statusOf(place: Place, id: number): Promise<StatusPart> {
   const response = await fetch(`http://127.0.0.1:${place.portOutside(id, 'http')}/status`);
   return (await response.json()) as StatusPart;
 }
@@ -56,7 +43,7 @@ export async function statusOf(place: Place, id: number): Promise<StatusPart> {
  * @param script the path of the node's entry point, as the node sees it
  */
 export async function startSplitbrain(place: Place, script: string): Promise<Store> {
-  for (const id of NODES) await startNode(place, id, { script, members: NODES, ...TIMES });
+  for (const id of NODES) await startNode(place, id, script);
   const leader = () =>
     eventually('a leader', async () => {
       for (const id of NODES) if ((await statusOf(place, id)).role === 'leader') return id;

@@ -80,7 +80,7 @@ export const OMISSIONS: readonly Omission[] = [
   {
     id: 'C11',
     bug: 'Clocks deviate more than a lease allows.',
-    why: 'no bug of the store; npm run bench -- controls shows that such runs are violations',
+    why: 'not a bug of the store; the scenario slow-leader-clock makes such runs violations',
   },
   {
     id: 'C12',
