@@ -1,9 +1,8 @@
 import type { Verdict } from '../../src/run/records/results.ts';
-import { NOT_RUN, Publisher } from '../page.ts';
+import { NOT_RUN, Publisher, table } from '../page.ts';
 import { LEGAL } from './catalogue/index.ts';
 import { refuse, untilMsOf } from './options.ts';
-import { withPool } from './pool.ts';
-import { table } from './table.ts';
+import { withPool } from './search-all.ts';
 import type { SeedResult, SeedTask } from './worker.ts';
 
 /** The stores take turns, so each has its share if the time is up. */

@@ -5,7 +5,7 @@ import { evidenceIn } from '../../src/run/verdict/evidence.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
 import { MUTANTS } from './catalogue/index.ts';
 import { GROUPS, type Group } from './mutant.ts';
-import { runWith } from './run-mutant.ts';
+import { runWith } from './search.ts';
 
 /** A bug of each group, and a short run that exposes it. */
 const EXAMPLES: Readonly<Record<Group, readonly [id: string, options: Partial<RunOptions>]>> = {

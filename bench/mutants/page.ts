@@ -1,10 +1,9 @@
 import { median } from '../checker/measure.ts';
-import { NOT_RUN } from '../page.ts';
+import { NOT_RUN, table } from '../page.ts';
 import { MUTANTS, OMISSIONS, RARE } from './catalogue/index.ts';
 import { GROUPS, type Mutant } from './mutant.ts';
 import type { SearchResult } from './search.ts';
 import { FIRST_SEEDS, type Results } from './search-all.ts';
-import { table } from './table.ts';
 
 /** A bug with the searches for it. */
 interface Row extends Pick<Mutant, 'id' | 'bug' | 'needs'> {

@@ -2,7 +2,7 @@ import { KvStore } from '../../src/kv/index.ts';
 import { type ServerRules, withDefaults } from '../../src/node/server-rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import type { Mutant } from './mutant.ts';
-import { runWith } from './run-mutant.ts';
+import { runWith } from './search.ts';
 
 type Rule = (...args: readonly unknown[]) => unknown;
 type RulesByPart = Record<string, Record<string, unknown>>;

@@ -1,8 +1,9 @@
 import type { ServerRules } from '../../src/node/server-rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
-import type { Verdict } from '../../src/run/records/results.ts';
+import type { Verdict, VerdictFile } from '../../src/run/records/results.ts';
+import { simulate } from '../../src/run/simulate/simulate.ts';
 import { evidenceIn } from '../../src/run/verdict/evidence.ts';
-import { runWith } from './run-mutant.ts';
+import { flawedStore } from '../../src/systems/raft-kv/raft-kv.ts';
 
 /** The result of runs with one seed after another. */
 export interface SearchResult {
@@ -42,4 +43,9 @@ export async function search(
     const found = isFound ? { seed, evidence: evidenceIn(result), sentence } : null;
     return { found, seeds: seed - firstSeed + 1, cpuSeconds, verdicts, doubts: [...doubts] };
   }
+}
+
+/** The verdict of a run in the simulator whose servers follow these rules. */
+export async function runWith(plan: PlannedRun, rules: ServerRules): Promise<VerdictFile> {
+  return await simulate({ ...plan, system: flawedStore({ rules }) });
 }

@@ -2,8 +2,7 @@ import type { ServerRules } from '../../src/node/server-rules.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import { planNightly } from './nightly-plan.ts';
-import { runWith } from './run-mutant.ts';
-import { type SearchResult, search } from './search.ts';
+import { runWith, type SearchResult, search } from './search.ts';
 
 interface Task {
   /** No task begins later than this, in ms since 1970. Its result is then null. */

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { NS_PER_S } from '../../src/base/time.ts';
@@ -8,7 +8,6 @@ import { executeRun } from '../../src/run/run.ts';
 import { loadProgram } from '../../src/systems/maelstrom/index.ts';
 import { NOT_RUN, Publisher } from '../page.ts';
 import { measureSeed } from '../sim/measure-seed.ts';
-import { type MaelstromResult, runMaelstrom } from './maelstrom.ts';
 
 const NODES = 3;
 const CLIENTS = 6;
@@ -162,4 +161,36 @@ ${lines.join('\n')}
 
 The goals in the simulator are at least ${SPEED_TARGET} simulated seconds in a second of CPU time with ${RATES.usual} operations a second, and at
 most ${START_TARGET_S} s until the nodes are ready: compiled, started, and one has accepted a write.`;
+}
+
+/** What Maelstrom did with the same program. */
+interface MaelstromResult {
+  readonly version: string;
+  readonly operationsPerSecond: number;
+}
+
+/** Runs Maelstrom's own test of the program. Null if there is no command `maelstrom`. */
+function runMaelstrom(
+  program: string,
+  folder: string,
+  { nodes, clients, seconds }: { nodes: number; clients: number; seconds: number },
+): MaelstromResult | null {
+  if (spawnSync('maelstrom', ['--help']).error !== undefined) return null;
+  const words = ['test', '-w', 'lin-kv', '--bin', program, '--node-count', String(nodes)];
+  const load = [
+    '--concurrency',
+    String(clients),
+    '--rate',
+    '100000',
+    '--time-limit',
+    String(seconds),
+  ];
+  const output = execFileSync('maelstrom', [...words, ...load], {
+    cwd: folder,
+    encoding: 'utf8',
+    maxBuffer: 1e9,
+    env: { ...process.env, SPLITBRAIN_DATA: folder },
+  });
+  const ok = Number(/:ok-count (\d+)/.exec(output)?.[1] ?? Number.NaN);
+  return { version: 'Maelstrom in the same run', operationsPerSecond: ok / seconds };
 }

@@ -3,16 +3,14 @@ import { engineVersion } from '../../src/containers/docker/docker-cli.ts';
 import { ensureNodeImage } from '../../src/systems/raft-kv/containers/node-image.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, Publisher } from '../page.ts';
+import { NODES, type Runtime, type Store } from './cluster.ts';
 import { InContainers } from './containers.ts';
 import { buildEtcd, type Etcd } from './etcd-build.ts';
 import { ETCD_PORTS, type EtcdStore, startEtcd } from './etcd-store.ts';
 import { type Figures, LOAD, load } from './load.ts';
 import { Loopback } from './loopback.ts';
-import type { Place } from './place.ts';
 import { cpuSeconds, residentMiB } from './processes.ts';
 import { SPLITBRAIN_PORTS, startSplitbrain } from './splitbrain-store.ts';
-import { NODES, type Store } from './store.ts';
-import { type Measured, tableOf } from './table.ts';
 
 /**
  * The duration and the number of measurements. `puts` and `gets` are for etcd's own benchmark tool.
@@ -29,7 +27,19 @@ interface Setting {
   readonly name: string;
   readonly plan: Plan;
   readonly script: string;
-  prepare(run: string, ports: readonly string[]): Promise<Place>;
+  prepare(run: string, ports: readonly string[]): Promise<Runtime>;
+}
+
+/** The measurements of a store. All but the first two are sums over all nodes. */
+interface Measured {
+  readonly puts: Figures;
+  readonly gets: Figures;
+  /** After the puts. */
+  readonly residentMiB: number;
+  /** During the puts. */
+  readonly syncsPerSecond: number;
+  /** CPU time per put, in microseconds. */
+  readonly cpuUsPerPut: number;
 }
 
 interface Rounds {
@@ -56,18 +66,16 @@ export async function benchRaft(root: string, folder: string, isQuick: boolean):
     const rounds = await measureBoth(setting, etcd);
     const [ours, own, gateway] = [rounds.ours, rounds.own, rounds.gateway].map(medianOf);
     if (ours === undefined || ours === null) throw new Error('nothing was measured');
-    const table = tableOf(ours, own ?? null, gateway ?? null);
+    const table = formatTable(ours, own ?? null, gateway ?? null);
     parts.push({ name: setting.name, rounds, table });
     process.stdout.write(`\n${setting.name}; ${other}\n${table}\n\n`);
   }
   if (publisher === null) return;
   const page = await publisher.writePage({
-    ...{
-      name: 'raft',
-      title: 'The bundled store, measured',
-      command: 'npm run bench -- raft',
-      other,
-    },
+    name: 'raft',
+    title: 'The bundled store, measured',
+    command: 'npm run bench -- raft',
+    other,
     intro: INTRO,
     body: [
       ...parts.map(({ name, table }) => `## ${name}\n\n${table}`),
@@ -105,17 +113,17 @@ async function inContainers(): Promise<Setting[]> {
 async function measureBoth({ plan, script, prepare }: Setting, etcd: Etcd | null): Promise<Rounds> {
   const rounds: Rounds = { ours: [], own: [], gateway: [] };
   for (let round = 1; round <= plan.rounds; round++) {
-    await inPlace(await prepare(`${round}-ours`, SPLITBRAIN_PORTS), async (place) => {
-      const store = await startSplitbrain(place, script);
-      rounds.ours.push(await measureStore(place, store, plan));
+    await withRuntime(await prepare(`${round}-ours`, SPLITBRAIN_PORTS), async (runtime) => {
+      const store = await startSplitbrain(runtime, script);
+      rounds.ours.push(await measureStore(runtime, store, plan));
       print(round, 'splitbrain', rounds.ours);
     });
     if (etcd === null) continue;
-    await inPlace(await prepare(`${round}-etcd`, ETCD_PORTS), async (place) => {
-      const store = await startEtcd(etcd, place);
-      rounds.own.push(await measureOwnClient(place, store, plan));
+    await withRuntime(await prepare(`${round}-etcd`, ETCD_PORTS), async (runtime) => {
+      const store = await startEtcd(etcd, runtime);
+      rounds.own.push(await measureOwnClient(runtime, store, plan));
       print(round, 'etcd, its own client', rounds.own);
-      rounds.gateway.push(await measureStore(place, store, plan));
+      rounds.gateway.push(await measureStore(runtime, store, plan));
       print(round, 'etcd, JSON gateway', rounds.gateway);
     });
   }
@@ -123,39 +131,46 @@ async function measureBoth({ plan, script, prepare }: Setting, etcd: Etcd | null
 }
 
 /** Runs the work, and removes all nodes afterwards, also after an error. */
-async function inPlace(place: Place, work: (place: Place) => Promise<void>): Promise<void> {
+async function withRuntime(
+  runtime: Runtime,
+  work: (runtime: Runtime) => Promise<void>,
+): Promise<void> {
   try {
-    await work(place);
+    await work(runtime);
   } finally {
-    await place.stop();
+    await runtime.stop();
   }
 }
 
 /** Measures with our load generator. Memory, CPU time and syncs are measured during the puts. */
-async function measureStore(place: Place, store: Store, { durationMs }: Plan): Promise<Measured> {
+async function measureStore(
+  runtime: Runtime,
+  store: Store,
+  { durationMs }: Plan,
+): Promise<Measured> {
   const target = await store.target();
-  const { figures, ...rest } = await watched(place, store, () => load(target, 'put', durationMs));
+  const { figures, ...rest } = await watched(runtime, store, () => load(target, 'put', durationMs));
   const gets = await load(target, 'get', durationMs);
   target.close();
   return { puts: figures, gets, ...rest };
 }
 
 async function measureOwnClient(
-  place: Place,
+  runtime: Runtime,
   store: EtcdStore,
   { puts, gets }: Plan,
 ): Promise<Measured> {
   await store.ownClient('put', puts / 10);
-  const { figures, ...rest } = await watched(place, store, () => store.ownClient('put', puts));
+  const { figures, ...rest } = await watched(runtime, store, () => store.ownClient('put', puts));
   return { puts: figures, gets: await store.ownClient('get', gets), ...rest };
 }
 
 async function watched(
-  place: Place,
+  runtime: Runtime,
   store: Store,
   work: () => Promise<Figures>,
 ): Promise<{ figures: Figures } & Omit<Measured, 'puts' | 'gets'>> {
-  const pids = await place.pids();
+  const pids = await runtime.pids();
   const before = { syncs: await store.syncs(), cpu: cpuSeconds(pids), ms: performance.now() };
   const figures = await work();
   const seconds = (performance.now() - before.ms) / 1_000;
@@ -199,6 +214,47 @@ function versionsOf({ version, benchmarkVersion }: Etcd): string {
 
 function roundsText({ rounds }: Plan): string {
   return rounds === 1 ? 'one round' : `medians of ${rounds} rounds`;
+}
+
+interface Line {
+  readonly name: string;
+  readonly pick: (measured: Measured) => number;
+  readonly better: 'higher' | 'lower' | 'neither';
+}
+
+const LINES: readonly Line[] = [
+  { name: 'puts per second', pick: ({ puts }) => puts.perSecond, better: 'higher' },
+  { name: 'puts, p50 in ms', pick: ({ puts }) => puts.p50Ms, better: 'lower' },
+  { name: 'puts, p99 in ms', pick: ({ puts }) => puts.p99Ms, better: 'lower' },
+  { name: 'reads per second', pick: ({ gets }) => gets.perSecond, better: 'higher' },
+  { name: 'reads, p50 in ms', pick: ({ gets }) => gets.p50Ms, better: 'lower' },
+  { name: 'reads, p99 in ms', pick: ({ gets }) => gets.p99Ms, better: 'lower' },
+  { name: 'resident memory in MiB, all nodes', pick: (one) => one.residentMiB, better: 'lower' },
+  { name: 'CPU time per put in µs, all nodes', pick: (one) => one.cpuUsPerPut, better: 'lower' },
+  { name: 'syncs per second, all nodes', pick: (one) => one.syncsPerSecond, better: 'neither' },
+];
+
+/** The table in Markdown. In every ratio, higher is better for our store. */
+function formatTable(ours: Measured, own: Measured | null, gateway: Measured | null): string {
+  const head =
+    '| | splitbrain | etcd, its own client | ratio | etcd, same load generator over JSON | ratio |';
+  const body = LINES.map(({ name, pick, better }) => {
+    const cells = [own, gateway].flatMap((other) => {
+      if (other === null) return [NOT_RUN, ''];
+      return [formatFigure(pick(other)), formatRatio(pick(ours), pick(other), better)];
+    });
+    return `| ${[name, formatFigure(pick(ours)), ...cells].join(' | ')} |`;
+  });
+  return [head, '|---|---|---|---|---|---|', ...body].join('\n');
+}
+
+function formatRatio(ours: number, theirs: number, better: Line['better']): string {
+  if (better === 'neither') return '';
+  return `${(better === 'higher' ? ours / theirs : theirs / ours).toFixed(2)}x`;
+}
+
+function formatFigure(value: number): string {
+  return value >= 100 ? value.toFixed(0) : value.toFixed(1);
 }
 
 const INTRO = `Three nodes and the

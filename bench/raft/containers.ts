@@ -1,13 +1,13 @@
 import { docker } from '../../src/containers/docker/docker-cli.ts';
 import { OWN_LABEL, RUN_LABEL } from '../../src/containers/docker/layout.ts';
-import type { NodeProgram, Place } from './place.ts';
+import type { NodeProgram, Runtime } from './cluster.ts';
 
 const FIRST_PORT = 7001;
 const DATA_FOLDER = '/data';
 const PROGRAM = '/program';
 
 /** Runs each node in its own container, on a bridge network without proxies. */
-export class InContainers implements Place {
+export class InContainers implements Runtime {
   readonly listenHost = '0.0.0.0';
   readonly #run: string;
   readonly #image: string;
@@ -30,9 +30,9 @@ export class InContainers implements Place {
     image: string,
     names: readonly string[],
   ): Promise<InContainers> {
-    const place = new InContainers(`splitbrain-bench-${run}`, image, names);
-    await docker(['network', 'create', ...place.#labels(), place.#run]);
-    return place;
+    const runtime = new InContainers(`splitbrain-bench-${run}`, image, names);
+    await docker(['network', 'create', ...runtime.#labels(), runtime.#run]);
+    return runtime;
   }
 
   dataFolder(): string {

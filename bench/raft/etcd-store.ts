@@ -1,11 +1,10 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { NODES, type Runtime, type Store } from './cluster.ts';
 import type { Etcd } from './etcd-build.ts';
 import { GatewayTarget } from './gateway-target.ts';
-import { type Figures, keyOf, LOAD } from './load.ts';
-import type { Place } from './place.ts';
+import { type Figures, LOAD, makeKey } from './load.ts';
 import { eventually } from './processes.ts';
-import { NODES, type Store } from './store.ts';
 
 export const ETCD_PORTS: readonly string[] = ['peer', 'client'];
 
@@ -16,25 +15,26 @@ export interface EtcdStore extends Store {
 }
 
 /** Starts three etcd nodes with default settings. */
-export async function startEtcd(etcd: Etcd, place: Place): Promise<EtcdStore> {
-  const peerOf = (id: number) => `http://${place.hostOf(id)}:${place.portInside(id, 'peer')}`;
-  const clientOf = (id: number) => `http://${place.hostOf(id)}:${place.portInside(id, 'client')}`;
+export async function startEtcd(etcd: Etcd, runtime: Runtime): Promise<EtcdStore> {
+  const peerOf = (id: number) => `http://${runtime.hostOf(id)}:${runtime.portInside(id, 'peer')}`;
+  const clientOf = (id: number) =>
+    `http://${runtime.hostOf(id)}:${runtime.portInside(id, 'client')}`;
   for (const id of NODES) {
-    const listen = `http://${place.listenHost}`;
+    const listen = `http://${runtime.listenHost}`;
     const options = {
       name: `n${id}`,
-      'data-dir': `${place.dataFolder(id)}/etcd`,
-      'listen-peer-urls': `${listen}:${place.portInside(id, 'peer')}`,
+      'data-dir': `${runtime.dataFolder(id)}/etcd`,
+      'listen-peer-urls': `${listen}:${runtime.portInside(id, 'peer')}`,
       'initial-advertise-peer-urls': peerOf(id),
-      'listen-client-urls': `${listen}:${place.portInside(id, 'client')}`,
+      'listen-client-urls': `${listen}:${runtime.portInside(id, 'client')}`,
       'advertise-client-urls': clientOf(id),
       'initial-cluster': NODES.map((node) => `n${node}=${peerOf(node)}`).join(','),
       'log-level': 'warn',
     };
     const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-    await place.start(id, { program: etcd.server, args, env: {} });
+    await runtime.start(id, { program: etcd.server, args, env: {} });
   }
-  const urls = NODES.map((id) => `http://127.0.0.1:${place.portOutside(id, 'client')}`);
+  const urls = NODES.map((id) => `http://127.0.0.1:${runtime.portOutside(id, 'client')}`);
   const leader = () => eventually('a leader of etcd', () => leaderAmong(urls));
   await leader();
   // Docker publishes a port before the node behind it listens.
@@ -81,7 +81,7 @@ async function runOwnClient(
           ...['put', `--key-size=${LOAD.keyBytes}`, `--val-size=${LOAD.valueBytes}`],
           `--key-space-size=${LOAD.keys}`,
         ]
-      : ['range', keyOf(1), '--consistency=l'];
+      : ['range', makeKey(1), '--consistency=l'];
   const args = [...load, `--endpoints=${endpoints}`, ...common, `--clients=${LOAD.clients}`];
   const { stdout } = await promisify(execFile)(program, [...args, `--total=${total}`], {
     maxBuffer: 2 ** 26,

@@ -34,21 +34,21 @@ export async function load(
     for (let i = number; ; i += LOAD.clients * 7 + 1) {
       const startMs = performance.now();
       if (startMs >= untilMs) return;
-      const key = keyOf(i % LOAD.keys);
+      const key = makeKey(i % LOAD.keys);
       await (operation === 'put' ? target.put(number, key, value) : target.get(number, key));
       const endMs = performance.now();
       if (startMs >= fromMs && endMs < untilMs) latenciesMs.push(endMs - startMs);
     }
   };
   await Promise.all(Array.from({ length: LOAD.clients }, (_, number) => client(number)));
-  return figuresOf(latenciesMs, durationMs);
+  return summarize(latenciesMs, durationMs);
 }
 
-function keyOf(number: number): string {
+export function makeKey(number: number): string {
   return `k${String(number).padStart(LOAD.keyBytes - 1, '0')}`;
 }
 
-function figuresOf(latenciesMs: number[], durationMs: number): Figures {
+function summarize(latenciesMs: number[], durationMs: number): Figures {
   const sorted = Float64Array.from(latenciesMs).sort();
   const at = (part: number) => sorted[Math.floor((sorted.length - 1) * part)] ?? Number.NaN;
   return { perSecond: sorted.length / (durationMs / 1_000), p50Ms: at(0.5), p99Ms: at(0.99) };

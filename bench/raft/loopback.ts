@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import type { NodeProgram, Place } from './place.ts';
+import type { NodeProgram, Runtime } from './cluster.ts';
 
 /** Runs nodes as processes on this machine, connected by the loopback interface. */
-export class Loopback implements Place {
+export class Loopback implements Runtime {
   readonly listenHost = '127.0.0.1';
   readonly #folder: string;
   readonly #ports: ReadonlyMap<string, number>;
@@ -52,15 +52,6 @@ export class Loopback implements Place {
     });
     closeSync(out);
     this.#children.set(id, child);
-  }
-
-  /** Kills a node with SIGKILL, like a crash. It can be started again. */
-  async kill(id: number): Promise<void> {
-    const child = this.#children.get(id);
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    const isGone = new Promise((resolve) => child.once('exit', resolve));
-    child.kill('SIGKILL');
-    await isGone;
   }
 
   portOutside(id: number, name: string): number {

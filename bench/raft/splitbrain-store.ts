@@ -1,7 +1,6 @@
+import { NODES, type Runtime, type Store } from './cluster.ts';
 import { FrameTarget } from './frame-target.ts';
-import type { Place } from './place.ts';
 import { eventually } from './processes.ts';
-import { NODES, type Store } from './store.ts';
 
 /** The defaults of etcd. */
 const TIMES = { electionTimeoutMs: 1_000, heartbeatMs: 100 };
@@ -16,24 +15,25 @@ interface StatusPart {
 }
 
 /** Starts one of our nodes, with ReadIndex reads and without a trace. */
-async function startNode(place: Place, id: number, script: string): Promise<void> {
+async function startNode(runtime: Runtime, id: number, script: string): Promise<void> {
   const others = NODES.filter((other) => other !== id);
-  const addressOf = (other: number) => `${place.hostOf(other)}:${place.portInside(other, 'peer')}`;
+  const addressOf = (other: number) =>
+    `${runtime.hostOf(other)}:${runtime.portInside(other, 'peer')}`;
   const settings = {
     server: { id, members: NODES, ...TIMES, reads: 'index' },
     peers: Object.fromEntries(others.map((other) => [other, addressOf(other)])),
-    ports: Object.fromEntries(SPLITBRAIN_PORTS.map((name) => [name, place.portInside(id, name)])),
-    host: place.listenHost,
-    dataFolder: `${place.dataFolder(id)}/disk`,
+    ports: Object.fromEntries(SPLITBRAIN_PORTS.map((name) => [name, runtime.portInside(id, name)])),
+    host: runtime.listenHost,
+    dataFolder: `${runtime.dataFolder(id)}/disk`,
     traceFile: null,
   };
   const env = { SPLITBRAIN_NODE: JSON.stringify(settings) };
-  await place.start(id, { program: null, args: [...profiling(), script], env });
+  await runtime.start(id, { program: null, args: [...profiling(), script], env });
 }
 
 /** @throws Error if the node does not answer */
-async function statusOf(place: Place, id: number): Promise<StatusPart> {
-  const response = await fetch(`http://127.0.0.1:${place.portOutside(id, 'http')}/status`);
+async function fetchStatus(runtime: Runtime, id: number): Promise<StatusPart> {
+  const response = await fetch(`http://127.0.0.1:${runtime.portOutside(id, 'http')}/status`);
   return (await response.json()) as StatusPart;
 }
 
@@ -42,20 +42,20 @@ async function statusOf(place: Place, id: number): Promise<StatusPart> {
  *
  * @param script the path of the node's entry point, as the node sees it
  */
-export async function startSplitbrain(place: Place, script: string): Promise<Store> {
-  for (const id of NODES) await startNode(place, id, script);
+export async function startSplitbrain(runtime: Runtime, script: string): Promise<Store> {
+  for (const id of NODES) await startNode(runtime, id, script);
   const leader = () =>
     eventually('a leader', async () => {
-      for (const id of NODES) if ((await statusOf(place, id)).role === 'leader') return id;
+      for (const id of NODES) if ((await fetchStatus(runtime, id)).role === 'leader') return id;
       return null;
     });
   await leader();
   // Docker publishes a port before the node behind it listens.
-  await eventually('all nodes', () => Promise.all(NODES.map((id) => statusOf(place, id))));
+  await eventually('all nodes', () => Promise.all(NODES.map((id) => fetchStatus(runtime, id))));
   return {
-    target: async () => FrameTarget.connect(place.portOutside(await leader(), 'client')),
+    target: async () => FrameTarget.connect(runtime.portOutside(await leader(), 'client')),
     syncs: async () => {
-      const all = await Promise.all(NODES.map((id) => statusOf(place, id)));
+      const all = await Promise.all(NODES.map((id) => fetchStatus(runtime, id)));
       return all.reduce((sum, { disk }) => sum + disk.syncs, 0);
     },
   };

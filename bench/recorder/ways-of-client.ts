@@ -2,8 +2,7 @@ import { Recorder } from '../../checker/index.ts';
 import type { NodeAddress } from '../../src/containers/client-factory.ts';
 import type { UserClient } from '../../src/systems/compose/client/index.ts';
 import { ClientSession } from '../../src/systems/compose/client/session.ts';
-import { loadInRun } from './in-run.ts';
-import { load } from './load.ts';
+import { load, loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 
 /** Long enough for a busy machine. */

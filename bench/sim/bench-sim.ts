@@ -1,6 +1,5 @@
 import { planNightly } from '../mutants/nightly-plan.ts';
-import { table } from '../mutants/table.ts';
-import { Publisher } from '../page.ts';
+import { Publisher, table } from '../page.ts';
 import { type Measured, measureSeed } from './measure-seed.ts';
 
 /** The first runs of a process take several times longer than all others. */

@@ -2,7 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type DockerResult, dockerPart, readResults, writeResults } from './results.ts';
+import { MUTANTS } from '../catalogue/index.ts';
+import { GROUPS } from '../mutant.ts';
+import { type DockerResult, dockerPart, IN_DOCKER, readResults, writeResults } from './results.ts';
 
 const FOUND: DockerResult = {
   found: { evidence: ['linearizability'], sentence: 'violation: not linearizable' },
@@ -42,4 +44,12 @@ it('forgets results that do not say where they were measured', () => {
   const { commit: _, ...unstamped } = FOUND;
   writeResults(root, { A3: unstamped as DockerResult, B2: FOUND });
   expect(Object.keys(readResults(root))).toEqual(['B2']);
+});
+
+it('takes 15 bugs, and at least one of each group, to Docker', () => {
+  const groups = IN_DOCKER.map((id) =>
+    GROUPS.find((group) => MUTANTS[group].some((mutant) => mutant.id === id)),
+  );
+  expect(groups).toHaveLength(15);
+  expect(new Set(groups)).toEqual(new Set(GROUPS));
 });

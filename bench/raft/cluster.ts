@@ -1,3 +1,5 @@
+import type { Target } from './load.ts';
+
 /** How to start a node. */
 export interface NodeProgram {
   /** The path of a program on this machine; null for Node, with a script in `args`. */
@@ -7,7 +9,7 @@ export interface NodeProgram {
 }
 
 /** Where the nodes of a cluster run: as processes on this machine, or in containers. */
-export interface Place {
+export interface Runtime {
   /** The address on which nodes listen. */
   readonly listenHost: string;
   /** The path of a node's data folder, as the node sees it. */
@@ -23,4 +25,15 @@ export interface Place {
   pids(): Promise<readonly number[]>;
   /** Ends all nodes and removes what they created. */
   stop(): Promise<void>;
+}
+
+/** The ids of the nodes of every cluster. */
+export const NODES: readonly number[] = [1, 2, 3];
+
+/** A running cluster. */
+export interface Store {
+  /** Connects the load generator to the leader. */
+  target(): Promise<Target>;
+  /** The number of write-ahead log syncs on all nodes since they started. */
+  syncs(): Promise<number>;
 }
