@@ -1,7 +1,7 @@
 import type { Verdict } from '../../src/run/records/results.ts';
 import { NOT_RUN, Publisher, table } from '../page.ts';
 import { LEGAL } from './catalogue/index.ts';
-import { refuse, untilMsOf } from './options.ts';
+import { refuse, toDeadlineMs } from './options.ts';
 import { withPool } from './search-all.ts';
 import type { SeedResult, SeedTask } from './worker.ts';
 
@@ -19,7 +19,7 @@ type Run = Omit<SeedTask, 'untilEpochMs'> & SeedResult;
  * @param minutes no run begins later than this
  */
 export async function benchFalseAlarms(root: string, minutes: string | undefined): Promise<void> {
-  const untilEpochMs = performance.timeOrigin + untilMsOf(minutes);
+  const untilEpochMs = performance.timeOrigin + toDeadlineMs(minutes);
   if (Number.isNaN(untilEpochMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
   const publisher = await Publisher.begin(root);
   const stores = Array.from({ length: ROUNDS }, (_, round) => storesIn(round)).flat();

@@ -6,8 +6,8 @@ import { benchInDocker } from './docker/bench-in-docker.ts';
 import { dockerPart, IN_DOCKER, readResults } from './docker/results.ts';
 import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';
-import { refuse, untilMsOf } from './options.ts';
-import { bodyOf, countHits, matrixOf, summaryOf } from './page.ts';
+import { refuse, toDeadlineMs } from './options.ts';
+import { countHits, formatBody, matrixOf, summaryOf } from './page.ts';
 import { countReach } from './reach.ts';
 import type { SearchResult } from './search.ts';
 import { searchAll } from './search-all.ts';
@@ -45,7 +45,7 @@ export async function benchMutants(
   const ids = only === 'rare' ? RARE : (only?.split(',') ?? possible);
   const unknown = ids.find((id) => !possible.includes(id));
   if (unknown !== undefined) return refuse(notOneOf('--only', unknown, possible));
-  const untilMs = untilMsOf(minutes);
+  const untilMs = toDeadlineMs(minutes);
   if (Number.isNaN(untilMs)) return refuse(`--minutes: '${minutes}' is not a number.`);
   if (docker) return await benchInDocker(await Publisher.begin(root), folder, { ids, untilMs });
   const publisher = only === undefined ? await Publisher.begin(root) : null;
@@ -67,7 +67,7 @@ export async function benchMutants(
 in the bundled store. \`splitbrain nightly\` looks for it in the simulator with default options, one seed after
 another, for at most ${budgetSeconds} CPU seconds. The ids are those of a catalogue of bugs in real Raft stores.
 Safe changes of the algorithm have [a page of their own](false-alarms.md).`,
-    body: `${bodyOf(matrix)}\n\n${dockerPart(readResults(root))}`,
+    body: `${formatBody(matrix)}\n\n${dockerPart(readResults(root))}`,
     data: { budgetSeconds, ...matrix },
   });
   if (!json) process.stdout.write(`${page}\n`);

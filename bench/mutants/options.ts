@@ -2,7 +2,7 @@
 const NO_LIMIT_MINUTES = 525_600;
 
 /** When `--minutes` are over, on the clock of `performance.now()`. NaN if that is not a number. */
-export function untilMsOf(minutes: string | undefined): number {
+export function toDeadlineMs(minutes: string | undefined): number {
   return performance.now() + 60_000 * Number(minutes ?? NO_LIMIT_MINUTES);
 }
 

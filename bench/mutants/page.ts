@@ -57,7 +57,7 @@ function skippedText({ mutants }: Matrix): string {
 }
 
 /** The page below its facts, in Markdown. */
-export function bodyOf(matrix: Matrix): string {
+export function formatBody(matrix: Matrix): string {
   const sections = [
     `${summaryOf(matrix)}${skippedText(matrix)}`,
     rarePart(matrix),

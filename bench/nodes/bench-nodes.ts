@@ -18,7 +18,7 @@ const SECONDS = { whole: 60, quick: 26 };
 const SPEED_TARGET = 4;
 const START_TARGET_S = 2;
 
-/** What one place does with the same program and the same clients. */
+/** What one runtime does with the same program and the same clients. */
 interface Row {
   readonly place: string;
   readonly operationsPerSecond: number;
@@ -46,7 +46,7 @@ export async function benchNodes(root: string, folder: string, isQuick: boolean)
     await measureSimulated(wasm, seconds, 'usual'),
   ];
   const peer = runMaelstrom(program, folder, { nodes: NODES, clients: CLIENTS, seconds });
-  const body = bodyOf(rows, peer);
+  const body = formatBody(rows, peer);
   process.stdout.write(`${body}\n`);
   if (publisher === null) return;
   const page = await publisher.writePage({
@@ -72,7 +72,10 @@ async function measureProcesses(program: string, folder: string, seconds: number
     system: watchStop(system, () => {
       memoryMb = residentMb(program) / NODES;
     }),
-    ...{ results, command: '', startedAt: new Date(), stop: { stopped: false } },
+    results,
+    command: '',
+    startedAt: new Date(),
+    stop: { stopped: false },
     onProgress: () => {},
   });
   rmSync(results, { recursive: true });
@@ -80,7 +83,8 @@ async function measureProcesses(program: string, folder: string, seconds: number
     place: 'processes',
     operationsPerSecond: verdict.operations.ok / (verdict.ending.atNs / NS_PER_S),
     simulatedPerCpuSecond: null,
-    ...{ memoryMb, startSeconds: loadSeconds },
+    memoryMb,
+    startSeconds: loadSeconds,
   };
 }
 
@@ -100,7 +104,8 @@ async function measureSimulated(
     place: load === 'most' ? 'simulator' : `simulator, ${RATES.usual} operations a second`,
     operationsPerSecond: measured.operations / measured.simulatedSeconds,
     simulatedPerCpuSecond: measured.simulatedSeconds / measured.simulation,
-    ...{ memoryMb, startSeconds: loadSeconds },
+    memoryMb,
+    startSeconds: loadSeconds,
   };
 }
 
@@ -114,7 +119,7 @@ async function planFor(program: string, seconds: number, rate: number = RATES.mo
   return { system, plan, loadSeconds };
 }
 
-/** The same system, which also tells before its cluster stops. */
+/** The same system, which also calls back before its cluster stops. */
 function watchStop(system: System, onStop: () => void): System {
   const watch = <T extends Cluster>(cluster: T): T => {
     const stop = cluster.stop.bind(cluster);
@@ -145,7 +150,7 @@ function residentMb(program: string): number {
   return own.reduce((sum, [kilobytes]) => sum + Number(kilobytes) / 1024, 0);
 }
 
-function bodyOf(rows: readonly Row[], peer: MaelstromResult | null): string {
+function formatBody(rows: readonly Row[], peer: MaelstromResult | null): string {
   const number = (value: number | null, digits = 0) =>
     value === null ? '' : value.toFixed(digits);
   const lines = rows.map(

@@ -58,13 +58,14 @@ interface Rounds {
 export async function benchRaft(root: string, folder: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const etcd = buildEtcd(root);
-  const other = etcd === null ? 'etcd: not built, because Go is not installed' : versionsOf(etcd);
+  const other =
+    etcd === null ? 'etcd: not built, because Go is not installed' : formatVersions(etcd);
   const settings = [onLoopback(root, folder, isQuick ? PLANS.quick : PLANS.whole)];
   if (!isQuick) settings.push(...(await inContainers()));
   const parts: { readonly name: string; readonly rounds: Rounds; readonly table: string }[] = [];
   for (const setting of settings) {
     const rounds = await measureBoth(setting, etcd);
-    const [ours, own, gateway] = [rounds.ours, rounds.own, rounds.gateway].map(medianOf);
+    const [ours, own, gateway] = [rounds.ours, rounds.own, rounds.gateway].map(takeMedians);
     if (ours === undefined || ours === null) throw new Error('nothing was measured');
     const table = formatTable(ours, own ?? null, gateway ?? null);
     parts.push({ name: setting.name, rounds, table });
@@ -183,7 +184,7 @@ async function watched(
 }
 
 /** The median of each figure over the rounds; null if there were none. */
-function medianOf(all: readonly Measured[]): Measured | null {
+function takeMedians(all: readonly Measured[]): Measured | null {
   if (all.length === 0) return null;
   const of = (pick: (one: Measured) => number) => median(all.map(pick));
   const figures = (pick: (one: Measured) => Figures): Figures => ({
@@ -208,7 +209,7 @@ function print(round: number, name: string, all: readonly Measured[]): void {
   process.stdout.write(`${round}. ${name}: puts ${text(last.puts)}; reads ${text(last.gets)}\n`);
 }
 
-function versionsOf({ version, benchmarkVersion }: Etcd): string {
+function formatVersions({ version, benchmarkVersion }: Etcd): string {
   return `etcd ${version}, its benchmark tool ${benchmarkVersion}`;
 }
 

@@ -46,7 +46,9 @@ export async function benchRecorder(root: string, folder: string, isQuick: boole
   } else parts.push(`## etcd\n\n${NOT_RUN}: Docker was not available.`);
   if (publisher === null) return;
   const page = await publisher.writePage({
-    ...{ name: 'recorder', title: 'What recording costs', command: 'npm run bench -- recorder' },
+    name: 'recorder',
+    title: 'What recording costs',
+    command: 'npm run bench -- recorder',
     other: hasDocker ? 'etcd as in examples/etcd/compose.yaml' : `etcd: ${NOT_RUN}`,
     intro: INTRO,
     body: parts.join('\n\n'),

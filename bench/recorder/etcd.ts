@@ -40,8 +40,14 @@ export async function etcdWays(plan: EtcdPlan): Promise<EtcdWays> {
   const definition = readDefinition(system);
   const clients = 2 * definition.nodes.length;
   const cluster = (await loadSystem(system)).makeCluster({
-    ...{ runId: `bench-${process.pid}`, seed: 1, nodes: [1, 2, 3], clients, settings: {} },
-    ...{ clockProfiles: {}, powerCuts: false, nodesFolder: join(folder, 'nodes') },
+    runId: `bench-${process.pid}`,
+    seed: 1,
+    nodes: [1, 2, 3],
+    clients,
+    settings: {},
+    clockProfiles: {},
+    powerCuts: false,
+    nodesFolder: join(folder, 'nodes'),
   });
   let plain: PlainProject | null = null;
   const stop = async () => {

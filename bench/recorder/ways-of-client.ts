@@ -29,8 +29,12 @@ export async function waysOf(plan: ClientPlan): Promise<Way[]> {
   const sessions = addresses.map(
     (address) =>
       new ClientSession({
-        ...{ client, addresses: [{ ...address, settings: {} }], home: 1, isPinned: true },
-        ...{ timeoutMs: TIMEOUT_MS, onRequest: () => {} },
+        client,
+        addresses: [{ ...address, settings: {} }],
+        home: 1,
+        isPinned: true,
+        timeoutMs: TIMEOUT_MS,
+        onRequest: () => {},
       }),
   );
   const recorded = () => {

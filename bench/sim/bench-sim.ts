@@ -17,7 +17,7 @@ export async function benchSim(root: string, isQuick: boolean): Promise<void> {
   for (let seed = 1; seed <= WARM_UP_SEEDS; seed++) await measureSeed(planNightly(seed));
   const seeds: Measured[] = [];
   for (let seed = 1; seed <= count; seed++) seeds.push(await measureSeed(planNightly(seed)));
-  const body = bodyOf(seeds);
+  const body = formatBody(seeds);
   process.stdout.write(`${body}\n`);
   if (publisher === null) return;
   const page = await publisher.writePage({
@@ -33,7 +33,7 @@ their records in memory.`,
   process.stdout.write(`${page}\n`);
 }
 
-function bodyOf(seeds: readonly Measured[]): string {
+function formatBody(seeds: readonly Measured[]): string {
   const sum = (of: (seed: Measured) => number) => seeds.reduce((all, one) => all + of(one), 0);
   const cpuSeconds = sum(({ simulation, invariants, check }) => simulation + invariants + check);
   const operations = sum((one) => one.operations);

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
-import { untilMsOf } from '../mutants/options.ts';
+import { toDeadlineMs } from '../mutants/options.ts';
 import { isStamped, type Page, Publisher } from '../page.ts';
 import { BUGS, type KnownBug } from './bugs.ts';
-import { bodyOf, type PublishedRun } from './page.ts';
+import { formatBody, type PublishedRun } from './page.ts';
 import { runBug } from './run-bug.ts';
 
 const SEEDS = 10;
@@ -33,7 +33,7 @@ export async function benchTrackRecord(
 ): Promise<void> {
   const bugs = chooseBugs(options.only);
   const maxSeeds = Number(options.seeds ?? (options.quick === true ? 1 : SEEDS));
-  const untilMs = untilMsOf(options.minutes);
+  const untilMs = toDeadlineMs(options.minutes);
   if (!(Number.isInteger(maxSeeds) && maxSeeds > 0) || Number.isNaN(untilMs)) {
     throw new UsageError('--seeds takes a whole number from 1, and --minutes a number.');
   }
@@ -54,7 +54,7 @@ export async function benchTrackRecord(
     runs = [...runs, { ...run, ...stamp }];
     await publisher.writePage(pageOf(runs), stamp);
   }
-  if (publisher !== null) process.stdout.write(`\n${bodyOf(runs)}\n`);
+  if (publisher !== null) process.stdout.write(`\n${formatBody(runs)}\n`);
 }
 
 function chooseBugs(only = ''): readonly KnownBug[] {
@@ -102,7 +102,7 @@ function pageOf(runs: readonly PublishedRun[]): Page {
 that says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is
 fixed; if there is none, on the same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found.
 Each row says how many runs were made, with the seeds from 1 on, and at which commit.`,
-    body: bodyOf(runs),
+    body: formatBody(runs),
     data: { runs },
   };
 }

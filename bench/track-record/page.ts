@@ -17,7 +17,7 @@ const HEAD = [
 ];
 
 /** The table of all bugs, and below it how each of them shows. */
-export function bodyOf(runs: readonly PublishedRun[]): string {
+export function formatBody(runs: readonly PublishedRun[]): string {
   const rows = BUGS.map((bug) => rowOf(bug, runs));
   const table = [HEAD, HEAD.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
   return [table.join('\n'), ...BUGS.map((bug) => sectionOf(bug, runs))].join('\n\n');

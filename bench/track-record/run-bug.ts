@@ -73,7 +73,11 @@ export async function runBug(
   ]);
   const foundNs = stream?.violation?.foundNs ?? check?.counterexamples[0]?.atNs;
   return {
-    ...{ bug: bug.id, release, seed, verdict, sentence },
+    bug: bug.id,
+    release,
+    seed,
+    verdict,
+    sentence,
     isSeenByClients: check?.verdict === 'violation',
     rounds: rounds.happened,
     foundS:

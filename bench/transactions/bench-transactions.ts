@@ -47,7 +47,9 @@ export async function benchTransactions(root: string, isQuick: boolean): Promise
   process.stdout.write(`${body}\n`);
   if (publisher === null) return;
   await publisher.writePage({
-    ...{ name: 'transactions', body, data: { rows } },
+    name: 'transactions',
+    body,
+    data: { rows },
     title: 'How fast are transactions checked?',
     command: 'npm run bench -- transactions',
     other: `Elle: ${NOT_RUN}`,

@@ -26,8 +26,14 @@ export interface Measured {
 const { transactions, hasRegisters, consistency, lag } = JSON.parse(process.argv[2] ?? '') as Case;
 const history = paired(
   toyHistory(new Chance(1), {
-    ...{ transactions, clients: 20, keys: 10, writesPerKey: 16, unknownPercent: 0 },
-    ...{ isRegister: () => hasRegisters, lag, lagging: 'readers' },
+    transactions,
+    clients: 20,
+    keys: 10,
+    writesPerKey: 16,
+    unknownPercent: 0,
+    isRegister: () => hasRegisters,
+    lag,
+    lagging: 'readers',
   }),
 );
 

@@ -13,7 +13,7 @@ import {
   observeDuring,
 } from './observe-fault.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
-import { streamName, streamsOf } from './targets/links.ts';
+import { listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
 /** What all faults of a run share. */
@@ -136,8 +136,8 @@ export class FaultInForce {
   /** Heals only these links. The fault ends with its last link. */
   async healLinks(links: readonly Link[]): Promise<void> {
     const { id } = this.#fault;
-    const held = this.#context.changes.links.streamsOf(id);
-    const names = new Set(streamsOf(links).map(streamName));
+    const held = this.#context.changes.links.listStreams(id);
+    const names = new Set(listStreams(links).map(streamName));
     const left = held.filter((stream) => !names.has(streamName(stream)));
     if (left.length === held.length) return;
     if (left.length === 0) return await this.heal(true);

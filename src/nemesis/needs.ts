@@ -3,7 +3,7 @@ import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
 import { type Body, FAULT_TYPES, type FaultKind, typeOf } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
-import { isAimedAtLeader, targetsOf } from './targets/fault-aim.ts';
+import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
 /** The kinds of fault that a system supports. */
 export function possibleFaults({
@@ -51,7 +51,7 @@ export function whyUnsupported(fault: Body, system: SystemTraits): string | null
   }
   const depends =
     isAimedAtLeader(fault) ||
-    targetsOf(fault).some((target) => target === 'follower' || target === 'old-leader');
+    listTargets(fault).some((target) => target === 'follower' || target === 'old-leader');
   if (!depends || evidence.has('leader')) return null;
   return `depends on which node leads, but ${name} cannot tell. Choose a node by its number.`;
 }

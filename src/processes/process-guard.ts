@@ -3,8 +3,7 @@ import { DATA_VARIABLE } from './signal-program.ts';
 
 /**
  * Reads `+123` when a process group has started, and `-123` when it has ended. When nobody can write to it any more, it
- * kills those that are left, because a paused process would stay for ever. Arguments: the folder in which each node has
- * one for its data; and "keep" if that folder stays.
+ * kills those that are left, because a paused process would stay for ever. Arguments: the parent of the nodes' data folders, and "keep" if it must not be removed.
  */
 const SCRIPT = `
 trap '' INT TERM HUP
@@ -31,7 +30,7 @@ export class ProcessGuard {
   readonly #shell: ChildProcess;
 
   /**
-   * @param folder that has the data folders of the nodes
+   * @param folder the parent of the nodes' data folders
    * @param isTemporary whether to remove it when this process has ended
    */
   constructor(folder: string, isTemporary: boolean) {

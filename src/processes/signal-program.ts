@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** Tells a program where its data belongs. All that it starts inherits the variable. */
+/** Names a program's data folder. Every process that the program starts inherits the variable. */
 export const DATA_VARIABLE = 'SPLITBRAIN_DATA';
 
 /**
@@ -22,7 +22,7 @@ export function signalProgram(group: number, dataFolder: string, name: NodeJS.Si
 /** Finds processes in sessions of their own, too. Only Linux shows them. */
 function processesWith(dataFolder: string): number[] {
   const variable = Buffer.from(`${DATA_VARIABLE}=${dataFolder}\0`);
-  return readableIn('/proc').filter((id) => environmentOf(id)?.includes(variable));
+  return readableIn('/proc').filter((id) => readEnvironment(id)?.includes(variable));
 }
 
 function readableIn(folder: string): number[] {
@@ -33,7 +33,7 @@ function readableIn(folder: string): number[] {
   }
 }
 
-function environmentOf(id: number): Buffer | null {
+function readEnvironment(id: number): Buffer | null {
   try {
     return readFileSync(`/proc/${id}/environ`);
   } catch {

@@ -117,7 +117,7 @@ export class SimNetwork {
   }
 
   block(links: readonly Link[]): void {
-    for (const way of this.#waysOf(links)) way.isBlocked = true;
+    for (const way of this.#findWays(links)) way.isBlocked = true;
     for (const stream of this.#of(links)) {
       stream.healing.block?.cancel();
       stream.isBlocked = true;
@@ -126,7 +126,7 @@ export class SimNetwork {
 
   /** @param jitterMs each stream heals after a random part of this time */
   unblock(links: readonly Link[], jitterMs = 0): void {
-    for (const way of this.#waysOf(links)) way.isBlocked = false;
+    for (const way of this.#findWays(links)) way.isBlocked = false;
     for (const stream of this.#of(links)) {
       this.#end(stream, 'block', jitterMs, () => {
         stream.isBlocked = false;
@@ -139,7 +139,7 @@ export class SimNetwork {
   }
 
   hold(links: readonly Link[]): void {
-    for (const way of this.#waysOf(links)) way.isHeld = true;
+    for (const way of this.#findWays(links)) way.isHeld = true;
     for (const stream of this.#of(links)) {
       stream.healing.hold?.cancel();
       stream.held ??= [];
@@ -152,7 +152,7 @@ export class SimNetwork {
    * @param jitterMs as for `unblock`
    */
   release(links: readonly Link[], jitterMs = 0): void {
-    for (const way of this.#waysOf(links)) way.isHeld = false;
+    for (const way of this.#findWays(links)) way.isHeld = false;
     for (const stream of this.#of(links)) {
       this.#end(stream, 'hold', jitterMs, () => this.#release(stream));
     }
@@ -221,10 +221,10 @@ export class SimNetwork {
   }
 
   #of(links: readonly Link[]): Stream[] {
-    return this.#waysOf(links).flatMap(streamsIn);
+    return this.#findWays(links).flatMap(streamsIn);
   }
 
-  #waysOf(links: readonly Link[]): Way[] {
+  #findWays(links: readonly Link[]): Way[] {
     return links.flatMap(({ from, to, carries }) => {
       const parts = carries === 'both' ? (['requests', 'replies'] as const) : [carries];
       return parts.map((part) => this.#way(from, to, part));

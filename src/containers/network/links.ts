@@ -94,7 +94,7 @@ export class Links {
       const streams = findStreams(links);
       for (const stream of streams) this.#inForce.delete(faultKey(stream, kind));
       if (jitterMs > 0) await this.#delayConnections(streams, jitterMs);
-      // The rules go first. They would drop the news that Toxiproxy closes the connections of healed links.
+      // The rules go first. They would drop the packets with which Toxiproxy closes the connections of healed links.
       if (kind === 'block') await this.#setCutRules();
       await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
     });

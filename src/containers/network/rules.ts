@@ -6,7 +6,7 @@ import type { Route } from '../layout.ts';
  * The nftables rules in a node's network. They send its connections to other nodes through Toxiproxy, and
  * count packets. Only packets with the PSH flag are counted: the last of each message has it, and bare
  * acknowledgements do not. All that is not TCP counts as requests: if two nodes send each other datagrams from the
- * port on which they listen, nothing tells which one asks and which one replies.
+ * port on which they listen, requests cannot be distinguished from replies.
  */
 
 const TABLE = 'inet splitbrain';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
 import type { Link } from '../../contract/system.ts';
-import { streamName, streamsOf } from '../targets/links.ts';
+import { listStreams, streamName } from '../targets/links.ts';
 import { FlawedCluster } from '../testing/flawed-cluster.ts';
 import { Changes } from './changes.ts';
 
@@ -38,7 +38,7 @@ describe('changes', () => {
         // Sometimes several changes are requested before the first one is done.
         if (random.chance(70)) continue;
         await Promise.all(orders.splice(0));
-        const held = streamsOf([...inForce.values()].flat()).map(streamName);
+        const held = listStreams([...inForce.values()].flat()).map(streamName);
         expect([...cluster.blocked].sort(), `seed ${seed}`).toEqual(held.sort());
       }
       await Promise.all(orders);

@@ -1,6 +1,6 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Link, Loss } from '../../contract/system.ts';
-import { type Stream, streamName, streamsOf } from '../targets/links.ts';
+import { listStreams, type Stream, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 
 interface Stop {
@@ -42,7 +42,7 @@ export class LinkChanges {
   }
 
   apply(fault: string, links: readonly Link[], effect: LinkEffect): Promise<void> {
-    const all = streamsOf(links).map((stream) => ({ stream, kind: effect.kind }));
+    const all = listStreams(links).map((stream) => ({ stream, kind: effect.kind }));
     const first = this.#overlaps.begin(fault, all, effect);
     const changed = hasStrength(effect) ? all : first;
     const streams = changed.map(({ stream }) => stream);
@@ -56,7 +56,7 @@ export class LinkChanges {
    * @param lagMs how much later each link heals than the one before it
    */
   async end(fault: string, lagMs = 0): Promise<void> {
-    const own = this.#overlaps.itemsOf(fault);
+    const own = this.#overlaps.listItems(fault);
     if (lagMs === 0) return await this.#end(fault, own);
     const names = new Set(own.map(({ stream }) => linkName(stream)));
     for (const [i, name] of [...names].entries()) {
@@ -69,8 +69,8 @@ export class LinkChanges {
   }
 
   /** Everything that a fault affects at the moment. */
-  streamsOf(fault: string): readonly Stream[] {
-    return this.#overlaps.itemsOf(fault).map(({ stream }) => stream);
+  listStreams(fault: string): readonly Stream[] {
+    return this.#overlaps.listItems(fault).map(({ stream }) => stream);
   }
 
   /** When everything that is on its way on these streams has arrived. On slow ones, that may be long after a cut. */
@@ -87,10 +87,10 @@ export class LinkChanges {
 
   /** Ends what a fault does to these links. Its others stay as they are. */
   async endOn(fault: string, links: readonly Link[]): Promise<void> {
-    const names = new Set(streamsOf(links).map(streamName));
+    const names = new Set(listStreams(links).map(streamName));
     await this.#end(
       fault,
-      this.#overlaps.itemsOf(fault).filter(({ stream }) => names.has(streamName(stream))),
+      this.#overlaps.listItems(fault).filter(({ stream }) => names.has(streamName(stream))),
     );
   }
 

@@ -13,17 +13,17 @@ interface Ended<T, E> {
  */
 export class Overlaps<T, E> {
   readonly #affected = new Map<string, { readonly item: T; readonly effects: Map<string, E> }>();
-  readonly #nameOf: (item: T) => string;
+  readonly #getName: (item: T) => string;
 
-  /** @param nameOf must return the same name for equal items */
-  constructor(nameOf: (item: T) => string) {
-    this.#nameOf = nameOf;
+  /** @param getName must return the same name for equal items */
+  constructor(getName: (item: T) => string) {
+    this.#getName = getName;
   }
 
   /** @returns the items that no fault affected before */
   begin(fault: string, items: readonly T[], effect: E): readonly T[] {
     return items.filter((item) => {
-      const name = this.#nameOf(item);
+      const name = this.#getName(item);
       const affected = this.#affected.get(name);
       if (affected === undefined) {
         this.#affected.set(name, { item, effects: new Map([[fault, effect]]) });
@@ -33,9 +33,9 @@ export class Overlaps<T, E> {
   }
 
   /** Ends what `fault` does to these items. Default: to all. */
-  end(fault: string, items: readonly T[] = this.itemsOf(fault)): readonly Ended<T, E>[] {
+  end(fault: string, items: readonly T[] = this.listItems(fault)): readonly Ended<T, E>[] {
     return items.flatMap((item) => {
-      const name = this.#nameOf(item);
+      const name = this.#getName(item);
       const effects = this.#affected.get(name)?.effects;
       const effect = effects?.get(fault);
       if (effects === undefined || effect === undefined) return [];
@@ -51,17 +51,17 @@ export class Overlaps<T, E> {
   }
 
   /** The items that a fault affects. */
-  itemsOf(fault: string): readonly T[] {
+  listItems(fault: string): readonly T[] {
     const all = [...this.#affected.values()];
     return all.flatMap(({ item, effects }) => (effects.has(fault) ? [item] : []));
   }
 
   /** What faults do to an item, the latest last. */
   effectsOn(item: T): readonly E[] {
-    return [...(this.#affected.get(this.#nameOf(item))?.effects.values() ?? [])];
+    return [...(this.#affected.get(this.#getName(item))?.effects.values() ?? [])];
   }
 
   isAffected(item: T): boolean {
-    return this.#affected.has(this.#nameOf(item));
+    return this.#affected.has(this.#getName(item));
   }
 }

@@ -5,7 +5,7 @@ import { FAULT_TYPES, type Fault, type FaultKind, typeOf } from '../faults/list.
 import { faultKinds, kindsOf, parseKinds } from '../kinds.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
-import { isAimedAtLeader, targetOf } from '../targets/fault-aim.ts';
+import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import { faultsOf } from '../testing/faults-of.ts';
 import { offerOf } from '../testing/offer.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
@@ -97,7 +97,7 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
           // Only pairs overlap: one node is isolated, and another one fails meanwhile.
           expect([fault.kind, nodes.length >= 5]).toEqual(['partition', true]);
           expect(endMs(later)).toBeLessThan(endMs(fault));
-          const [isolated, taken] = [targetOf(fault), targetOf(later)];
+          const [isolated, taken] = [getTarget(fault), getTarget(later)];
           expect(isolated).toHaveProperty('node');
           expect(taken).toHaveProperty('node');
           expect(taken).not.toEqual(isolated);
@@ -133,7 +133,7 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
 
   test(`keeps a blackout of all nodes short, for ${SEEDS} seeds`, () => {
     forEachSeed(options, (faults) => {
-      for (const fault of faults.filter((each) => isOutage(each) && targetOf(each) === 'all')) {
+      for (const fault of faults.filter((each) => isOutage(each) && getTarget(each) === 'all')) {
         expect(fault.forMs).toBeLessThanOrEqual(3 * electionTimeoutMs);
       }
     });
@@ -161,7 +161,7 @@ function isOutage(fault: Fault): boolean {
 
 /** The nodes that a fault's target names. */
 function namedBy(fault: Fault): readonly number[] {
-  const target = targetOf(fault);
+  const target = getTarget(fault);
   return target === null || typeof target === 'string' ? [] : mayHit(target, []);
 }
 
@@ -206,7 +206,7 @@ describe('drawScenario', () => {
           const { split, from, to } = fault;
           add('cuts', split ?? (from && 'from') ?? (to && 'to') ?? 'isolate');
         }
-        const target = targetOf(fault);
+        const target = getTarget(fault);
         if (target !== null) {
           add(fault.kind, typeof target === 'string' ? target : `${Object.keys(target)[0]}`);
         }

@@ -1,9 +1,9 @@
 import type { Random } from '../../base/random.ts';
 import type { DrawContext } from '../faults/fault-type.ts';
 import { type Fault, typeOf } from '../faults/list.ts';
-import { type ConditionName, conditionOf } from '../scenario/conditions.ts';
+import { type ConditionName, getCondition } from '../scenario/conditions.ts';
 import type { Step } from '../scenario/scenario.ts';
-import { targetOf } from '../targets/fault-aim.ts';
+import { getTarget } from '../targets/fault-aim.ts';
 
 /** The percentage of outages that wait for a moment. */
 const WAITING_PERCENT = 60;
@@ -28,7 +28,7 @@ export function aimAtMoments(
   { system, electionTimeoutMs }: DrawContext,
 ): ReadonlyMap<Fault, Moment> {
   const canObserve = (name: ConditionName) =>
-    conditionOf(name).evidence.every((each) => system?.evidence.has(each) ?? true);
+    getCondition(name).evidence.every((each) => system?.evidence.has(each) ?? true);
   const moments = new Map<Fault, Moment>();
   const outages = faults.filter((fault) => typeOf(fault).drawing.schedule === 'outages');
   let freeMs = 0;
@@ -41,7 +41,7 @@ export function aimAtMoments(
       continue;
     }
     // The first outage must not wait, and a fault within another one keeps its time.
-    const isFree = fromMs > 0 && fault.atMs > fromMs && targetOf(fault) !== 'all';
+    const isFree = fromMs > 0 && fault.atMs > fromMs && getTarget(fault) !== 'all';
     if (!isFree || !random.chance(WAITING_PERCENT)) continue;
     const moment = pickMoment(random, faults, fromMs, fault.atMs);
     if (canObserve(moment.waitUntil)) {

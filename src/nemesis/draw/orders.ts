@@ -3,7 +3,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { maxRemoved } from '../changes/roster.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
 import { FAULT_TYPES, type FaultKind, typeOf } from '../faults/list.ts';
-import { isAimedAtLeader, targetOf } from '../targets/fault-aim.ts';
+import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import {
   type FaultGroup,
@@ -133,7 +133,7 @@ function removeDifferentNodes(
   { parts: [other] }: FaultGroup,
 ): boolean {
   if ([one, other].some(({ body }) => typeOf(body).takes !== 'membership')) return false;
-  const [first, second] = [fixedNodes(targetOf(one.body)), fixedNodes(targetOf(other.body))];
+  const [first, second] = [fixedNodes(getTarget(one.body)), fixedNodes(getTarget(other.body))];
   // Null means the leader. It is a member when the second fault begins, so the first one has not removed it.
   if (second === null) return true;
   return first !== null && !first.some((node) => second.includes(node));

@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
 import { type Body, typeOf } from '../faults/list.ts';
-import { targetOf } from '../targets/fault-aim.ts';
+import { getTarget } from '../targets/fault-aim.ts';
 import {
   type FaultGroup,
   type FaultSource,
@@ -65,7 +65,7 @@ function chooseSpan(body: Body, aim: Aim, timing: Timing, random: Random): Span 
   if (aim === 'leader') return { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
   const isShort = typeOf(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
   if (isShort) return { minMs: timing.shortestOutageMs, maxMs: timing.blackoutMs };
-  return targetOf(body) === 'all'
+  return getTarget(body) === 'all'
     ? { minMs: timing.blackoutMs, maxMs: timing.faultMs }
     : { minMs: timing.faultMs, maxMs: timing.longestFaultMs };
 }

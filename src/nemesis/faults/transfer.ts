@@ -97,7 +97,7 @@ function nothingToDo(leader: NodeId): Plan {
 
 /**
  * The goal that `to` leads, in a later term than the leader which accepted the order. If the system reports
- * it, `to` must have been told to stand. An election after its own timeout does not count.
+ * it, `to` must have been elected by the transfer. An election after its own timeout does not count.
  */
 function handOver(to: NodeId): Goal {
   let asked: NodeStatus | null = null;

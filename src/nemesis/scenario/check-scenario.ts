@@ -5,9 +5,9 @@ import type { SystemTraits } from '../faults/fault-type.ts';
 import { type Body, typeOf } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
-import { targetOf, targetsOf } from '../targets/fault-aim.ts';
+import { getTarget, listTargets } from '../targets/fault-aim.ts';
 import { endpointName, endpointNames, isNode } from '../targets/links.ts';
-import { type ConditionName, conditionOf, nodeIn } from './conditions.ts';
+import { type ConditionName, getCondition, nodeIn } from './conditions.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -71,7 +71,7 @@ function conditionProblem(name: ConditionName, { system, nodes }: Environment): 
   if (node !== null && !nodes.includes(node)) {
     return `there is no n${node}. The nodes are ${nodes.map(endpointName).join(', ')}.`;
   }
-  const missing = conditionOf(name).evidence.find((each) => !system.evidence.has(each));
+  const missing = getCondition(name).evidence.find((each) => !system.evidence.has(each));
   if (missing === undefined) return null;
   return `${system.name} cannot tell whether ${name}, because it does not report '${missing}'. Use another condition.`;
 }
@@ -112,7 +112,7 @@ function faultProblem(fault: Body, environment: Environment): string | null {
 
 /** Every node and client host that a fault names. */
 function listEndpoints(fault: Body): readonly Endpoint[] {
-  const named = targetsOf(fault).flatMap((target) =>
+  const named = listTargets(fault).flatMap((target) =>
     typeof target === 'string' ? [] : mayHit(target, []),
   );
   return [...named, ...(typeOf(fault).endpoints?.(fault) ?? [])];
@@ -172,7 +172,7 @@ function overlapProblem(
 function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string | null {
   const { takes } = typeOf(a);
   if (takes === null || takes !== typeOf(b).takes) return null;
-  const [first, second] = [targetOf(a), targetOf(b)];
+  const [first, second] = [getTarget(a), getTarget(b)];
   if (first === null || second === null) return null;
   const isByRole = [first, second].some((target) => target === 'leader' || target === 'follower');
   const hitsAll = [first, second].includes('all');

@@ -77,7 +77,7 @@ export const generalConditions: readonly GeneralCondition[] = Object.keys(
   CONDITIONS,
 ) as GeneralCondition[];
 
-export function conditionOf(name: ConditionName): Condition {
+export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
   return { evidence: LEADER, holds: ({ leader }) => leader?.node === node };
@@ -114,7 +114,7 @@ export async function waitForCondition(
   stop: StopSignal,
 ): Promise<boolean> {
   const { clock } = cluster;
-  const condition = conditionOf(name);
+  const condition = getCondition(name);
   const needsState = condition.evidence.includes('state');
   while (!stop.stopped) {
     const askedNs = clock.nowNs();

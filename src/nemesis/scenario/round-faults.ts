@@ -36,7 +36,7 @@ export class RoundFaults {
 
   /** Returns why the fault was not injected; null if it was. */
   async inject(action: FaultAction): Promise<string | null> {
-    const force = await FaultInForce.begin(this.#faultOf(action), this.#faultContext);
+    const force = await FaultInForce.begin(this.#makeFault(action), this.#faultContext);
     if (force === null) return `'${action.fault.kind}' found no target`;
     this.oldLeader = force.leader ?? this.oldLeader;
     this.#injected.set(action, [...(this.#injected.get(action) ?? []), force]);
@@ -45,7 +45,7 @@ export class RoundFaults {
   }
 
   skip(action: FaultAction, why: string): void {
-    skipFault(this.#faultOf(action), why, this.#faultContext);
+    skipFault(this.#makeFault(action), why, this.#faultContext);
   }
 
   async heal({ what, links: choice }: HealAction): Promise<void> {
@@ -69,7 +69,7 @@ export class RoundFaults {
   }
 
   /** Why a fault changed nothing, once its effect is measured. Null if it may have changed something. */
-  failureOf(action: FaultAction): string | null {
+  findFailure(action: FaultAction): string | null {
     const forces = this.#injected.get(action) ?? [];
     return forces.map(({ record }) => failureIn(record)).find((why) => why !== null) ?? null;
   }
@@ -81,7 +81,7 @@ export class RoundFaults {
     return { nodes: cluster.nodes, snapshot, oldLeader: this.oldLeader, round };
   }
 
-  #faultOf(action: FaultAction): Fault {
+  #makeFault(action: FaultAction): Fault {
     const { id, forMs, fault } = action;
     const { cluster, startNs, endNs, round } = this.#context;
     const nowNs = cluster.clock.nowNs();

@@ -157,7 +157,7 @@ export class Round {
   #findFailedFault(steps: readonly Step[]): string | null {
     for (const step of steps) {
       const { action } = step;
-      const failure = action?.type === 'fault' ? this.#faults.failureOf(action) : null;
+      const failure = action?.type === 'fault' ? this.#faults.findFailure(action) : null;
       if (failure !== null) return this.#about(step, failure);
     }
     return null;

@@ -8,12 +8,12 @@ export const TARGET_FIELDS = ['target', 'from', 'to'] as const;
 type Aimed = { readonly [F in (typeof TARGET_FIELDS)[number]]?: LinkEnd | undefined };
 
 /** The target of a fault, if it has one. */
-export function targetOf(fault: Body): Target | null {
+export function getTarget(fault: Body): Target | null {
   return 'target' in fault ? (fault.target ?? null) : null;
 }
 
 /** All nodes that a fault is aimed at, including both ends of links. */
-export function targetsOf(fault: Body): readonly Target[] {
+export function listTargets(fault: Body): readonly Target[] {
   const { target, from, to } = fault as Aimed;
   return [target, from, to].flatMap((each) =>
     each === undefined || each === 'clients' ? [] : each,
@@ -21,7 +21,7 @@ export function targetsOf(fault: Body): readonly Target[] {
 }
 
 export function isAimedAtLeader(fault: Body): boolean {
-  return typeOf(fault).isAimedAtLeader?.(fault) ?? targetsOf(fault).includes('leader');
+  return typeOf(fault).isAimedAtLeader?.(fault) ?? listTargets(fault).includes('leader');
 }
 
 /** Whether each target of a fault matches a node now. */
@@ -29,6 +29,6 @@ export function isPossible(fault: Fault, { snapshot, oldLeader }: Scene): boolea
   const possible = typeOf(fault).isPossible?.(fault, snapshot);
   if (possible !== undefined) return possible;
   if (isAimedAtLeader(fault) && snapshot.leader === null) return false;
-  if (targetsOf(fault).includes('old-leader') && oldLeader === null) return false;
-  return !targetsOf(fault).includes('follower') || snapshot.followers.length > 0;
+  if (listTargets(fault).includes('old-leader') && oldLeader === null) return false;
+  return !listTargets(fault).includes('follower') || snapshot.followers.length > 0;
 }

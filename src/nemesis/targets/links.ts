@@ -31,7 +31,7 @@ export function isNode(endpoint: Endpoint): endpoint is NodeId {
  * The streams of `links`, each once. Clients connect to nodes, never the other way round. So a client sends
  * no replies, and receives no requests.
  */
-export function streamsOf(links: readonly Link[]): readonly Stream[] {
+export function listStreams(links: readonly Link[]): readonly Stream[] {
   const byName = new Map<string, Stream>();
   for (const { from, to, carries } of links) {
     for (const part of carries === 'both' ? (['requests', 'replies'] as const) : [carries]) {

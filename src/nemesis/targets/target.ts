@@ -19,7 +19,7 @@ export type Target =
 export interface Scene {
   readonly nodes: readonly NodeId[];
   readonly snapshot: Snapshot;
-  /** Before the first fault, who led when the round began. Null if nobody did, or if the system cannot tell. */
+  /** Before the first fault, who led when the round began. Null if nobody did, or if the system does not report it. */
   readonly oldLeader: NodeId | null;
   /** From 1. */
   readonly round: number;

@@ -11,7 +11,7 @@ import type {
 import type { Status } from '../../node/protocol.ts';
 import { SimCluster } from '../../systems/raft-kv/sim/sim-cluster.ts';
 import { TraceMemory } from '../../systems/raft-kv/sim/trace-memory.ts';
-import { streamName, streamsOf } from '../targets/links.ts';
+import { listStreams, streamName } from '../targets/links.ts';
 
 /** Ways in which the cluster does not do what it was told. */
 export interface Flaws {
@@ -133,13 +133,13 @@ export class FlawedCluster extends SimCluster {
 
   override async block(links: readonly Link[]): Promise<void> {
     this.#call(`block ${namesOf(links)}`, 'block');
-    for (const stream of streamsOf(links)) this.blocked.add(streamName(stream));
+    for (const stream of listStreams(links)) this.blocked.add(streamName(stream));
     if (!this.#flaws.leaky) await super.block(links);
   }
 
   override async unblock(links: readonly Link[], jitterMs = 0): Promise<void> {
     this.#call(`unblock ${namesOf(links)}${within(jitterMs)}`);
-    for (const stream of streamsOf(links)) this.blocked.delete(streamName(stream));
+    for (const stream of listStreams(links)) this.blocked.delete(streamName(stream));
     await super.unblock(links, jitterMs);
   }
 
@@ -232,5 +232,5 @@ function within(jitterMs: number): string {
 }
 
 function namesOf(links: readonly Link[]): string {
-  return streamsOf(links).map(streamName).join(', ');
+  return listStreams(links).map(streamName).join(', ');
 }

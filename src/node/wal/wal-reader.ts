@@ -3,7 +3,7 @@ import type { SegmentHeader, WalRecord } from './record-types.ts';
 import { segmentName, segmentsAmong } from './segment-files.ts';
 import { type OnRecord, readHeader, readSegment, type SegmentEnd } from './segment-reader.ts';
 
-/** Where the log stands after a segment. */
+/** The state of the log after a segment. */
 interface Chain {
   readonly name: string;
   readonly position: number;
@@ -38,7 +38,7 @@ export class WalReader {
       return { corruption: { file: name, offset, bytes: bytes.length, problem } };
     };
     let gap: { readonly at: number; readonly index: number } | null = null;
-    // Earlier segments may be removed or corrupted. The header tells where this one continues.
+    // Earlier segments may be removed or corrupted. The header says where this one continues.
     const begun = this.#chain === null ? readHeader(bytes) : null;
     if (begun !== null) this.#lastIndex = begun.lastIndex;
     const ended = readSegment(bytes, (record, from, to) => {

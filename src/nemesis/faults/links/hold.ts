@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { streamsOf } from '../../targets/links.ts';
+import { listStreams } from '../../targets/links.ts';
 import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
@@ -22,7 +22,7 @@ export const hold: FaultType<HoldFault> = {
   problem: stopProblem,
   plan: (fault, scene, changes) => {
     const { links, nodes, phrase } = chooseLinks(fault, scene);
-    const quietFromNs = changes.links.quietFromNs(streamsOf(links));
+    const quietFromNs = changes.links.quietFromNs(listStreams(links));
     return {
       what: `held messages ${phrase}`,
       nodes,
@@ -30,7 +30,7 @@ export const hold: FaultType<HoldFault> = {
       apply: () =>
         changes.links.apply(fault.id, links, { kind: 'hold', returnJitterMs: fault.jitter }),
       heal: () => changes.links.end(fault.id, fault.lag),
-      effect: ({ during }) => stoppedEffect(streamsOf(links), during, quietFromNs, 'held'),
+      effect: ({ during }) => stoppedEffect(listStreams(links), during, quietFromNs, 'held'),
     };
   },
   drawing: {

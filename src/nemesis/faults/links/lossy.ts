@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { streamsOf } from '../../targets/links.ts';
+import { listStreams } from '../../targets/links.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { duration, percent } from '../fields.ts';
 import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
@@ -48,7 +48,7 @@ export const lossy: FaultType<LossyFault> = {
       unseatsLeader: false,
       apply: () => changes.links.apply(fault.id, links, { kind: 'lossy', ...loss }),
       heal: () => changes.links.end(fault.id),
-      effect: ({ during }) => passedEffect(streamsOf(links), during, 'unreliable'),
+      effect: ({ during }) => passedEffect(listStreams(links), during, 'unreliable'),
     };
   },
   drawing: {

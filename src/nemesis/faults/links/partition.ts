@@ -3,7 +3,7 @@ import { plural } from '../../../base/plural.ts';
 import type { Random } from '../../../base/random.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
-import { between, endpointName, isNode, streamsOf } from '../../targets/links.ts';
+import { between, endpointName, isNode, listStreams } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
@@ -49,7 +49,7 @@ export const partition: FaultType<PartitionFault> = {
   problem: partitionProblem,
   plan: (fault, scene, changes) => {
     const { what, nodes, links } = resolveCut(fault, scene);
-    const streams = streamsOf(links);
+    const streams = listStreams(links);
     const quietFromNs = changes.links.quietFromNs(streams);
     const voters = scene.snapshot.leader?.configuration?.voters ?? scene.nodes;
     return {
@@ -157,7 +157,7 @@ export function partitionProblem(shape: PartitionShape, nodes: readonly NodeId[]
   if (ways.length > 1) {
     return "it says in two ways what to cut. Keep one: a target, 'from' and 'to', 'split', 'groups' or 'links'.";
   }
-  if (order !== undefined && !isOrderOf(order, nodes)) {
+  if (order !== undefined && !isPermutation(order, nodes)) {
     return `'order' must list each of the nodes ${nodes.map(endpointName).join(', ')} once`;
   }
   if (split !== undefined) return null;
@@ -175,7 +175,7 @@ export function partitionProblem(shape: PartitionShape, nodes: readonly NodeId[]
   return `there is no link from ${endpointName(bad.from)} to ${endpointName(bad.to)}`;
 }
 
-function isOrderOf(order: readonly NodeId[], nodes: readonly NodeId[]): boolean {
+function isPermutation(order: readonly NodeId[], nodes: readonly NodeId[]): boolean {
   return order.length === nodes.length && nodes.every((node) => order.includes(node));
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { minoritySize } from '../../changes/roster.ts';
-import { streamsOf } from '../../targets/links.ts';
+import { listStreams } from '../../targets/links.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { duration } from '../fields.ts';
 import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
@@ -32,7 +32,7 @@ export const slow: FaultType<SlowFault> = {
       unseatsLeader: false,
       apply: () => changes.links.apply(fault.id, links, { kind: 'slow', latencyMs, jitterMs }),
       heal: () => changes.links.end(fault.id),
-      effect: ({ during }) => passedEffect(streamsOf(links), during, 'slow'),
+      effect: ({ during }) => passedEffect(listStreams(links), during, 'slow'),
     };
   },
   drawing: {

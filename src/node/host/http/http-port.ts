@@ -117,7 +117,7 @@ export class HttpPort {
       const command = parseCommand(request.method ?? 'GET', path, body);
       await this.#run(command, request, response);
     } catch (error) {
-      sendReply(response, refusalOf(id, error));
+      sendReply(response, toRefusal(id, error));
     } finally {
       this.#inFlight -= 1;
     }
@@ -162,7 +162,7 @@ export class HttpPort {
   }
 }
 
-function refusalOf(node: NodeId, error: unknown): ClientReply {
+function toRefusal(node: NodeId, error: unknown): ClientReply {
   const tooLarge = error instanceof RangeError;
   const message = messageOf(error);
   return makeRefusal(node, tooLarge ? 'too_large' : 'bad_request', message);

@@ -13,7 +13,7 @@ const FRAME_LIMIT_BYTES: number = 16 * 1024 * 1024;
 /** If more bytes than this are waiting to be sent, the connection counts as stuck and is closed. */
 const UNSENT_LIMIT_BYTES = 64 * 1024 * 1024;
 
-/** The first frame in each direction tells who is speaking. Nodes add their incarnation. */
+/** The first frame in each direction identifies the sender. Nodes add their incarnation. */
 export interface Hello {
   readonly hello: number | string;
   readonly incarnation?: number;

@@ -20,7 +20,7 @@ export interface Folder extends Node {
 
 export type Entry = File | Folder;
 
-/** A place in a folder, with what is there. */
+/** A name in a folder, and its entry if it exists. */
 export interface ResolvedPath {
   readonly folder: Folder;
   readonly name: string;
@@ -45,20 +45,20 @@ export class Names {
     const parts = path.split('/').filter((part) => part !== '' && part !== '.');
     const name = parts.pop();
     if (name === undefined) return { folder: start, name: '.', entry: start };
-    const folder = parts.reduce((at, part) => folderOf(step(at, part)), start);
+    const folder = parts.reduce((at, part) => asFolder(step(at, part)), start);
     const entry = name === '..' ? step(folder, name) : folder.entries.get(name);
-    if (path.endsWith('/') && entry !== undefined) folderOf(entry);
+    if (path.endsWith('/') && entry !== undefined) asFolder(entry);
     return { folder, name, entry };
   }
 
-  /** Puts an entry at each place, or removes what is there. A power cut undoes all or nothing. */
+  /** Puts an entry at each path, or removes what is there. A power cut undoes all or nothing. */
   change(...changes: readonly (readonly [ResolvedPath, Entry | undefined])[]): void {
     const before = changes.map(([{ folder, name }]) => folder.entries.get(name));
-    for (const [place, entry] of changes) put(place, entry);
+    for (const [path, entry] of changes) put(path, entry);
     const undo = () => {
-      for (const [n, [place]] of changes.entries()) put(place, before[n]);
+      for (const [n, [path]] of changes.entries()) put(path, before[n]);
     };
-    const keptBytes = before.reduce((sum, entry) => sum + bytesOf(entry), 0);
+    const keptBytes = before.reduce((sum, entry) => sum + countBytes(entry), 0);
     this.#unsynced.add({ undo, keptBytes });
   }
 
@@ -94,12 +94,12 @@ function step(folder: Folder, name: string): Entry {
   return next;
 }
 
-function folderOf(entry: Entry): Folder {
+function asFolder(entry: Entry): Folder {
   if (!isFolder(entry)) throw new WasiError(ERRNO.notdir);
   return entry;
 }
 
-function bytesOf(entry: Entry | undefined): number {
+function countBytes(entry: Entry | undefined): number {
   return entry === undefined || isFolder(entry) ? 0 : entry.content.size;
 }
 

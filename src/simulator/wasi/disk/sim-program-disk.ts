@@ -79,7 +79,7 @@ export class SimProgramDisk {
     this.#pending = null;
     if (call !== undefined && isWrite(call) && !this.#problem.isFull) {
       const written = drawTornLength(
-        this.#startOf(call),
+        this.#findStart(call),
         call.bytes.length,
         PAGE_BYTES,
         this.#random,
@@ -134,13 +134,13 @@ export class SimProgramDisk {
     const { length } = call.bytes;
     const roomBytes = this.#isFilled
       ? 0
-      : drawTornLength(this.#startOf(call), length, PAGE_BYTES, this.#random);
+      : drawTornLength(this.#findStart(call), length, PAGE_BYTES, this.#random);
     this.#isFilled = true;
     if (roomBytes === 0 || roomBytes === length) return failure(ERRNO.nospc);
     return this.#answer({ ...call, bytes: call.bytes.subarray(0, roomBytes) });
   }
 
-  #startOf(call: DiskCall): number {
+  #findStart(call: DiskCall): number {
     return call.position === END ? this.#stat(call).size : call.position;
   }
 
