@@ -53,7 +53,10 @@ export async function expectQuietMachine(
   );
 }
 
-/** How many cores other processes use during the next second. The load average would lag by a minute. */
+/**
+ * How many cores other processes use during the next second. The load average would lag by a
+ * minute.
+ */
 async function measureBusyCores(): Promise<number> {
   const busyMs = () => {
     const all = cpus().reduce(

@@ -7,7 +7,10 @@ import { expectCleanTree, expectQuietMachine, hasCodeOf } from './conditions.ts'
 /** What a cell says if no run has produced its value. */
 export const NOT_RUN = 'not run';
 
-/** When something was measured. Only a `Publisher` makes one, so the tree was clean and the machine quiet. */
+/**
+ * When something was measured. Only a `Publisher` makes one, so the tree was clean and the machine
+ * quiet.
+ */
 export interface Stamp {
   readonly commit: string;
   readonly date: string;
@@ -39,7 +42,9 @@ export interface Page {
   readonly data: object;
 }
 
-/** Writes to `results/benchmarks/`, but only what was measured on a clean tree and a quiet machine. */
+/**
+ * Writes to `results/benchmarks/`, but only what was measured on a clean tree and a quiet machine.
+ */
 export class Publisher {
   readonly root: string;
   readonly #commit: string;
@@ -51,7 +56,10 @@ export class Publisher {
     this.#expectQuiet = expectQuiet;
   }
 
-  /** Must be called before anything is measured. @throws UsageError if the tree has changes, or the machine is busy */
+  /**
+   * Must be called before anything is measured. @throws UsageError if the tree has changes, or the
+   * machine is busy
+   */
   static async begin(
     root: string,
     expectQuiet: () => Promise<void> = expectQuietMachine,
@@ -61,7 +69,10 @@ export class Publisher {
     return new Publisher(root, commit, expectQuiet);
   }
 
-  /** Must be called after a measurement, when all that it started has stopped. @throws UsageError like `begin` */
+  /**
+   * Must be called after a measurement, when all that it started has stopped. @throws UsageError
+   * like `begin`
+   */
   async stamp(): Promise<Stamp> {
     expectCleanTree(this.root);
     const commit = this.#commit;

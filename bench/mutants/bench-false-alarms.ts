@@ -13,8 +13,9 @@ const UNCHANGED = { id: null, change: 'The store as it is.', why: '' };
 type Run = Omit<SeedTask, 'untilEpochMs'> & SeedResult;
 
 /**
- * `npm run bench -- false-alarms`: runs of a night with a correct store, and with each legal variation of its
- * algorithm. Prints every run that is not valid, and writes the page to `results/benchmarks/`.
+ * `npm run bench -- false-alarms`: runs of a night with a correct store, and with each legal
+ * variation of its algorithm. Prints every run that is not valid, and writes the page to
+ * `results/benchmarks/`.
  *
  * @param minutes no run begins later than this
  */
@@ -60,7 +61,10 @@ ${table(['id', 'change', 'why it is safe', 'runs', 'inconclusive', 'false alarms
   print(page);
 }
 
-/** The variations of each store of a round. Each is in two stores, with other partners than in the round before. */
+/**
+ * The variations of each store of a round. Each is in two stores, with other partners than in the
+ * round before.
+ */
 function storesIn(round: number): readonly (readonly string[])[] {
   const ids = LEGAL.map(({ id }) => id);
   const distance = 1 + (round % (ids.length - 1));

@@ -30,8 +30,8 @@ export interface MutantOptions {
 }
 
 /**
- * `npm run bench -- mutants`: measures which realistic bugs `nightly` finds with default options, how fast,
- * and how. Writes the page to `results/benchmarks/` if it searched for all of them.
+ * `npm run bench -- mutants`: measures which realistic bugs `nightly` finds with default options,
+ * how fast, and how. Writes the page to `results/benchmarks/` if it searched for all of them.
  */
 export async function benchMutants(
   root: string,

@@ -13,8 +13,8 @@ export const GROUPS = [
 export type Group = (typeof GROUPS)[number];
 
 /**
- * A profile of the simulation of the Raft core. The catalogue only names it, because nodes in Docker
- * load the catalogue, and their image has no `testing/` folders.
+ * A profile of the simulation of the Raft core. The catalogue only names it, because nodes in
+ * Docker load the catalogue, and their image has no `testing/` folders.
  */
 export type ProfileName = keyof typeof profiles;
 

@@ -11,11 +11,12 @@ type RulesByPart = Record<string, Record<string, unknown>>;
 const NOT_COMPARED = 'timeMs';
 
 /**
- * Counts the runs in which a mutant would have made a difference. The servers follow the correct rules, and
- * each result is compared with what the mutants would have returned. So the same runs serve all mutants.
+ * Counts the runs in which a mutant would have made a difference. The servers follow the correct
+ * rules, and each result is compared with what the mutants would have returned. So the same runs
+ * serve all mutants.
  *
- * @returns by id, the number of runs in which at least one result differed. Mutants that are values instead
- * of functions are missing.
+ * @returns by id, the number of runs in which at least one result differed. Mutants that are values
+ * instead of functions are missing.
  */
 export async function countReach(
   mutants: readonly Mutant[],
@@ -31,8 +32,8 @@ export async function countReach(
 }
 
 /**
- * The correct rules. They also call the rules of the mutants, and add the mutants to `known`, and to
- * `reached` if the result differs.
+ * The correct rules. They also call the rules of the mutants, and add the mutants to `known`, and
+ * to `reached` if the result differs.
  */
 function spyingRules(
   mutants: readonly Mutant[],

@@ -42,7 +42,10 @@ export async function searchAll(
   return results;
 }
 
-/** Runs `work` with a process for each core, which has its own CPU time. They offer the functions of `worker.ts`. */
+/**
+ * Runs `work` with a process for each core, which has its own CPU time. They offer the functions of
+ * `worker.ts`.
+ */
 export async function withPool<T>(work: (pool: Tinypool) => Promise<T>): Promise<T> {
   const pool = new Tinypool({
     filename: new URL('./worker.js', import.meta.url).href,

@@ -28,8 +28,8 @@ interface Row {
 }
 
 /**
- * `npm run bench -- nodes [--quick]`: the small Raft of `examples/raft-go` as processes and as WebAssembly, with six
- * clients that never wait, and in Maelstrom if its command is installed.
+ * `npm run bench -- nodes [--quick]`: the small Raft of `examples/raft-go` as processes and as
+ * WebAssembly, with six clients that never wait, and in Maelstrom if its command is installed.
  */
 export async function benchNodes(root: string, folder: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);

@@ -32,8 +32,8 @@ export interface EtcdWays {
 }
 
 /**
- * Starts etcd twice: directly from its compose file, and like `splitbrain run`, which puts Toxiproxy between
- * the nodes and between nodes and clients.
+ * Starts etcd twice: directly from its compose file, and like `splitbrain run`, which puts
+ * Toxiproxy between the nodes and between nodes and clients.
  */
 export async function etcdWays(plan: EtcdPlan): Promise<EtcdWays> {
   const { system, operations, folder } = plan;
@@ -94,7 +94,10 @@ async function waitForLeader(connection: Connection): Promise<void> {
   }
 }
 
-/** A user's project as `docker compose up` starts it, with its ports published and nothing in between. */
+/**
+ * A user's project as `docker compose up` starts it, with its ports published and nothing in
+ * between.
+ */
 interface PlainProject {
   readonly addresses: readonly NodeAddress[];
   stop(): Promise<unknown>;

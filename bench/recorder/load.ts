@@ -28,8 +28,8 @@ export async function load(clients: readonly Connection[], operations: number): 
 }
 
 /**
- * The load on sessions as `splitbrain run` uses them: with time limits, and a history that is written to
- * disk event by event.
+ * The load on sessions as `splitbrain run` uses them: with time limits, and a history that is
+ * written to disk event by event.
  *
  * @param folder for the history
  * @returns operations per second

@@ -42,8 +42,9 @@ const PANNING = `new Promise((resolve) => {
 })`;
 
 /**
- * `npm run bench -- report`: how large the pages of long histories are, and how fast a browser shows them. Writes the page
- * under `results/benchmarks/`, except with `--quick`, which leaves out the longest history.
+ * `npm run bench -- report`: how large the pages of long histories are, and how fast a browser
+ * shows them. Writes the page under `results/benchmarks/`, except with `--quick`, which leaves out
+ * the longest history.
  */
 export async function benchReport(root: string, folder: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);

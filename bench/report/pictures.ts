@@ -14,7 +14,10 @@ const SEED = '1';
 /** The path of the simplest run's report, in the last line. */
 const REPORT = /(\S+report\.html)\s*$/;
 
-/** `npm run bench -- pictures`: makes the pictures of `docs/break-a-rule.md` with the commands on that page. */
+/**
+ * `npm run bench -- pictures`: makes the pictures of `docs/break-a-rule.md` with the commands on
+ * that page.
+ */
 export async function makePictures(root: string, folder: string): Promise<void> {
   const browser = await Browser.start(980, 900);
   try {

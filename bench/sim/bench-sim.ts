@@ -8,8 +8,9 @@ const SEEDS = 100;
 const QUICK_SEEDS = 20;
 
 /**
- * `npm run bench -- sim`: how many messages and operations the runs of a night handle in a second of CPU time, with
- * all checks, and what takes the time. Writes the page under `results/benchmarks/`, except with `--quick`.
+ * `npm run bench -- sim`: how many messages and operations the runs of a night handle in a second
+ * of CPU time, with all checks, and what takes the time. Writes the page under
+ * `results/benchmarks/`, except with `--quick`.
  */
 export async function benchSim(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);

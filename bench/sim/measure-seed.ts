@@ -61,7 +61,9 @@ interface Watcher {
   readonly onInvariants: (seconds: number) => void;
 }
 
-/** The same system, which also reports when the simulation is over and how long its invariants take. */
+/**
+ * The same system, which also reports when the simulation is over and how long its invariants take.
+ */
 function watched(system: System, { onStopped, onInvariants }: Watcher): System {
   const { makeClusterInMemory } = system;
   if (makeClusterInMemory === undefined) return system;

@@ -21,10 +21,11 @@ interface TrackRecordOptions {
 }
 
 /**
- * `npm run bench -- track-record`: looks for known bugs in releases of other stores that have them, and in releases that
- * do not, with up to ten seeds each. Takes about an hour, and writes its page after each run. So the same command
- * continues after an interruption. A bug's runs are replaced if the code has changed since; the rows of other bugs stay.
- * With `--quick`, it makes one run of each release and writes no page.
+ * `npm run bench -- track-record`: looks for known bugs in releases of other stores that have them,
+ * and in releases that do not, with up to ten seeds each. Takes about an hour, and writes its page
+ * after each run. So the same command continues after an interruption. A bug's runs are replaced if
+ * the code has changed since; the rows of other bugs stay. With `--quick`, it makes one run of each
+ * release and writes no page.
  */
 export async function benchTrackRecord(
   root: string,

@@ -16,7 +16,9 @@ export interface TrackedRun {
   readonly isSeenByClients: boolean;
   /** How often the scenario happened. */
   readonly rounds: number;
-  /** When the violation was found, in seconds after the start of the run; null if there was none. */
+  /**
+   * When the violation was found, in seconds after the start of the run; null if there was none.
+   */
   readonly foundS: number | null;
 }
 

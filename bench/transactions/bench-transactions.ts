@@ -31,7 +31,10 @@ const CASES: readonly Case[] = [
   { ...LISTS, hasRegisters: true },
 ];
 
-/** `npm run bench -- transactions [--quick]`: with `--quick`, it leaves out the million and writes no page. */
+/**
+ * `npm run bench -- transactions [--quick]`: with `--quick`, it leaves out the million and writes
+ * no page.
+ */
 export async function benchTransactions(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const script = fileURLToPath(new URL('measure.js', import.meta.url));

@@ -29,7 +29,10 @@ export interface ClientFactory {
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
   ): Session;
-  /** Whether this node leads. Null if it does not answer in time; undefined if the store never reports it. */
+  /**
+   * Whether this node leads. Null if it does not answer in time; undefined if the store never
+   * reports it.
+   */
   leads?(control: NodeAddress): Promise<boolean | null | undefined>;
   /** Why `leads` last returned null. */
   readonly leadsError?: string | null;

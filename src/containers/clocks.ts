@@ -5,8 +5,8 @@ import type { ClockProfile, NodeId, Skew } from '../contract/system.ts';
 import type { Holders } from './network/holders.ts';
 
 /**
- * The folder in a node's container with `clock.so`, which gives the node its time, and the file `clock`, through
- * which splitbrain sees the time that the node last read. See `docker/clock.c`.
+ * The folder in a node's container with `clock.so`, which gives the node its time, and the file
+ * `clock`, through which splitbrain sees the time that the node last read. See `docker/clock.c`.
  */
 export const CLOCK_FOLDER = '/splitbrain';
 
@@ -33,7 +33,10 @@ interface ClockFile extends NodeClocks {
   readonly hasWaited: boolean;
 }
 
-/** The environment variables with which any program that loads clock.so changes the clocks of its node. */
+/**
+ * The environment variables with which any program that loads clock.so changes the clocks of its
+ * node.
+ */
 export function skewVariables({ offsetMs, rate }: Skew): Record<string, string> {
   const offsetNs = offsetMs && Math.round(offsetMs * NS_PER_MS);
   const ppm = rate && Math.round((rate - 1) * 1e6);
@@ -52,8 +55,8 @@ export class Clocks {
   }
 
   /**
-   * Changes the offset of a node's wall clock, the rate of all its clocks, or both. Resolves when the node has used a
-   * new offset, or after a second.
+   * Changes the offset of a node's wall clock, the rate of all its clocks, or both. Resolves when
+   * the node has used a new offset, or after a second.
    */
   async skew(node: NodeId, skew: Skew): Promise<void> {
     const variables = Object.entries(skewVariables(skew)).map(
@@ -73,7 +76,8 @@ export class Clocks {
 
   /**
    * @param profiles how the nodes' clocks will be skewed
-   * @throws UsageError if a node does not get its time from the C library, or does not wait through it
+   * @throws UsageError if a node does not get its time from the C library, or does not wait through
+   * it
    */
   async check(
     services: ReadonlyMap<NodeId, string>,

@@ -34,8 +34,9 @@ import {
 } from './start-cluster.ts';
 
 /**
- * The services of any compose project, started again in a separate project, with Toxiproxy between the nodes. Call
- * `stop` even if `start` fails. If the harness was killed, `clean` removes what it left behind.
+ * The services of any compose project, started again in a separate project, with Toxiproxy between
+ * the nodes. Call `stop` even if `start` fails. If the harness was killed, `clean` removes what it
+ * left behind.
  */
 export class ComposeCluster implements Cluster {
   readonly clock: Clock = new RealClock();
@@ -228,7 +229,8 @@ export class ComposeCluster implements Cluster {
     const running = this.#requireRunning();
     const { layout, processes, clients } = this.#parts;
     if (clients.order !== undefined) {
-      // The kernel of a paused node would queue the order, and the node would execute it when it resumes.
+      // The kernel of a paused node would queue the order, and the node would execute it when it
+      // resumes.
       if (processes.state(node) !== 'running') return null;
       const address = findAddress(layout, running, node, controlProxyName(node));
       const reply = await clients.order(address, order);
@@ -271,7 +273,10 @@ export class ComposeCluster implements Cluster {
     });
   }
 
-  /** Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is being shut down. */
+  /**
+   * Keeps the starts and power cuts of a node apart. Otherwise it could start on a disk that is
+   * being shut down.
+   */
   #inTurn(node: NodeId, action: () => Promise<void>): Promise<void> {
     const done = (this.#turns.get(node) ?? Promise.resolve()).then(action, action);
     this.#turns.set(node, done);

@@ -17,8 +17,14 @@ export interface ComposeProject {
 }
 
 export interface NodeTrace {
-  /** A file in the node's container. Its folder becomes a volume of its own, which no power cut affects. */
+  /**
+   * A file in the node's container. Its folder becomes a volume of its own, which no power cut
+   * affects.
+   */
   readonly file: string;
-  /** If a node exits with one of these codes, its trace says why. The run goes on, and the node stays down. */
+  /**
+   * If a node exits with one of these codes, its trace says why. The run goes on, and the node
+   * stays down.
+   */
   readonly exitCodes: readonly number[];
 }

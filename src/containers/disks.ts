@@ -33,11 +33,12 @@ interface Disk extends NodeVolume {
 }
 
 /**
- * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file system each. If a
- * file system is shut down without notice, everything that was not synced is lost, whatever the store is written in.
+ * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file
+ * system each. If a file system is shut down without notice, everything that was not synced is
+ * lost, whatever the store is written in.
  *
- * A container keeps the file systems mounted. Otherwise Linux would sync one as soon as its node is killed. When the
- * container is gone, and no node uses the devices any more, Linux removes them.
+ * A container keeps the file systems mounted. Otherwise Linux would sync one as soon as its node is
+ * killed. When the container is gone, and no node uses the devices any more, Linux removes them.
  */
 export class Disks {
   readonly #shell: HolderShell;
@@ -129,8 +130,8 @@ function mount(device: string): string {
 }
 
 /**
- * Shell commands that start a file system again after its shutdown. That works only after its last mount is gone: until
- * then, a new mount gets the dead one, in which every call fails.
+ * Shell commands that start a file system again after its shutdown. That works only after its last
+ * mount is gone: until then, a new mount gets the dead one, in which every call fails.
  */
 function recover({ volume, device }: Disk): string {
   const isInUse = `[ -e /proc/fs/ext4/${posix.basename(device)} ]`;
@@ -141,7 +142,10 @@ function recover({ volume, device }: Disk): string {
   ].join('\n');
 }
 
-/** Shell commands that make a disk and print its device. Without `lost+found`, as some stores want an empty folder. */
+/**
+ * Shell commands that make a disk and print its device. Without `lost+found`, as some stores want
+ * an empty folder.
+ */
 function newDisk(number: number): string {
   return [
     '(set -e',

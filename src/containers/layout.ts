@@ -3,9 +3,9 @@ import type { ComposeProject, NodeTrace } from './compose-project.ts';
 import { controlProxyName, type Layout, planLayout, proxyName } from './docker/layout.ts';
 
 /**
- * How connections from one endpoint reach one port of a node, through a proxy of their own. Toxiproxy listens on
- * `proxyPort` and forwards to the same port of the node, where a rule redirects them to the real port. So the node's
- * kernel can tell who opened a connection.
+ * How connections from one endpoint reach one port of a node, through a proxy of their own.
+ * Toxiproxy listens on `proxyPort` and forwards to the same port of the node, where a rule
+ * redirects them to the real port. So the node's kernel can tell who opened a connection.
  */
 export interface Route {
   readonly name: string;
@@ -28,7 +28,10 @@ export const LAST_PROXY_PORT = 65_535;
 export interface ClusterLayout extends Layout {
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
-  /** Routes from this machine: for each node one per client host, and one for control that no fault touches. */
+  /**
+   * Routes from this machine: for each node one per client host, and one for control that no fault
+   * touches.
+   */
   readonly published: readonly Route[];
   /** Whether the run may skew clocks. */
   readonly hasClocks: boolean;

@@ -7,7 +7,9 @@ import type { ContainerState, Containers } from './docker/containers.ts';
 import { nodeContainer, RUN_LABEL } from './docker/layout.ts';
 import type { ClusterLayout } from './layout.ts';
 
-/** Usually the engine reports an event within milliseconds, but a busy machine may take much longer. */
+/**
+ * Usually the engine reports an event within milliseconds, but a busy machine may take much longer.
+ */
 const REPORT_TIMEOUT_MS = 20_000;
 const POLL_MS = 5;
 
@@ -143,7 +145,8 @@ interface ContainerEvent {
 }
 
 /**
- * Reports what happens to a run's containers, in order. Unlike polling, this costs nothing while nothing happens.
+ * Reports what happens to a run's containers, in order. Unlike polling, this costs nothing while
+ * nothing happens.
  *
  * @param onEnd called if the engine stops reporting
  * @returns a function that stops this

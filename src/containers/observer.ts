@@ -73,15 +73,16 @@ export class Observer {
   }
 
   /**
-   * Asks a node whether it leads. A node that is cut off may accept connections (`isServing`) and still not answer
-   * (`isAnswering`).
+   * Asks a node whether it leads. A node that is cut off may accept connections (`isServing`) and
+   * still not answer (`isAnswering`).
    */
   async ask(node: NodeId, hasState = false): Promise<Answer & { readonly isAnswering: boolean }> {
     const { processes, portWatch, port, clients, control } = this.#options;
     const state = processes.state(node);
     if (state === 'down') return { isServing: false, isAnswering: false, leads: false };
     const address = control.get(node);
-    // The kernel of a paused node would queue the questions, and the node would answer all of them when it resumes.
+    // The kernel of a paused node would queue the questions, and the node would answer all of them
+    // when it resumes.
     if (state === 'paused' || address === undefined || !portWatch.getPorts(node).open.has(port)) {
       return { isServing: false, isAnswering: false, leads: null };
     }

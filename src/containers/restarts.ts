@@ -7,7 +7,10 @@ import type { Exit, NodeProcesses } from './node-processes.ts';
 
 /** How long a fault waits for the first answer of a restarted node. */
 const RESTART_TIMEOUT_MS = 10_000;
-/** How long a node may need to open its port after all faults have healed: this, or a multiple of the cluster's first start. */
+/**
+ * How long a node may need to open its port after all faults have healed: this, or a multiple of
+ * the cluster's first start.
+ */
 const MIN_RECOVERY_MS = 60_000;
 const RECOVERY_STARTS = 3;
 const POLL_MS = 50;
@@ -18,7 +21,9 @@ export interface RestartsOptions {
   readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
-  /** Services that Docker would restart when they exit. Some exit until their peers are reachable. */
+  /**
+   * Services that Docker would restart when they exit. Some exit until their peers are reachable.
+   */
   readonly restarting: ReadonlySet<string>;
   /** How long the whole cluster needed to start. */
   readonly firstStartMs: number;
@@ -40,8 +45,9 @@ interface Restart {
 }
 
 /**
- * Starts nodes again after faults, and decides who is to blame when one exits. A node may refuse to start while it cannot
- * reach its peers. It then stays down, and gets another try when all faults have healed.
+ * Starts nodes again after faults, and decides who is to blame when one exits. A node may refuse to
+ * start while it cannot reach its peers. It then stays down, and gets another try when all faults
+ * have healed.
  */
 export class Restarts {
   readonly #options: RestartsOptions;
@@ -57,7 +63,10 @@ export class Restarts {
     await this.#follow(node, 'isAnswering', RESTART_TIMEOUT_MS, { stopped: false });
   }
 
-  /** After all faults have healed: waits for the nodes that are still starting, and reports those that never serve. */
+  /**
+   * After all faults have healed: waits for the nodes that are still starting, and reports those
+   * that never serve.
+   */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { firstStartMs, services, describeLog, fail } = this.#options;
     const limitMs = Math.max(MIN_RECOVERY_MS, RECOVERY_STARTS * firstStartMs);
@@ -79,7 +88,8 @@ export class Restarts {
   noteServing(node: NodeId): void {
     const restart = this.#restarts.get(node);
     const nowNs = this.#options.clock.nowNs();
-    // Until then, `restart` asks the node itself, and others may know only the ports of its earlier process.
+    // Until then, `restart` asks the node itself, and others may know only the ports of its earlier
+    // process.
     if (restart === undefined || nowNs - restart.startNs < RESTART_TIMEOUT_MS * NS_PER_MS) return;
     restart.servingNs ??= nowNs;
   }

@@ -15,9 +15,10 @@ import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 const MAX_SIZE = 100 * 1024 * 1024;
 
 /**
- * Kills all services and saves their logs, and the files of nodes. For node 1, these are `<folder>/1.log`, its trace in
- * `<folder>/1.jsonl` if it writes one, and, for example, `<folder>/1-var-lib-redis.tar` for `/var/lib/redis`. The logs
- * of other services have their names. If a folder is too large, a text file says so instead.
+ * Kills all services and saves their logs, and the files of nodes. For node 1, these are
+ * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
+ * `<folder>/1-var-lib-redis.tar` for `/var/lib/redis`. The logs of other services have their names.
+ * If a folder is too large, a text file says so instead.
  *
  * @throws HarnessError if the engine fails
  */

@@ -91,7 +91,8 @@ export async function startCluster(
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
   await docker(['update', '--restart', 'no', ...nodes]);
-  // Entrypoints rarely sync the files that they create. On a real machine, these have long reached the disk.
+  // Entrypoints rarely sync the files that they create. On a real machine, these have long reached
+  // the disk.
   await disks?.sync();
   portWatch.onStarted();
   return { ...network, observer, portWatch, restarting, clocks, disks };
@@ -116,7 +117,10 @@ function controlAddresses(
   );
 }
 
-/** Long, because nodes may answer long before they have elected a leader, and a setup often needs one. */
+/**
+ * Long, because nodes may answer long before they have elected a leader, and a setup often needs
+ * one.
+ */
 const SETUP_TIMEOUT_MS = 30_000;
 const POLL_MS = 200;
 

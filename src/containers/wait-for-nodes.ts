@@ -10,8 +10,8 @@ import type { Observer } from './observer.ts';
 /** Some stores need a minute to start, and even longer on a busy machine. */
 const START_TIMEOUT_MS = 180_000;
 /**
- * How long a node may listen only on 127.0.0.1, or only on other ports, before this counts as a mistake. Some stores
- * do so for a while before they serve clients.
+ * How long a node may listen only on 127.0.0.1, or only on other ports, before this counts as a
+ * mistake. Some stores do so for a while before they serve clients.
  */
 const LOCAL_PORT_TIMEOUT_MS = 20_000;
 const OTHER_PORT_TIMEOUT_MS = 60_000;
@@ -34,8 +34,8 @@ export interface StartingNodes {
 }
 
 /**
- * Waits until all nodes serve clients, or until they also answer the questions of the user's client, which may need
- * what `setup` creates.
+ * Waits until all nodes serve clients, or until they also answer the questions of the user's
+ * client, which may need what `setup` creates.
  *
  * @throws UsageError if a node serves clients on another port or address
  * @throws HarnessError with the end of the node's log, if a node exits or does not answer in time
@@ -102,7 +102,8 @@ function explainSilence(
 }
 
 /**
- * Why a node does not answer although its port is open: the port is not the one for clients, or the client has a bug. It continues a sentence, and is empty if nothing is known.
+ * Why a node does not answer although its port is open: the port is not the one for clients, or the
+ * client has a bug. It continues a sentence, and is empty if nothing is known.
  *
  * @param open all ports on which the node listens
  * @param leadsError why the client's `leads` failed

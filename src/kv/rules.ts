@@ -21,7 +21,9 @@ export interface KvRules {
   hasExpired(expiresAtMs: number | null, replicatedTimeMs: number): boolean;
   /** Only `null` stands for no value: `0`, `""` and `false` are values. */
   isAbsent(value: Value): boolean;
-  /** A snapshot holds the state of one moment, although commands are applied while it is written. */
+  /**
+   * A snapshot holds the state of one moment, although commands are applied while it is written.
+   */
   readonly snapshotsOneMoment: boolean;
 }
 

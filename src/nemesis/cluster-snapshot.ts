@@ -10,7 +10,8 @@ export class Snapshot {
 
   /**
    * @param hasTraffic whether to include traffic counters
-   * @param hasState whether to include the state hashes, which show whether nodes have the same data
+   * @param hasState whether to include the state hashes, which show whether nodes have the same
+   * data
    */
   static async of(cluster: Cluster, hasTraffic = false, hasState = false): Promise<Snapshot> {
     return new Snapshot(await cluster.observe(hasTraffic, hasState));
@@ -81,7 +82,10 @@ export function windows(
   return snapshots.slice(1).map((second, i) => [snapshots[i] ?? second, second]);
 }
 
-/** Whether `later` shows a leader with a higher term than `before`. Null if nodes do not report their roles. */
+/**
+ * Whether `later` shows a leader with a higher term than `before`. Null if nodes do not report
+ * their roles.
+ */
 export function leaderChanged(before: Snapshot, later: readonly Snapshot[]): boolean | null {
   if (![before, ...later].every(({ knowsRoles }) => knowsRoles)) return null;
   const term = before.leader?.term ?? before.highestTerm;
@@ -95,8 +99,8 @@ export function successorIn(order: readonly NodeId[], { leader }: Snapshot): Nod
 }
 
 /**
- * Whether a node votes, according to the leader. If the leader does not report who votes, all nodes count as
- * voters.
+ * Whether a node votes, according to the leader. If the leader does not report who votes, all nodes
+ * count as voters.
  */
 function canVote(node: NodeId, { configuration }: NodeStatus): boolean {
   return configuration?.voters.includes(node) ?? true;

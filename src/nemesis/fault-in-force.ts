@@ -68,7 +68,9 @@ export class FaultInForce {
     return force;
   }
 
-  /** The leader that this fault hit, or the one that it elected. Null if it hit only other nodes. */
+  /**
+   * The leader that this fault hit, or the one that it elected. Null if it hit only other nodes.
+   */
   get leader(): NodeId | null {
     const { nodes, elected } = this.#plan;
     const hit = this.#before.leader?.node;
@@ -239,8 +241,8 @@ function measuredRecord(
 }
 
 /**
- * Whether the nodes that were not hit are still a majority. During a membership change, that means a majority
- * of both the old and the new voters.
+ * Whether the nodes that were not hit are still a majority. During a membership change, that means
+ * a majority of both the old and the new voters.
  */
 function canElect({ leader }: Snapshot, nodes: readonly NodeId[], hit: readonly NodeId[]): boolean {
   const { voters, outgoing } = leader?.configuration ?? { voters: nodes, outgoing: [] };

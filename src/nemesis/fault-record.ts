@@ -14,18 +14,20 @@ export interface FaultRecord {
   readonly what: string;
   /** The nodes that its target resolved to. */
   readonly nodes: readonly NodeId[];
-  /** Nodes that reached less than a majority of the voters because of it. Missing if there is none. */
+  /**
+   * Nodes that reached less than a majority of the voters because of it. Missing if there is none.
+   */
   readonly withoutMajority?: readonly NodeId[];
   readonly aimedAtLeader: boolean;
   /**
-   * Whether the fault counts only if another leader was elected. This is so if it stopped the leader from
-   * leading, the other nodes could elect a new one, and it lasted at least three times the longest election
-   * timeout.
+   * Whether the fault counts only if another leader was elected. This is so if it stopped the
+   * leader from leading, the other nodes could elect a new one, and it lasted at least three times
+   * the longest election timeout.
    */
   readonly leaderChangeRequired: boolean;
   /**
-   * When it began, and when everything that it did was undone, in ns since the start of the run. Null if it was
-   * skipped or has not ended.
+   * When it began, and when everything that it did was undone, in ns since the start of the run.
+   * Null if it was skipped or has not ended.
    */
   readonly startNs: number | null;
   readonly endNs: number | null;
@@ -50,7 +52,10 @@ export type NemesisNote = {
   };
 };
 
-/** A link as plain JSON. It must be a type alias, because TypeScript does not accept interfaces as `Json`. */
+/**
+ * A link as plain JSON. It must be a type alias, because TypeScript does not accept interfaces as
+ * `Json`.
+ */
 type NotedLink = {
   readonly from: Link['from'];
   readonly to: Link['to'];

@@ -22,16 +22,16 @@ export interface NemesisOptions {
   /** Called when a fault starts, ends or is skipped. */
   readonly note: (note: NemesisNote) => void;
   /**
-   * Called each time more is known about a fault: when it starts or is skipped, when it ends, and when its
-   * effect has been measured. The last record of a fault counts.
+   * Called each time more is known about a fault: when it starts or is skipped, when it ends, and
+   * when its effect has been measured. The last record of a fault counts.
    */
   readonly record: (fault: FaultRecord) => void;
   readonly steerClients?: (orders: ClientOrders) => void;
   /** Called after each round of the scenario. */
   readonly onRound?: (round: RoundRecord) => void;
   /**
-   * Once `stopped` is set, the nemesis heals the faults in force, records when they really ended, and
-   * returns.
+   * Once `stopped` is set, the nemesis heals the faults in force, records when they really ended,
+   * and returns.
    */
   readonly stop?: StopSignal;
 }
@@ -42,8 +42,8 @@ export function latestRecords(records: readonly FaultRecord[]): readonly FaultRe
 }
 
 /**
- * Runs a scenario, round after round until the fault phase ends. Resolves when all faults are healed and
- * measured.
+ * Runs a scenario, round after round until the fault phase ends. Resolves when all faults are
+ * healed and measured.
  *
  * @throws HarnessError if the cluster failed. Faults are healed first, as far as that still works.
  */

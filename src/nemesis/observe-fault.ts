@@ -24,8 +24,8 @@ const TARGET_WAIT_MS = 5000;
 /** Messages that were in flight when a link was cut may still arrive for this long. */
 const SETTLE_MS = 150;
 /**
- * Nodes are observed every `LOOK_MS` at first. Later, the interval is this share of the time that the fault
- * has lasted.
+ * Nodes are observed every `LOOK_MS` at first. Later, the interval is this share of the time that
+ * the fault has lasted.
  */
 const LOOK_SHARE = 0.2;
 const LOOK_MS = 50;
@@ -71,7 +71,10 @@ export async function observeDuring(
   await sleepUntil(clock, untilNs, stop);
 }
 
-/** For effects that show only after healing: observes the nodes until the effect shows or time runs out. */
+/**
+ * For effects that show only after healing: observes the nodes until the effect shows or time runs
+ * out.
+ */
 export async function observeAfter(
   plan: Plan,
   before: Snapshot,

@@ -175,15 +175,23 @@ export interface ServerConfig {
   readonly entriesPerApplySlice?: number;
   /** Maximum number of entries in one request to a follower. Default: 256. */
   readonly entriesPerRequest?: number;
-  /** Maximum length of the commands in one request. A longer one is sent alone. Default: 1 Mi characters. */
+  /**
+   * Maximum length of the commands in one request. A longer one is sent alone. Default: 1 Mi
+   * characters.
+   */
   readonly requestLength?: number;
   /** Maximum number of unanswered requests with entries to one follower. Default: 16. */
   readonly inflightRequests?: number;
   /** Maximum length of the commands in these requests. Default: 8 Mi characters. */
   readonly inflightLength?: number;
-  /** If so many characters of commands are uncommitted, clients are refused as busy. Default: 64 Mi. */
+  /**
+   * If so many characters of commands are uncommitted, clients are refused as busy. Default: 64 Mi.
+   */
   readonly uncommittedLength?: number;
-  /** Maximum length of the commands that stay after a snapshot, for lagging followers. Default: 32 Mi characters. */
+  /**
+   * Maximum length of the commands that stay after a snapshot, for lagging followers. Default: 32
+   * Mi characters.
+   */
   readonly laggingLength?: number;
   /** Maximum length of a part of a snapshot, in characters. Default: 64 Ki. */
   readonly snapshotPartLength?: number;

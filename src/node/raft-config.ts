@@ -10,8 +10,8 @@ const MAX_COMMAND_LENGTH_PER_APPEND = 1024 * 1024;
 
 /**
  * Maximum number of unanswered requests with entries to one follower, and total length of their
- * commands. If one request is lost or overtaken, the follower rejects all that come after it, and they are sent
- * again: a higher number would cost more than it gains.
+ * commands. If one request is lost or overtaken, the follower rejects all that come after it, and
+ * they are sent again: a higher number would cost more than it gains.
  */
 const MAX_INFLIGHT_REQUESTS = 16;
 const MAX_INFLIGHT_LENGTH = 8 * 1024 * 1024;

@@ -2,8 +2,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { DATA_VARIABLE } from './signal-program.ts';
 
 /**
- * Reads `+123` when a process group has started, and `-123` when it has ended. When nobody can write to it any more, it
- * kills those that are left, because a paused process would stay for ever. Arguments: the parent of the nodes' data folders, and "keep" if it must not be removed.
+ * Reads `+123` when a process group has started, and `-123` when it has ended. When nobody can
+ * write to it any more, it kills those that are left, because a paused process would stay for ever.
+ * Arguments: the parent of the nodes' data folders, and "keep" if it must not be removed.
  */
 const SCRIPT = `
 trap '' INT TERM HUP

@@ -49,7 +49,8 @@ export class ProcessMachine implements Machine {
   start(): void {
     if (this.#child !== null) return;
     const { command, folder, dataFolder, environment, guard } = this.#options;
-    // In its own process group, Ctrl-C in a terminal does not reach it, and `kill` also ends its children.
+    // In its own process group, Ctrl-C in a terminal does not reach it, and `kill` also ends its
+    // children.
     const child = spawn(command, {
       cwd: folder,
       shell: true,
@@ -70,7 +71,8 @@ export class ProcessMachine implements Machine {
       };
       child.on('error', (error) => end(`did not start: ${error.message}`));
       child.on('exit', () => {
-        // Ends what the program left behind. Where a process in a session of its own stays, it keeps the output open.
+        // Ends what the program left behind. Where a process in a session of its own stays, it
+        // keeps the output open.
         this.#signal(child, 'SIGKILL');
         setTimeout(() => {
           child.stdout.destroy();

@@ -9,7 +9,9 @@ interface Event {
   action: (() => void) | null;
 }
 
-/** Timers of Node are no more exact than this. So events that are due within this time happen now. */
+/**
+ * Timers of Node are no more exact than this. So events that are due within this time happen now.
+ */
 const PRECISION_NS = 500_000;
 
 /** The time of this machine. Events happen in order, as in the simulator. */

@@ -120,8 +120,8 @@ export interface Cause {
   readonly type: RaftMessage['type'];
   readonly term: number;
   /**
-   * The entry that the message names: the one before its entries, the last one of a candidate or a snapshot, or the
-   * last one that a follower acknowledges.
+   * The entry that the message names: the one before its entries, the last one of a candidate or a
+   * snapshot, or the last one that a follower acknowledges.
    */
   readonly index?: number;
   readonly entryTerm?: number;

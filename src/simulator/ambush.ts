@@ -52,7 +52,8 @@ export class Ambush {
   /**
    * A node does something rare just now.
    *
-   * @param percent how often it is hit. What is not so rare is mostly left alone, to wait for something rarer
+   * @param percent how often it is hit. What is not so rare is mostly left alone, to wait for
+   * something rarer
    */
   noticed(node: NodeId, percent: number): void {
     if (percent === 0 || !this.#isReady || !this.#targets.includes(node)) return;

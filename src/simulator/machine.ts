@@ -3,17 +3,23 @@ import type { DiskProblem } from '../base/disk-problem.ts';
 
 /** What a machine reports about the program that runs on it. */
 export interface MachineEvents {
-  /** A whole line on standard output, without its end. `atNs` is when it was written, which may be a little later than now. */
+  /**
+   * A whole line on standard output, without its end. `atNs` is when it was written, which may be a
+   * little later than now.
+   */
   line(line: string, atNs: number): void;
   /** A part of what the program wrote to standard error. */
   log(bytes: Uint8Array): void;
-  /** The program ended by itself. `how` continues a sentence about the node: `exited with code 3`. */
+  /**
+   * The program ended by itself. `how` continues a sentence about the node: `exited with code 3`.
+   */
   ended(how: string): void;
 }
 
 /**
- * A machine that runs one node: a program that reads lines from standard input, and writes lines to standard output.
- * Its disk and its clocks outlive the program. Methods may be called in any state, and resolve when they are done.
+ * A machine that runs one node: a program that reads lines from standard input, and writes lines to
+ * standard output. Its disk and its clocks outlive the program. Methods may be called in any state,
+ * and resolve when they are done.
  */
 export interface Machine {
   /** Whether its program runs, paused or not. */

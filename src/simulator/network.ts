@@ -6,7 +6,10 @@ import type { Loss } from '../contract/system.ts';
 /** How long a message takes in one direction: most of them, and the few that are late. */
 const DELAY_US = { from: 200, to: 1_500 };
 const LATE_US = { from: 5_000, to: 40_000 };
-/** A packet that gets lost on a connection is sent again after such a time. Many clients have repeated their request by then. */
+/**
+ * A packet that gets lost on a connection is sent again after such a time. Many clients have
+ * repeated their request by then.
+ */
 const RESENT_US = { from: 200_000, to: 1_500_000 };
 /** In ten thousand. */
 const RESENT_PER_10K = 40;
@@ -53,8 +56,9 @@ type Draw = (limit: number) => number;
 
 /**
  * The links between nodes and client hosts. Messages take a random time, so that a later one may
- * arrive first. A few are lost, and a few arrive twice. What happens to a message depends only on the seed, its
- * stream and its number on that stream. So a change of one link does not change the randomness of others.
+ * arrive first. A few are lost, and a few arrive twice. What happens to a message depends only on
+ * the seed, its stream and its number on that stream. So a change of one link does not change the
+ * randomness of others.
  */
 export class SimNetwork {
   readonly #scheduler: Scheduler;
@@ -93,9 +97,11 @@ export class SimNetwork {
   }
 
   /**
-   * Sends a message between nodes that rely on connections: only faults lose it or let it be overtaken.
+   * Sends a message between nodes that rely on connections: only faults lose it or let it be
+   * overtaken.
    *
-   * @param connection its name, if the nodes have several. After a fault, each comes back at a time of its own
+   * @param connection its name, if the nodes have several. After a fault, each comes back at a time
+   * of its own
    */
   sendInOrder(
     from: Endpoint,
@@ -199,7 +205,10 @@ export class SimNetwork {
     this.#scheduler.after(delayNs, deliver);
   }
 
-  /** Delivers a second copy, perhaps after several elections. It passes only if the link is open then. */
+  /**
+   * Delivers a second copy, perhaps after several elections. It passes only if the link is open
+   * then.
+   */
   #deliverAgain(stream: Stream, laterUs: number, deliver: () => void): void {
     this.#scheduler.after(1000 * laterUs, () => {
       if (!stream.isBlocked && stream.held === null) deliver();

@@ -41,7 +41,10 @@ export class Timeline implements Scheduler {
   /** The true date at time 0, in ms since 1970. */
   readonly epochMs: number;
 
-  /** @param seed decides the time of day, so that some runs see a new minute or hour begin. Default: midnight */
+  /**
+   * @param seed decides the time of day, so that some runs see a new minute or hour begin. Default:
+   * midnight
+   */
   constructor(seed?: number) {
     const timeOfDayMs = seed === undefined ? 0 : hashOf(seed, 0) % DAY.lengthMs;
     this.epochMs = DAY.startMs + timeOfDayMs;
@@ -128,8 +131,8 @@ export class Timeline implements Scheduler {
   };
 
   /**
-   * A tick that a microtask asks for runs after all other microtasks, like an immediate. It saves a turn of the event
-   * loop, but timers and signals of the real process need one now and then.
+   * A tick that a microtask asks for runs after all other microtasks, like an immediate. It saves a
+   * turn of the event loop, but timers and signals of the real process need one now and then.
    */
   #continueAfterMicrotasks(): void {
     this.#wakeUps += 1;

@@ -1,8 +1,9 @@
 import type { LegalVariation } from '../mutant.ts';
 
 /**
- * Safe changes that only the simulation of the Raft core runs. Nights run the first two together, as N3. The others can
- * stop progress, and a night would be right to report a store that stops serving.
+ * Safe changes that only the simulation of the Raft core runs. Nights run the first two together,
+ * as N3. The others can stop progress, and a night would be right to report a store that stops
+ * serving.
  */
 export const CORE_ONLY: readonly Required<LegalVariation>[] = [
   {

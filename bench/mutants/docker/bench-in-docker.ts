@@ -30,9 +30,9 @@ export interface DockerSearch {
 }
 
 /**
- * `npm run bench -- mutants --docker`: looks for some of the bugs in containers. They take turns, and each run is
- * saved at once, so the same command continues after an interruption. A search begins again if the code has changed
- * since. The rows of other bugs stay as they are.
+ * `npm run bench -- mutants --docker`: looks for some of the bugs in containers. They take turns,
+ * and each run is saved at once, so the same command continues after an interruption. A search
+ * begins again if the code has changed since. The rows of other bugs stay as they are.
  *
  * @param folder for temporary files
  */

@@ -4,9 +4,9 @@ import { isStamped, NOT_RUN, type Stamp, stampsText, table } from '../../page.ts
 import { MUTANTS } from '../catalogue/index.ts';
 
 /**
- * The bugs that are also searched for in Docker. Most of them were in real stores. Containers can meet their
- * conditions: none needs messages that overtake each other, a damaged disk, or a moment that only the simulator can
- * hit.
+ * The bugs that are also searched for in Docker. Most of them were in real stores. Containers can
+ * meet their conditions: none needs messages that overtake each other, a damaged disk, or a moment
+ * that only the simulator can hit.
  */
 export const IN_DOCKER: readonly string[] = [
   ...['A3', 'A6'],
@@ -84,7 +84,9 @@ ${table(['id', 'bug', 'found by', 'runs', 'minutes', 'measured at'], rows)}
 ${escaped.join('\n')}`.trimEnd();
 }
 
-/** Only a search that found its bug or lasted for the whole time says whether that time is enough. */
+/**
+ * Only a search that found its bug or lasted for the whole time says whether that time is enough.
+ */
 function summaryOf(all: readonly (DockerResult | undefined)[]): string {
   const begun = all.filter((result) => result !== undefined);
   const decided = begun.filter(isDecided);

@@ -23,7 +23,8 @@ export interface NewWorkflow {
  *
  * @param project the folder of the npm project
  * @param machines how many machines share the work of a night
- * @param store the folder with its `splitbrain.yaml`, relative to the project; by default the only one there
+ * @param store the folder with its `splitbrain.yaml`, relative to the project; by default the only
+ * one there
  * @throws UsageError if the file exists, or the workflow would not work
  */
 export function initGitHub(
@@ -90,8 +91,8 @@ const INSTALL = 'Install it with: npm install --save-dev ./splitbrain-….tgz';
 /**
  * Reads the project in a folder.
  *
- * @throws UsageError if `npm ci` in a fresh checkout would not install splitbrain. `npx splitbrain` would
- * then run any package that has this name in the registry.
+ * @throws UsageError if `npm ci` in a fresh checkout would not install splitbrain. `npx splitbrain`
+ * would then run any package that has this name in the registry.
  */
 function findProject(folder: string): Project {
   const root = findRepositoryRoot(resolve(folder)) ?? folder;
@@ -116,7 +117,10 @@ function findProject(folder: string): Project {
   );
 }
 
-/** The closest folder, from `folder` upwards, that is the root of a Git repository; null if there is none. */
+/**
+ * The closest folder, from `folder` upwards, that is the root of a Git repository; null if there is
+ * none.
+ */
 function findRepositoryRoot(folder: string): string | null {
   if (existsSync(join(folder, '.git'))) return folder;
   const above = dirname(folder);

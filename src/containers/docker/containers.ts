@@ -11,7 +11,10 @@ const PAUSE_ATTEMPTS = 10;
 
 type Command = 'kill' | 'start' | 'pause' | 'unpause';
 
-/** The state that each command leads to. If the container is already in it, a failed command is not an error. */
+/**
+ * The state that each command leads to. If the container is already in it, a failed command is not
+ * an error.
+ */
 const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
   kill: (state) => state === 'down',
   start: (state) => state !== 'down',
@@ -28,7 +31,8 @@ export class Containers {
   }
 
   /**
-   * Runs a Docker command on a node's container. `kill` sends SIGKILL and resolves when the process is gone.
+   * Runs a Docker command on a node's container. `kill` sends SIGKILL and resolves when the process
+   * is gone.
    *
    * @throws HarnessError if the engine fails
    */
@@ -44,9 +48,7 @@ export class Containers {
     throw new HarnessError(`'docker ${command} ${name}' failed: ${lastLine(result)}`);
   }
 
-  /**
-   * @throws HarnessError if the engine fails, or somebody removed a container
-   */
+  /** @throws HarnessError if the engine fails, or somebody removed a container */
   async states(): Promise<ReadonlyMap<NodeId, ContainerState>> {
     const { nodes } = this.#layout;
     const names = nodes.map((node) => nodeContainer(this.#layout, node));
@@ -56,7 +58,10 @@ export class Containers {
     return new Map(nodes.map((node, i) => [node, asState(lines[i])]));
   }
 
-  /** The last lines that a node printed, for an error message. Begins with a sentence that introduces them. */
+  /**
+   * The last lines that a node printed, for an error message. Begins with a sentence that
+   * introduces them.
+   */
   async describeLog(node: NodeId): Promise<string> {
     const name = nodeContainer(this.#layout, node);
     const result = await tryDocker(['logs', '--tail', String(LOG_LINES), name]).catch(() => null);

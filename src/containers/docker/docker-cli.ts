@@ -59,7 +59,8 @@ export async function tryCommand(
     reject: false,
     timeout: timeoutMs,
     stdin: 'ignore',
-    // Ctrl-C in a terminal must reach only the harness, which then stops its commands in an orderly way.
+    // Ctrl-C in a terminal must reach only the harness, which then stops its commands in an orderly
+    // way.
     detached: true,
     ...(options.signal === undefined ? {} : { cancelSignal: options.signal }),
     ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
@@ -95,9 +96,7 @@ export async function docker(
   throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
 }
 
-/**
- * @throws HarnessError that says how to fix it, if there is no docker command or no engine
- */
+/** @throws HarnessError that says how to fix it, if there is no docker command or no engine */
 export async function engineVersion(): Promise<string> {
   const result = await tryDocker(['version', '--format', '{{.Server.Version}}'], {
     timeoutMs: 15_000,

@@ -1,7 +1,10 @@
 import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../base/network.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 
-/** The names and labels of everything that a run creates in Docker. They are known before anything exists. */
+/**
+ * The names and labels of everything that a run creates in Docker. They are known before anything
+ * exists.
+ */
 
 export const RUN_LABEL = 'splitbrain.run';
 /** Marks everything that splitbrain creates, in every run. */
@@ -49,9 +52,9 @@ export function nodeContainer({ project }: Layout, node: NodeId): string {
 }
 
 /**
- * The service that holds a node's network and keeps running when the node dies. So connections to a dead node are
- * refused at once, as on a machine whose process has died. If the address disappeared too, Toxiproxy would hang while
- * connecting (measured: 72 s) and block the whole link.
+ * The service that holds a node's network and keeps running when the node dies. So connections to a
+ * dead node are refused at once, as on a machine whose process has died. If the address disappeared
+ * too, Toxiproxy would hang while connecting (measured: 72 s) and block the whole link.
  */
 export function networkService(node: NodeId): string {
   return `${nodeName(node)}-net`;

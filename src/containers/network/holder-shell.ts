@@ -9,8 +9,8 @@ interface Waiting {
 }
 
 /**
- * A shell that stays open in a container, because starting one for each command takes 50 ms of CPU time. It runs
- * one command after the other, and exits together with this process.
+ * A shell that stays open in a container, because starting one for each command takes 50 ms of CPU
+ * time. It runs one command after the other, and exits together with this process.
  */
 export class HolderShell {
   readonly #container: string;

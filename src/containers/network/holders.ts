@@ -59,8 +59,8 @@ export class Holders {
 }
 
 /**
- * Prints the address of every listening TCP socket. Linux lists these first. This uses only shell builtins, because
- * starting a program several times a second would cost more than everything else.
+ * Prints the address of every listening TCP socket. Linux lists these first. This uses only shell
+ * builtins, because starting a program several times a second would cost more than everything else.
  */
 const LIST_LISTENING = `for file in /proc/net/tcp /proc/net/tcp6; do
   [ -e $file ] && while read -r _ address _ state _; do

@@ -22,14 +22,17 @@ export interface LinksOptions {
 }
 
 /**
- * All links between nodes, and from clients to nodes. A link between two nodes has one route through Toxiproxy for
- * each port on which the other node listens.
+ * All links between nodes, and from clients to nodes. A link between two nodes has one route
+ * through Toxiproxy for each port on which the other node listens.
  */
 export class Links {
   readonly #options: LinksOptions;
   readonly #routes: Route[] = [];
   readonly #openPorts = new Set<string>();
-  /** The faults in force, by stream and kind. They are also injected on routes that are opened later. */
+  /**
+   * The faults in force, by stream and kind. They are also injected on routes that are opened
+   * later.
+   */
   readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
   /** How often connections were delayed. */
   #delays = 0;
@@ -77,7 +80,10 @@ export class Links {
     });
   }
 
-  /** Injects a fault on all routes of these links. UDP and other protocols can only be blocked, not slowed. */
+  /**
+   * Injects a fault on all routes of these links. UDP and other protocols can only be blocked, not
+   * slowed.
+   */
   inject(links: readonly Link[], fault: LinkFault): Promise<void> {
     return this.#inTurn(async () => {
       const streams = findStreams(links);
@@ -88,13 +94,16 @@ export class Links {
     });
   }
 
-  /** @param jitterMs each connection carries data again after a part of this time. Default: at once */
+  /**
+   * @param jitterMs each connection carries data again after a part of this time. Default: at once
+   */
   heal(links: readonly Link[], kind: LinkFault['kind'], jitterMs = 0): Promise<void> {
     return this.#inTurn(async () => {
       const streams = findStreams(links);
       for (const stream of streams) this.#inForce.delete(faultKey(stream, kind));
       if (jitterMs > 0) await this.#delayConnections(streams, jitterMs);
-      // The rules go first. They would drop the packets with which Toxiproxy closes the connections of healed links.
+      // The rules go first. They would drop the packets with which Toxiproxy closes the connections
+      // of healed links.
       if (kind === 'block') await this.#setCutRules();
       await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
     });
@@ -177,7 +186,10 @@ export class Links {
     await Promise.all(setRules);
   }
 
-  /** Makes one change at a time. Otherwise a route that is opened while its link is cut could escape the fault. */
+  /**
+   * Makes one change at a time. Otherwise a route that is opened while its link is cut could escape
+   * the fault.
+   */
   #inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.#turn.then(work);
     this.#turn = done.catch(() => {});

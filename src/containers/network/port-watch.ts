@@ -3,7 +3,10 @@ import type { NodeId } from '../../contract/system.ts';
 import type { Holders, ListeningPorts } from './holders.ts';
 import type { Links } from './links.ts';
 
-/** How often to look for new ports during the start. Until a port is found, its connections are refused. */
+/**
+ * How often to look for new ports during the start. Until a port is found, its connections are
+ * refused.
+ */
 const START_PERIOD_MS = 200;
 const PERIOD_MS = 1000;
 

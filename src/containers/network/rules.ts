@@ -3,10 +3,11 @@ import type { NodeId, TrafficCounters } from '../../contract/system.ts';
 import type { Route } from '../layout.ts';
 
 /**
- * The nftables rules in a node's network. They send its connections to other nodes through Toxiproxy, and
- * count packets. Only packets with the PSH flag are counted: the last of each message has it, and bare
- * acknowledgements do not. All that is not TCP counts as requests: if two nodes send each other datagrams from the
- * port on which they listen, requests cannot be distinguished from replies.
+ * The nftables rules in a node's network. They send its connections to other nodes through
+ * Toxiproxy, and count packets. Only packets with the PSH flag are counted: the last of each
+ * message has it, and bare acknowledgements do not. All that is not TCP counts as requests: if two
+ * nodes send each other datagrams from the port on which they listen, requests cannot be
+ * distinguished from replies.
  */
 
 const TABLE = 'inet splitbrain';
@@ -17,7 +18,10 @@ export interface NetworkNode {
   readonly address: string;
 }
 
-/** The rules that a node has before it starts. They refuse connections to peers until `redirectRule` adds a route. */
+/**
+ * The rules that a node has before it starts. They refuse connections to peers until `redirectRule`
+ * adds a route.
+ */
 export function initialRules(peers: readonly NetworkNode[], fromHarness: readonly Route[]): string {
   return `
 table ${TABLE} {
@@ -47,9 +51,9 @@ table ${TABLE} {
 }
 
 /**
- * The rules for one peer. `opened` matches connections that this node opened to the peer, `accepted` those that the
- * peer opened to this node. If a connection still goes directly to the peer after all redirects, it is a stray and
- * refused.
+ * The rules for one peer. `opened` matches connections that this node opened to the peer,
+ * `accepted` those that the peer opened to this node. If a connection still goes directly to the
+ * peer after all redirects, it is a stray and refused.
  */
 function peerRules({ node, address }: NetworkNode): string {
   const opened = `ct original ip daddr ${address}`;
@@ -89,16 +93,17 @@ table ${TABLE} {
 }
 
 /**
- * The bits of a connection's port that name its group. Linux gives consecutive connections every second port, so
- * they are in different groups.
+ * The bits of a connection's port that name its group. Linux gives consecutive connections every
+ * second port, so they are in different groups.
  */
 const GROUPS = 0b11110;
 
 export const NO_DELAYS: string = `flush set ${TABLE} delayed`;
 
 /**
- * Drops the data that arrives on the connections of these routes, for a time that differs between groups of them. The
- * sender's kernel then sends it again and again, as after a real partition. So nothing is lost.
+ * Drops the data that arrives on the connections of these routes, for a time that differs between
+ * groups of them. The sender's kernel then sends it again and again, as after a real partition. So
+ * nothing is lost.
  *
  * @param ports the ports of Toxiproxy, which are different for each route
  */
@@ -122,7 +127,10 @@ export function redirectRule(
   return `add rule ${TABLE} to_peers ip daddr ${to.address} tcp dport ${port} dnat ip to ${toxiproxy}:${proxyPort}`;
 }
 
-/** For the node that accepts the connections of a route. To it, they seem to come from the peer's own address. */
+/**
+ * For the node that accepts the connections of a route. To it, they seem to come from the peer's
+ * own address.
+ */
 export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): readonly string[] {
   return [
     `add rule ${TABLE} from_toxiproxy tcp dport ${proxyPort} redirect to :${port}`,
@@ -133,7 +141,9 @@ export function acceptRules({ port, proxyPort }: Route, from: NetworkNode): read
 /** What is cut between a node and one of its peers. */
 export interface Cut {
   readonly peer: NetworkNode;
-  /** Whether the peer's requests do not arrive, and the ports of the routes on which it sends them. */
+  /**
+   * Whether the peer's requests do not arrive, and the ports of the routes on which it sends them.
+   */
   readonly losesRequests: boolean;
   readonly requestPorts: readonly number[];
   /** The same for its replies. */
@@ -144,9 +154,10 @@ export interface Cut {
 }
 
 /**
- * The rules of a node for its cut links. They replace the earlier ones. Toxiproxy drops the data of cut links, but
- * tells each side when the other one opens or closes a connection. These rules make the link silent, and also drop
- * what does not pass through Toxiproxy. Packets that only acknowledge pass, because the other direction needs them.
+ * The rules of a node for its cut links. They replace the earlier ones. Toxiproxy drops the data of
+ * cut links, but tells each side when the other one opens or closes a connection. These rules make
+ * the link silent, and also drop what does not pass through Toxiproxy. Packets that only
+ * acknowledge pass, because the other direction needs them.
  */
 export function cutRules(cuts: readonly Cut[]): string {
   const rules = cuts.flatMap(({ peer, ...cut }) => [
@@ -172,8 +183,8 @@ export function cutRules(cuts: readonly Cut[]): string {
 }
 
 /**
- * Drops them before the kernel's table of connections sees them. Otherwise it would forget the connection, and
- * its next packet would be refused.
+ * Drops them before the kernel's table of connections sees them. Otherwise it would forget the
+ * connection, and its next packet would be refused.
  */
 function closes(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
   return ports.map((port) => `cut_closes tcp ${field} ${port} tcp flags & (fin | rst) != 0 drop`);

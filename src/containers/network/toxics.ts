@@ -25,16 +25,16 @@ export type LinkFault =
   | { readonly kind: 'hold' };
 
 /**
- * A stream is held by a delay of one hour. When the toxic is deleted, Toxiproxy delivers everything at once, in
- * order. Paused nodes must resume before that: Toxiproxy hangs when it releases a lot of data to a node that does not
- * read.
+ * A stream is held by a delay of one hour. When the toxic is deleted, Toxiproxy delivers everything
+ * at once, in order. Paused nodes must resume before that: Toxiproxy hangs when it releases a lot
+ * of data to a node that does not read.
  */
 const HOLD_MS = 3_600_000;
 
 const NO_DELAY = { latency: 0, jitter: 0 };
 /**
- * How long Toxiproxy gets to deliver what it has held back. If a receiver has died, it notices that now. If the toxic
- * were deleted at the same moment, it would hang for ever.
+ * How long Toxiproxy gets to deliver what it has held back. If a receiver has died, it notices that
+ * now. If the toxic were deleted at the same moment, it would hang for ever.
  */
 const DELIVERY_MS = 200;
 
@@ -43,8 +43,9 @@ interface ListedProxies {
 }
 
 /**
- * Injects link faults through the Toxiproxy of a run. Each fault affects all connections of a stream (toxicity 1).
- * Changes are made in parallel, and then verified with Toxiproxy's list of toxics.
+ * Injects link faults through the Toxiproxy of a run. Each fault affects all connections of a
+ * stream (toxicity 1). Changes are made in parallel, and then verified with Toxiproxy's list of
+ * toxics.
  */
 export class Toxics {
   readonly #api: Toxiproxy;
@@ -78,8 +79,8 @@ export class Toxics {
   }
 
   /**
-   * Injects a fault on all these streams, and resolves when it is in force. If a stream is already slow, the new
-   * latency replaces the old one.
+   * Injects a fault on all these streams, and resolves when it is in force. If a stream is already
+   * slow, the new latency replaces the old one.
    *
    * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
@@ -98,8 +99,9 @@ export class Toxics {
   }
 
   /**
-   * Removes one kind of fault from these streams. Deletes the toxic instead of setting its toxicity to 0: then
-   * connections would continue with a gap where bytes were dropped. Deleting a `timeout` toxic closes them.
+   * Removes one kind of fault from these streams. Deletes the toxic instead of setting its toxicity
+   * to 0: then connections would continue with a gap where bytes were dropped. Deleting a `timeout`
+   * toxic closes them.
    *
    * @throws HarnessError if Toxiproxy fails, or its list of toxics does not show the change
    */
@@ -131,7 +133,8 @@ export class Toxics {
   async #removeToxic(name: string): Promise<void> {
     const toxic = this.#inForce.get(name);
     this.#inForce.delete(name);
-    // Deleting a delay alone takes 5 s for each message whose receiver has closed the connection meanwhile.
+    // Deleting a delay alone takes 5 s for each message whose receiver has closed the connection
+    // meanwhile.
     if (toxic?.type === 'latency') {
       await toxic.update({ ...toxic.toJson(), attributes: NO_DELAY });
       await sleep(DELIVERY_MS);
@@ -203,9 +206,10 @@ export interface Stream {
 }
 
 /**
- * The streams that carry these links, without duplicates. Requests from a to b flow upstream on the connections
- * that a opens to b. Replies from a to b flow downstream on the connections that b opens to a. Nodes never connect to
- * clients, so a client sends only requests and receives only replies.
+ * The streams that carry these links, without duplicates. Requests from a to b flow upstream on the
+ * connections that a opens to b. Replies from a to b flow downstream on the connections that b
+ * opens to a. Nodes never connect to clients, so a client sends only requests and receives only
+ * replies.
  */
 export function findStreams(links: readonly Link[]): readonly Stream[] {
   const streams = new Map<string, Stream>();

@@ -1,12 +1,15 @@
 import { HarnessError } from '../../base/errors.ts';
 
 const PERIOD_MS = 1000;
-/** Failed checks in a row before Toxiproxy counts as dead. On a busy machine, a single check may fail. */
+/**
+ * Failed checks in a row before Toxiproxy counts as dead. On a busy machine, a single check may
+ * fail.
+ */
 const MAX_MISSES = 3;
 
 /**
- * Checks regularly that Toxiproxy still answers. Without it every link is cut, and the run would record a
- * partition that no fault explains.
+ * Checks regularly that Toxiproxy still answers. Without it every link is cut, and the run would
+ * record a partition that no fault explains.
  */
 export class ToxiproxyWatch {
   /** Resolves with an error if Toxiproxy stops answering. */

@@ -40,7 +40,9 @@ function checkNode(name: string, service: Service, file: ComposeFile): void {
   throw file.error(['services', name], message);
 }
 
-/** The subnet of services with fixed addresses, in compose's format. Undefined if there are none. */
+/**
+ * The subnet of services with fixed addresses, in compose's format. Undefined if there are none.
+ */
 export function fixedSubnet(project: Project): unknown {
   const [network] = networksWithFixedAddresses(project);
   return network === undefined ? undefined : project.networks[network]?.ipam;
@@ -72,9 +74,9 @@ interface Access {
 }
 
 /**
- * The keys that name something outside of a project. Networks and volumes of other projects are not among them: a
- * run does not join those networks, and `checkMounts` checks volumes. Keys that only grant rights, such as
- * `privileged`, are allowed, because many stores need them to start.
+ * The keys that name something outside of a project. Networks and volumes of other projects are not
+ * among them: a run does not join those networks, and `checkMounts` checks volumes. Keys that only
+ * grant rights, such as `privileged`, are allowed, because many stores need them to start.
  */
 const ACCESS: Readonly<Record<string, Access>> = {
   volumes_from: {
@@ -105,7 +107,8 @@ const ACCESS: Readonly<Record<string, Access>> = {
 };
 
 /**
- * Refuses services that name something outside of the project, through which they could change real data.
+ * Refuses services that name something outside of the project, through which they could change real
+ * data.
  *
  * @throws UsageError with line and fix
  */

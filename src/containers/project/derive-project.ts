@@ -34,8 +34,8 @@ interface DerivedInputs {
 }
 
 /**
- * The compose project of a run: the user's services with new names, volumes and a new network, so that it can run
- * at the same time as the user's own project.
+ * The compose project of a run: the user's services with new names, volumes and a new network, so
+ * that it can run at the same time as the user's own project.
  */
 export function deriveProject(inputs: DerivedInputs): object {
   const { project, layout, labels } = inputs;
@@ -64,7 +64,9 @@ export function deriveProject(inputs: DerivedInputs): object {
   };
 }
 
-/** Each run gets new, empty volumes. External volumes are shared, but no service can write to them. */
+/**
+ * Each run gets new, empty volumes. External volumes are shared, but no service can write to them.
+ */
 function volumes({ project, layout, labels, disks }: DerivedInputs): object {
   const clocks = layout.hasClocks ? layout.nodes.map(clockVolume) : [];
   const { trace } = layout;
@@ -80,7 +82,9 @@ function volumes({ project, layout, labels, disks }: DerivedInputs): object {
   ]);
 }
 
-/** Settings of a network namespace. They move from the node to its holder, which owns the namespace. */
+/**
+ * Settings of a network namespace. They move from the node to its holder, which owns the namespace.
+ */
 const HOLDER_KEYS = ['domainname', 'dns', 'dns_search', 'dns_opt', 'extra_hosts', 'mac_address'];
 
 /** Ports are not published, because the user's own project may use them. Links become aliases. */
@@ -111,7 +115,8 @@ function deriveToxiproxy({ layout, labels, toxiproxyImage }: DerivedInputs): obj
     labels,
     restart: 'no',
     networks: { [NETWORK]: {} },
-    // Connecting to a paused node may hang, and a proxy opens one connection at a time. This limits it to 3 s.
+    // Connecting to a paused node may hang, and a proxy opens one connection at a time. This limits
+    // it to 3 s.
     sysctls: { 'net.ipv4.tcp_syn_retries': 1 },
     // The empty field lets Docker choose a free port on this machine.
     ports: [TOXIPROXY_API_PORT, ...ports].map((port) => `127.0.0.1::${port}`),
@@ -142,7 +147,9 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
   };
 }
 
-/** A container that only sleeps. It keeps a node's name, address and rules while the node is down. */
+/**
+ * A container that only sleeps. It keeps a node's name, address and rules while the node is down.
+ */
 function deriveHolder(inputs: DerivedInputs, named: NodeService): object {
   const { service, name, node } = named;
   return {
@@ -191,7 +198,10 @@ function clock({ layout }: DerivedInputs, { service }: NodeService): object {
   };
 }
 
-/** Drops the user's labels, because they may make a proxy on the same engine send real traffic to this service. */
+/**
+ * Drops the user's labels, because they may make a proxy on the same engine send real traffic to
+ * this service.
+ */
 function common({ labels, systemName }: DerivedInputs, { name, service }: NamedService): object {
   const { build, deploy } = service;
   const image = `splitbrain-built/${systemName}-${name}`.toLowerCase();

@@ -11,7 +11,10 @@ interface ParsedMount {
   readonly isReadOnly: boolean;
 }
 
-/** A service with access to such a socket can stop and remove any container, also through a read-only mount. */
+/**
+ * A service with access to such a socket can stop and remove any container, also through a
+ * read-only mount.
+ */
 const ENGINE_SOCKET = /\/(?:docker|podman|containerd)\.sock$/;
 /** The folders that usually hold one. */
 const SOCKET_FOLDERS = ['/', '/run', '/var', '/var/run', '/run/containerd', '/run/podman'];

@@ -5,8 +5,8 @@ import type { ComposeTool } from '../docker/compose-tool.ts';
 import { tryCommand } from '../docker/docker-cli.ts';
 
 /**
- * A compose file after variables, `extends` and `env_file` were resolved. All paths are absolute. Only keys that
- * splitbrain reads or changes have types. All others are passed on unchanged.
+ * A compose file after variables, `extends` and `env_file` were resolved. All paths are absolute.
+ * Only keys that splitbrain reads or changes have types. All others are passed on unchanged.
  */
 export interface Project {
   readonly [key: string]: unknown;
@@ -44,7 +44,10 @@ export interface Deploy {
     | undefined;
 }
 
-/** The old compose tool writes a string, such as `/dev/fuse:/dev/fuse:rwm`, and the new one an object. */
+/**
+ * The old compose tool writes a string, such as `/dev/fuse:/dev/fuse:rwm`, and the new one an
+ * object.
+ */
 export type Device =
   | string
   | {
@@ -161,9 +164,10 @@ export async function readProject(
 }
 
 /**
- * When Docker restarts a service during the start of a run, in the format of `restart`. As in compose,
- * `deploy.restart_policy` wins. Instead of `always` and `unless-stopped` this returns `on-failure`, because with those
- * the engine would also start the service again at its own next start.
+ * When Docker restarts a service during the start of a run, in the format of `restart`. As in
+ * compose, `deploy.restart_policy` wins. Instead of `always` and `unless-stopped` this returns
+ * `on-failure`, because with those the engine would also start the service again at its own next
+ * start.
  */
 export function restartPolicy({ restart = 'no', deploy }: Service): string {
   const policy = deploy?.restart_policy;

@@ -7,10 +7,10 @@ import { Roster } from './roster.ts';
 const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
 
 /**
- * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it lasts until
- * both are over. Changes to the same node, to the same clock and to the links run in the order of the calls,
- * so the start of one fault cannot race with the end of another. Changes to different nodes do not wait for
- * each other.
+ * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it
+ * lasts until both are over. Changes to the same node, to the same clock and to the links run in
+ * the order of the calls, so the start of one fault cannot race with the end of another. Changes to
+ * different nodes do not wait for each other.
  */
 export class Changes {
   readonly operator: Operator;
@@ -81,7 +81,10 @@ export class Changes {
     await this.#each('clock', nodes, (node) => this.#cluster.skew(node, skew));
   }
 
-  /** Ends the skews of `fault`. Each clock returns to the skew of another fault in force, or to normal. */
+  /**
+   * Ends the skews of `fault`. Each clock returns to the skew of another fault in force, or to
+   * normal.
+   */
   async unskew(fault: string): Promise<void> {
     await Promise.all(
       this.#skews.end(fault).map(({ item: node, effect, left }) => {
@@ -143,7 +146,8 @@ class DiskChanges {
 }
 
 /**
- * The ambushes of several faults. A cluster supports only one at a time, so their union is set again whenever a fault begins or ends.
+ * The ambushes of several faults. A cluster supports only one at a time, so their union is set
+ * again whenever a fault begins or ends.
  */
 class Ambushes {
   readonly #cluster: Cluster;

@@ -4,7 +4,9 @@ import { listStreams, type Stream, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 
 interface Stop {
-  /** When a link heals, each of its connections carries data again after a random part of this time. */
+  /**
+   * When a link heals, each of its connections carries data again after a random part of this time.
+   */
   readonly returnJitterMs?: number | undefined;
 }
 
@@ -25,8 +27,9 @@ interface StreamEffect {
 }
 
 /**
- * What faults do to the links of a cluster. Several faults can affect the same link: it stays cut, for
- * example, until the last partition that cuts it is over. Changes happen in the order of the calls.
+ * What faults do to the links of a cluster. Several faults can affect the same link: it stays cut,
+ * for example, until the last partition that cuts it is over. Changes happen in the order of the
+ * calls.
  */
 export class LinkChanges {
   readonly #cluster: Cluster;
@@ -46,7 +49,8 @@ export class LinkChanges {
     const first = this.#overlaps.begin(fault, all, effect);
     const changed = hasStrength(effect) ? all : first;
     const streams = changed.map(({ stream }) => stream);
-    // Wait for the queue even if nothing changed: another fault's change to these links may not be done yet.
+    // Wait for the queue even if nothing changed: another fault's change to these links may not be
+    // done yet.
     return this.#inTurn(() => this.#do(streams, effect));
   }
 
@@ -73,7 +77,10 @@ export class LinkChanges {
     return this.#overlaps.listItems(fault).map(({ stream }) => stream);
   }
 
-  /** When everything that is on its way on these streams has arrived. On slow ones, that may be long after a cut. */
+  /**
+   * When everything that is on its way on these streams has arrived. On slow ones, that may be long
+   * after a cut.
+   */
   quietFromNs(streams: readonly Stream[]): number {
     const nowNs = this.#cluster.clock.nowNs();
     return Math.max(

@@ -12,7 +12,10 @@ export interface NodeOrder {
 
 /** A state of the cluster that an operator tries to reach. */
 export interface Goal {
-  /** The evidence in this snapshot that the goal is reached, such as `log entry 57`. Null if there is none. */
+  /**
+   * The evidence in this snapshot that the goal is reached, such as `log entry 57`. Null if there
+   * is none.
+   */
   shownBy(snapshot: Snapshot): string | null;
   /** The orders to give now. Empty while nobody leads. */
   orders(snapshot: Snapshot): readonly NodeOrder[];
@@ -31,8 +34,8 @@ export interface Deadline {
 const POLL_MS = 100;
 
 /**
- * An order may take longer than a short fault, because elections can delay it. But if it fails, the next step
- * of a scenario should not wait too long.
+ * An order may take longer than a short fault, because elections can delay it. But if it fails, the
+ * next step of a scenario should not wait too long.
  */
 const PATIENCE_MS = { least: 2000, openEnded: 3000, most: 5000 };
 
@@ -81,8 +84,8 @@ export class Attempt {
 }
 
 /**
- * Gives orders until a goal is reached. A node may refuse an order, not answer, or carry it out late. So the
- * only evidence is the state that the nodes report afterwards.
+ * Gives orders until a goal is reached. A node may refuse an order, not answer, or carry it out
+ * late. So the only evidence is the state that the nodes report afterwards.
  */
 export class Operator {
   readonly #cluster: Cluster;

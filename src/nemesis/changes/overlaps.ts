@@ -8,8 +8,8 @@ interface Ended<T, E> {
 }
 
 /**
- * Knows which faults affect which items, such as nodes or links. Several faults can affect the same item. So healing
- * one partition does not open a link that another one still blocks.
+ * Knows which faults affect which items, such as nodes or links. Several faults can affect the same
+ * item. So healing one partition does not open a link that another one still blocks.
  */
 export class Overlaps<T, E> {
   readonly #affected = new Map<string, { readonly item: T; readonly effects: Map<string, E> }>();

@@ -19,9 +19,10 @@ export function minoritySize(nodes: number): number {
 }
 
 /**
- * Adds and removes members of the cluster. All nodes should be members, except those that faults in force
- * have removed. Each node that claims to lead is given the next order towards that, including an old leader
- * that nobody follows. The operator is impatient: while a change is in progress, nodes must refuse the next one.
+ * Adds and removes members of the cluster. All nodes should be members, except those that faults in
+ * force have removed. Each node that claims to lead is given the next order towards that, including
+ * an old leader that nobody follows. The operator is impatient: while a change is in progress,
+ * nodes must refuse the next one.
  */
 export class Roster {
   readonly #nodes: readonly NodeId[];
@@ -52,7 +53,9 @@ export class Roster {
     );
   }
 
-  /** Adds nodes back that `fault` removed. This cannot succeed while another fault keeps them out. */
+  /**
+   * Adds nodes back that `fault` removed. This cannot succeed while another fault keeps them out.
+   */
   addBack(fault: string, nodes: readonly NodeId[]): Promise<Attempt> {
     this.#out.end(fault);
     const goal = this.#goal(({ voters }) => nodes.every((node) => voters.includes(node)));
@@ -117,15 +120,17 @@ export function stableConfiguration({ leader }: Snapshot): Members | null {
   return leader === null ? null : readStableConfiguration(leader);
 }
 
-/** A node's configuration. Null while a change is in progress, or if the node does not report it. */
+/**
+ * A node's configuration. Null while a change is in progress, or if the node does not report it.
+ */
 function readStableConfiguration({ configuration }: NodeStatus): Members | null {
   const isStable = configuration?.isCommitted === true && configuration.outgoing.length === 0;
   return isStable ? configuration : null;
 }
 
 /**
- * The next order on the way from a configuration to the wanted voters. Null if they already are the voters. A
- * new voter becomes a learner first. Then all nodes join and leave in one change.
+ * The next order on the way from a configuration to the wanted voters. Null if they already are the
+ * voters. A new voter becomes a learner first. Then all nodes join and leave in one change.
  */
 export function nextChange(
   { voters, learners }: Pick<Members, 'voters' | 'learners'>,

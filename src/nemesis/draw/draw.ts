@@ -11,19 +11,24 @@ import { drawOrders, orderSpans } from './orders.ts';
 import { drawOutages } from './outages.ts';
 import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.ts';
 
-/** The percentage of partitions and holds after which each connection comes back at a time of its own. */
+/**
+ * The percentage of partitions and holds after which each connection comes back at a time of its
+ * own.
+ */
 const JITTER_PERCENT = 30;
 
 /**
- * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and at least
- * two faults hit the leader for three longest election timeouts or more.
+ * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and
+ * at least two faults hit the leader for three longest election timeouts or more.
  *
- * Outages are separated by time to recover, except at a relentless pace, in a series of leader faults, and if the second
- * one waits for a moment (see `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
+ * Outages are separated by time to recover, except at a relentless pace, in a series of leader
+ * faults, and if the second one waits for a moment (see `aimAtMoments`). Other kinds run in
+ * parallel, each on its own schedule.
  *
- * A majority of the nodes stays up and connected, with five exceptions that may stop all operations: halves
- * of an even cluster, short blackouts, a leader that sends but hears nothing, a series of leader faults in a cluster
- * of three or four nodes, and a partition while some nodes are removed.
+ * A majority of the nodes stays up and connected, with five exceptions that may stop all
+ * operations: halves of an even cluster, short blackouts, a leader that sends but hears nothing, a
+ * series of leader faults in a cluster of three or four nodes, and a partition while some nodes are
+ * removed.
  *
  * @param options with a fault phase of at least `shortestFaultPhaseMs`
  * @throws UsageError if there are too few nodes for one of the kinds
@@ -73,8 +78,8 @@ export function shortestFaultPhaseMs({
 }
 
 /**
- * Draws long faults of one kind, one after the other, in parallel with all other kinds. Without outages, at
- * least two of them hit the leader.
+ * Draws long faults of one kind, one after the other, in parallel with all other kinds. Without
+ * outages, at least two of them hit the leader.
  */
 function drawParallel(
   kind: FaultKind,
@@ -99,15 +104,17 @@ function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
 }
 
 /**
- * If there are outages, the fault must last longer than the shortest of them. Its effect could not be
- * measured on a node that is down all the time.
+ * If there are outages, the fault must last longer than the shortest of them. Its effect could not
+ * be measured on a node that is down all the time.
  */
 function parallelSpan(timing: Timing, isAlone: boolean): Span {
   const minMs = isAlone ? timing.leaderFaultMs : timing.leaderFaultMs + 2 * timing.gapMs;
   return { minMs, maxMs: 2 * timing.longestFaultMs };
 }
 
-/** Replaces `leader` and `follower` by random nodes, for systems that do not report their leader. */
+/**
+ * Replaces `leader` and `follower` by random nodes, for systems that do not report their leader.
+ */
 function aimByNumber(random: Random, fault: Fault, nodes: readonly NodeId[]): Fault {
   const other = typeOf(fault).drawing.withoutRoles?.(fault, nodes) ?? fault;
   const fields: Readonly<Record<string, unknown>> = { ...other };
@@ -126,7 +133,8 @@ function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOpt
 }
 
 /**
- * Makes sure that one power cut hits all nodes. Otherwise another node always has a copy of the lost data. The simulator does not need this, because it has many short blackouts.
+ * Makes sure that one power cut hits all nodes. Otherwise another node always has a copy of the
+ * lost data. The simulator does not need this, because it has many short blackouts.
  */
 function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readonly Fault[] {
   const isBlackout = (fault: Fault) => fault.kind === 'power-cut' && fault.target === 'all';

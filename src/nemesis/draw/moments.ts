@@ -16,9 +16,9 @@ const NEXT_LEADER = 'another node leads';
 type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
 
 /**
- * Makes some outages wait for a moment at which stores often have bugs, such as a snapshot being sent. They
- * start as soon as the moment comes, or at their drawn time at the latest. Except in a series of leader faults,
- * they never start before the previous outage is over.
+ * Makes some outages wait for a moment at which stores often have bugs, such as a snapshot being
+ * sent. They start as soon as the moment comes, or at their drawn time at the latest. Except in a
+ * series of leader faults, they never start before the previous outage is over.
  *
  * @param faults in the order of their times
  */
@@ -52,8 +52,8 @@ export function aimAtMoments(
 }
 
 /**
- * Only in a series of leader faults, an outage begins just when the one before it ends, or earlier: as soon as there
- * is a new leader.
+ * Only in a series of leader faults, an outage begins just when the one before it ends, or earlier:
+ * as soon as there is a new leader.
  */
 function untilNextLeader({ atMs, forMs }: Fault, electionTimeoutMs: number): Moment {
   // By then, the outage before has hit the old leader.
@@ -75,7 +75,8 @@ function pickMoment(
     return { atMs: order.atMs, waitUntil: 'leadership is being transferred' };
   }
   if (order !== undefined) return { atMs: order.atMs, waitUntil: 'the members are changing' };
-  // The nodes that return meet a cluster that loses its leader, and an election decides which log survives.
+  // The nodes that return meet a cluster that loses its leader, and an election decides which log
+  // survives.
   if (random.chance(RELAY_PERCENT)) return { atMs: fromMs, waitUntil: 'a node leads' };
   // A node that was down may need a snapshot when it is back.
   if (random.chance(50)) return { atMs: fromMs, waitUntil: 'a snapshot is being sent' };

@@ -27,8 +27,9 @@ interface OrdersPhase extends Phase, DrawContext {
 }
 
 /**
- * Draws transfers and membership changes, one after the other. They run in parallel with outages, so members
- * change while links are cut and nodes die. Without outages, at least two hit the leader.
+ * Draws transfers and membership changes, one after the other. They run in parallel with outages,
+ * so members change while links are cut and nodes die. Without outages, at least two hit the
+ * leader.
  */
 export function drawOrders(
   random: Random,
@@ -53,9 +54,10 @@ export function drawOrders(
 }
 
 /**
- * Moves some orders to the start of an outage that isolates the leader. The old leader accepts them before it
- * notices, and the new leader is given the same orders. Many of these removals are aimed at the nodes that the old
- * leader cannot reach: without them, its own side might look like a majority.
+ * Moves some orders to the start of an outage that isolates the leader. The old leader accepts them
+ * before it notices, and the new leader is given the same orders. Many of these removals are aimed
+ * at the nodes that the old leader cannot reach: without them, its own side might look like a
+ * majority.
  */
 function moveToOutages(
   random: Random,
@@ -79,11 +81,15 @@ function moveToOutages(
   });
 }
 
-/** Makes a removal hit as many nodes as it may, on the side of the partition that has no leader at first. */
+/**
+ * Makes a removal hit as many nodes as it may, on the side of the partition that has no leader at
+ * first.
+ */
 function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly NodeId[]): FaultGroup {
   const [[{ body }], [{ body: cut }]] = [order.parts, outage.parts];
   if (body.kind !== 'membership' || cut.kind !== 'partition') return order;
-  // The first nodes of the order join the leader. If it is alone, every follower is on the other side.
+  // The first nodes of the order join the leader. If it is alone, every follower is on the other
+  // side.
   const far = cut.order?.slice(-maxRemoved(nodes.length)).sort((a, b) => a - b);
   const target = far === undefined ? 'follower' : { nodes: far };
   return { ...order, parts: [{ body: { ...body, target } }] };
@@ -113,7 +119,10 @@ function chooseSpan(kind: FaultKind, timing: Timing, aim: Aim): Span {
   return FAULT_TYPES[kind].drawing.span?.(timing, aim) ?? usual;
 }
 
-/** Makes some removals last until the next one, if that removes other nodes. One change then swaps them. */
+/**
+ * Makes some removals last until the next one, if that removes other nodes. One change then swaps
+ * them.
+ */
 function makeSwaps(
   random: Random,
   placed: readonly Slot<FaultGroup>[],
@@ -134,7 +143,8 @@ function removeDifferentNodes(
 ): boolean {
   if ([one, other].some(({ body }) => typeOf(body).takes !== 'membership')) return false;
   const [first, second] = [fixedNodes(getTarget(one.body)), fixedNodes(getTarget(other.body))];
-  // Null means the leader. It is a member when the second fault begins, so the first one has not removed it.
+  // Null means the leader. It is a member when the second fault begins, so the first one has not
+  // removed it.
   if (second === null) return true;
   return first !== null && !first.some((node) => second.includes(node));
 }

@@ -19,9 +19,14 @@ import type { Slot, Span, Timing } from './timing.ts';
 const PAIR_PERCENT = 20;
 /** The percentage of further outages that are series of leader faults. */
 const SERIES_PERCENT = 30;
-/** The percentage of crashes and power cuts after which the node is back before anybody misses it. */
+/**
+ * The percentage of crashes and power cuts after which the node is back before anybody misses it.
+ */
 const SHORT_PERCENT = 30;
-/** At a relentless pace, one in this many outages is followed by a rest. Without rests, some clusters would never serve. */
+/**
+ * At a relentless pace, one in this many outages is followed by a rest. Without rests, some
+ * clusters would never serve.
+ */
 const OUTAGES_PER_REST = 8;
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
@@ -71,8 +76,8 @@ function chooseSpan(body: Body, aim: Aim, timing: Timing, random: Random): Span 
 }
 
 /**
- * Isolates one node and takes another one down meanwhile. Five nodes still have a majority. Null if there
- * are fewer nodes, or if the requested kinds cannot do this.
+ * Isolates one node and takes another one down meanwhile. Five nodes still have a majority. Null if
+ * there are fewer nodes, or if the requested kinds cannot do this.
  */
 function drawPair(
   random: Random,
@@ -97,8 +102,9 @@ function drawPair(
 }
 
 /**
- * Hits one leader after the other, each soon after its election. So leaders have time for a few entries only, and
- * old leaders return when nobody leads. Then an election decides which of their entries survive.
+ * Hits one leader after the other, each soon after its election. So leaders have time for a few
+ * entries only, and old leaders return when nobody leads. Then an election decides which of their
+ * entries survive.
  */
 function drawLeaderSeries(
   random: Random,

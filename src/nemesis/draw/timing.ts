@@ -23,7 +23,10 @@ export const PACES = { calm: 8, brisk: 20, hectic: 60 } as const;
 /** `relentless`: the next fault comes before the cluster has recovered from the last one. */
 export type Pace = keyof typeof PACES | 'relentless';
 
-/** Chooses the lengths so that as many faults as the pace says fit into the fault phase, or fewer if it is short. */
+/**
+ * Chooses the lengths so that as many faults as the pace says fit into the fault phase, or fewer if
+ * it is short.
+ */
 export function timingFor(
   faultPhaseMs: number,
   electionTimeoutMs: number,
@@ -87,8 +90,8 @@ export function averageMs(spans: readonly Span[], timing: Timing): number {
 /**
  * Places spans one after the other within `phaseMs`, which must be at least their `leastMs`.
  *
- * @param drawExtra draws how much a fault or gap exceeds its minimum. If that does not fit, all are shortened
- * in proportion.
+ * @param drawExtra draws how much a fault or gap exceeds its minimum. If that does not fit, all are
+ * shortened in proportion.
  */
 export function layOut<T extends Span>(
   items: readonly T[],

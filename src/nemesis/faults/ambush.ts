@@ -10,7 +10,10 @@ export interface AmbushFault extends Timed {
   readonly target: Target;
 }
 
-/** Some bugs need a crash within a window of a few milliseconds, which opens only after other faults. A crash at a random time rarely hits it. */
+/**
+ * Some bugs need a crash within a window of a few milliseconds, which opens only after other
+ * faults. A crash at a random time rarely hits it.
+ */
 export const ambush: FaultType<AmbushFault> = {
   describe:
     'Nodes are killed just when they do something rare, such as to begin to lead, and restart at once.',

@@ -6,7 +6,10 @@ import type { Snapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';
 import type { Scene, Target } from '../targets/target.ts';
 
-/** Everything that the suite knows about one kind of fault. To add a kind, write one and list it in `list.ts`. */
+/**
+ * Everything that the suite knows about one kind of fault. To add a kind, write one and list it in
+ * `list.ts`.
+ */
 export interface FaultType<F extends AnyFault> {
   /** A sentence for `--help` and the report. */
   readonly describe: string;
@@ -18,14 +21,18 @@ export interface FaultType<F extends AnyFault> {
   readonly abilities: readonly Ability[];
   /** A system needs all of these, or the effect could not be measured. */
   readonly evidence: readonly Evidence[];
-  /** What the fault needs for itself: two faults that take the same thing from one node must not overlap. */
+  /**
+   * What the fault needs for itself: two faults that take the same thing from one node must not
+   * overlap.
+   */
   readonly takes: 'node' | 'disk' | 'clock' | 'membership' | null;
   /** How often each fault of this kind restarts its nodes at most. Default: never. */
   readonly restartsNodes?: 'once' | 'often';
   /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
   /**
-   * For a kind with two abilities: the ability that this fault needs, the field that requires it, and a sentence on what to do if the system lacks it.
+   * For a kind with two abilities: the ability that this fault needs, the field that requires it,
+   * and a sentence on what to do if the system lacks it.
    */
   variantOf?(fault: BodyOf<F>): {
     readonly ability: Ability;
@@ -41,8 +48,8 @@ export interface FaultType<F extends AnyFault> {
   /** Why the fault is invalid, and how to fix it. Null if it is valid. */
   problem?(fault: BodyOf<F>, nodes: readonly NodeId[]): string | null;
   /**
-   * Resolves the target to nodes. The plan must change the cluster only through `changes`, because faults can
-   * overlap.
+   * Resolves the target to nodes. The plan must change the cluster only through `changes`, because
+   * faults can overlap.
    */
   plan(fault: F, scene: Scene, changes: Changes): Plan;
   readonly drawing: Drawing<F>;
@@ -79,7 +86,9 @@ export interface Plan {
   readonly links?: readonly Link[];
   /** See `FaultRecord`. */
   readonly withoutMajority?: readonly NodeId[];
-  /** Whether the fault stops the current leader from leading, so that another one must be elected. */
+  /**
+   * Whether the fault stops the current leader from leading, so that another one must be elected.
+   */
   readonly unseatsLeader: boolean;
   /** Who leads because of the fault, once it is applied. */
   readonly elected?: NodeId | undefined;
@@ -87,8 +96,8 @@ export interface Plan {
   heal(): Promise<void>;
   effect(seen: FaultSnapshots): Effect;
   /**
-   * For effects that show only after healing: whether `now` shows the effect. `held` means that it cannot
-   * show yet, because another fault is still in force.
+   * For effects that show only after healing: whether `now` shows the effect. `held` means that it
+   * cannot show yet, because another fault is still in force.
    */
   hasShown?(before: Snapshot, now: Snapshot): 'yes' | 'no' | 'held';
 }
@@ -105,9 +114,9 @@ export interface FaultSnapshots {
   /** Just before it was applied. */
   readonly before: Snapshot;
   /**
-   * In order, from shortly after the fault was applied, when messages in flight had arrived, until just
-   * before it was healed. There is at least one. Several are needed because another fault may make a node
-   * unreachable for a while.
+   * In order, from shortly after the fault was applied, when messages in flight had arrived, until
+   * just before it was healed. There is at least one. Several are needed because another fault may
+   * make a node unreachable for a while.
    */
   readonly during: readonly Snapshot[];
   /** After healing. Null if the plan has no `hasShown`. */
@@ -128,14 +137,17 @@ export interface DrawContext {
   readonly system?: SystemTraits;
 }
 
-/** `leader`: a fault that hits the leader, and if this kind can do it, makes the others elect a new one. */
+/**
+ * `leader`: a fault that hits the leader, and if this kind can do it, makes the others elect a new
+ * one.
+ */
 export type Aim = 'leader' | 'any';
 
 /** How random faults of one kind are drawn. */
 export interface Drawing<F> {
   /**
-   * `outages` happen one after the other, with time to recover in between. `orders` run in parallel with them, one
-   * after the other. Each `parallel` kind has a schedule of its own.
+   * `outages` happen one after the other, with time to recover in between. `orders` run in parallel
+   * with them, one after the other. Each `parallel` kind has a schedule of its own.
    */
   readonly schedule: 'outages' | 'orders' | 'parallel';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
@@ -146,7 +158,10 @@ export interface Drawing<F> {
   begin(random: Random, context: DrawContext): (random: Random, aim: Aim) => BodyOf<F>;
   /** How long the fault lasts. Default: depends on the schedule. */
   span?(timing: Timing, aim: Aim): Span;
-  /** The same fault for a system that does not report its leader. Default: its `target` becomes a random node. */
+  /**
+   * The same fault for a system that does not report its leader. Default: its `target` becomes a
+   * random node.
+   */
   withoutRoles?(fault: F, nodes: readonly NodeId[]): F;
 }
 

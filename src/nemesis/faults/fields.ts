@@ -5,8 +5,8 @@ import { isNode } from '../targets/links.ts';
 import { TARGET_NAMES, type Target } from '../targets/target.ts';
 
 /**
- * Fields of scenario files. Each can read a value and write it again: nodes are called `n3` in files, and
- * durations have a unit.
+ * Fields of scenario files. Each can read a value and write it again: nodes are called `n3` in
+ * files, and durations have a unit.
  */
 
 const NODE = /^n[1-9]\d*$/;
@@ -84,7 +84,9 @@ export const duration: z.ZodType<number> = signedDuration.refine(
 export interface Return {
   /** Each link heals this many ms after the one before it. */
   readonly lag?: number | undefined;
-  /** Each connection of a healed link carries data again after a random part of this time, in ms. */
+  /**
+   * Each connection of a healed link carries data again after a random part of this time, in ms.
+   */
   readonly jitter?: number | undefined;
 }
 

@@ -15,8 +15,9 @@ import { skew } from './skew.ts';
 import { transfer } from './transfer.ts';
 
 /**
- * Every kind of fault, in the order of `--help`. Everything else that lists kinds is derived from this. The compiler needs
- * `as typeof` to write declarations for a single file (`isolatedDeclarations`).
+ * Every kind of fault, in the order of `--help`. Everything else that lists kinds is derived from
+ * this. The compiler needs `as typeof` to write declarations for a single file
+ * (`isolatedDeclarations`).
  */
 const TYPES = {
   partition: partition as typeof partition,

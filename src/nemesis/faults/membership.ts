@@ -72,8 +72,8 @@ function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
 }
 
 /**
- * It had an effect if all nodes were members before, and the leader then committed a configuration without
- * them.
+ * It had an effect if all nodes were members before, and the leader then committed a configuration
+ * without them.
  */
 function membershipEffect(
   nodes: readonly NodeId[],

@@ -13,8 +13,8 @@ export interface OutageMethod {
 }
 
 /**
- * Takes nodes down and restarts them. It had an effect if each of them restarted as a new incarnation. Nodes
- * that another fault had already taken down do not count.
+ * Takes nodes down and restarts them. It had an effect if each of them restarted as a new
+ * incarnation. Nodes that another fault had already taken down do not count.
  */
 export function planOutage(
   fault: Timed & { readonly target: Target },
@@ -32,7 +32,8 @@ export function planOutage(
     heal: () => changes.bringUp(fault.id),
     effect: ({ before, after }) => outageEffect(running, before, after),
     hasShown: (before, now) => {
-      // If a node did not answer before, nobody can tell whether it restarted. There is nothing to wait for.
+      // If a node did not answer before, nobody can tell whether it restarted. There is nothing to
+      // wait for.
       const isBack = (node: NodeId) =>
         before.status(node) === null || hasRestarted(node, before, now);
       if (running.every(isBack)) return 'yes';

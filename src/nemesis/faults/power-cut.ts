@@ -22,7 +22,8 @@ export const powerCut: FaultType<PowerCutFault> = {
   drawing: {
     schedule: 'outages',
     /**
-     * Hits all nodes more often than a crash does. If only one node loses data, the others replicate it back.
+     * Hits all nodes more often than a crash does. If only one node loses data, the others
+     * replicate it back.
      */
     begin:
       (_, { nodes }) =>

@@ -78,8 +78,8 @@ export const skew: FaultType<SkewFault> = {
 };
 
 /**
- * A skew had an effect if every node that could be measured shows at least half of the requested skew. At
- * least one node must have been measured.
+ * A skew had an effect if every node that could be measured shows at least half of the requested
+ * skew. At least one node must have been measured.
  */
 function judge(
   nodes: readonly NodeId[],
@@ -110,7 +110,8 @@ function rateText(off: number): string {
 }
 
 /**
- * How far a wall clock moved, in ms. Without an observation before the fault, it is compared with true time.
+ * How far a wall clock moved, in ms. Without an observation before the fault, it is compared with
+ * true time.
  */
 function stepMs(node: NodeId, { before, during }: FaultSnapshots): number | null {
   const was = before.observation(node)?.wallOffsetMs ?? 0;
@@ -119,8 +120,8 @@ function stepMs(node: NodeId, { before, during }: FaultSnapshots): number | null
 }
 
 /**
- * How much faster than true time a monotonic clock ran: 0.5 at 1.5 times the speed. Only times between two
- * observations of the same incarnation count.
+ * How much faster than true time a monotonic clock ran: 0.5 at 1.5 times the speed. Only times
+ * between two observations of the same incarnation count.
  */
 function rateOff(node: NodeId, { during }: FaultSnapshots): number | null {
   let trueMs = 0;
@@ -154,8 +155,8 @@ function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
 }
 
 /**
- * A jump of 0.1 s to 60 s in either direction, with each order of magnitude equally likely. Or a rate of 0.5
- * to 1.5.
+ * A jump of 0.1 s to 60 s in either direction, with each order of magnitude equally likely. Or a
+ * rate of 0.5 to 1.5.
  */
 function drawOrder(random: Random, profile: 'wall' | 'rate'): Pick<SkewFault, 'offset' | 'rate'> {
   const sign = random.chance(50) ? 1 : -1;

@@ -11,7 +11,10 @@ import { nodeId } from './fields.ts';
 
 const EXPECTED_ORDER = 'expected a list of nodes, such as [n2, n3]';
 
-/** The leader hands leadership to the first node of `order` that votes and does not lead (thesis 3.10). */
+/**
+ * The leader hands leadership to the first node of `order` that votes and does not lead (thesis
+ * 3.10).
+ */
 export interface TransferFault extends Timed {
   readonly kind: 'transfer';
   readonly order: readonly NodeId[];
@@ -96,8 +99,9 @@ function nothingToDo(leader: NodeId): Plan {
 }
 
 /**
- * The goal that `to` leads, in a later term than the leader which accepted the order. If the system reports
- * it, `to` must have been elected by the transfer. An election after its own timeout does not count.
+ * The goal that `to` leads, in a later term than the leader which accepted the order. If the system
+ * reports it, `to` must have been elected by the transfer. An election after its own timeout does
+ * not count.
  */
 function handOver(to: NodeId): Goal {
   let asked: NodeStatus | null = null;

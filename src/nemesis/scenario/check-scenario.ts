@@ -144,9 +144,9 @@ function toTimedFault({ atMs, limitMs = 0, action }: Step): TimedFault | null {
 }
 
 /**
- * Why a fault must not overlap with one of the earlier ones; null if it may. Partitions may overlap: a link stays cut
- * until both end. But two faults that stop a node, remove it, or skew its clock at the same time could not be
- * measured. Only steps with a time and a length are compared.
+ * Why a fault must not overlap with one of the earlier ones; null if it may. Partitions may
+ * overlap: a link stays cut until both end. But two faults that stop a node, remove it, or skew its
+ * clock at the same time could not be measured. Only steps with a time and a length are compared.
  */
 function overlapProblem(
   earlierFaults: readonly TimedFault[],
@@ -166,8 +166,9 @@ function overlapProblem(
 }
 
 /**
- * The nodes that both faults may hit. A fault aimed at the leader or at a follower finds a node that is up
- * and votes, so it never hits one that is down or removed. But it can hit one whose clock is already skewed.
+ * The nodes that both faults may hit. A fault aimed at the leader or at a follower finds a node
+ * that is up and votes, so it never hits one that is down or removed. But it can hit one whose
+ * clock is already skewed.
  */
 function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string | null {
   const { takes } = typeOf(a);

@@ -172,7 +172,10 @@ function withoutUndefined(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
 
-/** The JSON schema of scenario files, for editors. It also allows short forms such as `crash: leader`. */
+/**
+ * The JSON schema of scenario files, for editors. It also allows short forms such as `crash:
+ * leader`.
+ */
 export function scenarioSchema(): object {
   const schema = z.toJSONSchema(scenarioFile, { io: 'input' }) as unknown as FileSchema;
   const { properties } = schema.$defs.step;

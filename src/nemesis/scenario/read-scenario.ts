@@ -20,7 +20,8 @@ export interface ScenarioSource {
 const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: 'settings' };
 
 /**
- * Reads a scenario from a YAML or JSON file. `checkScenario` then checks whether a system can run it.
+ * Reads a scenario from a YAML or JSON file. `checkScenario` then checks whether a system can run
+ * it.
  *
  * @param nodeNames what users call nodes 1, 2, and so on. The file can also call them n1, n2, …
  * @throws UsageError that names the file, the line and the fix
@@ -48,7 +49,9 @@ export function readSeed(path: string): unknown {
 /** Keys whose values never name a node. */
 const WITHOUT_NODES = ['name', 'about', 'run', 'id', 'fault'];
 
-/** Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Words of scenario files keep their meaning. */
+/**
+ * Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Words of scenario files keep their meaning.
+ */
 function withNodeNumbers(value: unknown, names: readonly string[], key = ''): unknown {
   if (WITHOUT_NODES.includes(key)) return value;
   if (Array.isArray(value)) return value.map((each) => withNodeNumbers(each, names));
@@ -104,7 +107,9 @@ function stepProblem(step: object): string | null {
   return Object.keys(step).length === 0 ? 'the step is empty. Remove it.' : null;
 }
 
-/** Writes out `crash: leader` as `crash: { target: leader }`, and a single expectation as a list. */
+/**
+ * Writes out `crash: leader` as `crash: { target: leader }`, and a single expectation as a list.
+ */
 function withLongForms(file: unknown): unknown {
   if (!isRecord(file)) return file;
   const { steps, expect } = file;
@@ -148,7 +153,10 @@ function explain(error: ScenarioSource['error'], { issues }: z.ZodError): UsageE
   return error(issue.path, `${name}: ${describeExpected(issue)}, got ${got}${suggestion(issue)}`);
 }
 
-/** The last name in a path. For `crash: boss` it is `crash`, because the file does not contain `target`. */
+/**
+ * The last name in a path. For `crash: boss` it is `crash`, because the file does not contain
+ * `target`.
+ */
 function fieldName(path: readonly PropertyKey[]): string {
   const [kind = '', field = ''] = path.filter((part) => typeof part === 'string').slice(-2);
   const type = FAULT_TYPES[kind as FaultKind];

@@ -68,7 +68,10 @@ export class RoundFaults {
     return [...this.#injected].flatMap(([action, forces]) => (isChosen(action) ? forces : []));
   }
 
-  /** Why a fault changed nothing, once its effect is measured. Null if it may have changed something. */
+  /**
+   * Why a fault changed nothing, once its effect is measured. Null if it may have changed
+   * something.
+   */
   findFailure(action: FaultAction): string | null {
     const forces = this.#injected.get(action) ?? [];
     return forces.map(({ record }) => failureIn(record)).find((why) => why !== null) ?? null;

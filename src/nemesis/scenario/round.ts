@@ -100,8 +100,8 @@ export class Round {
   }
 
   /**
-   * Returns the leader at the start of the round. It is the old leader until a fault hits another one. Waits for
-   * one if steps may refer to it.
+   * Returns the leader at the start of the round. It is the old leader until a fault hits another
+   * one. Waits for one if steps may refer to it.
    */
   async #findLeader(mayWait: boolean): Promise<NodeId | null> {
     const { cluster, stop, endNs } = this.#context;

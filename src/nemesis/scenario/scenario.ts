@@ -29,21 +29,23 @@ export interface Scenario {
   /** The steps run again after this time, until the fault phase is over. Default: they run once. */
   readonly everyMs?: number | undefined;
   readonly steps: readonly Step[];
-  /** Conditions that must hold at some moment of each round. Otherwise, the round reports a problem. */
+  /**
+   * Conditions that must hold at some moment of each round. Otherwise, the round reports a problem.
+   */
   readonly expect: readonly ConditionName[];
 }
 
 /**
- * One step. It waits until its time, then until its condition holds, and then for `waitMs`. Then it acts. A
- * step without a time starts when the step before it is done.
+ * One step. It waits until its time, then until its condition holds, and then for `waitMs`. Then it
+ * acts. A step without a time starts when the step before it is done.
  */
 export interface Step {
   /** Starts at this time of the round, without waiting for other steps. */
   readonly atMs?: number | undefined;
   readonly waitUntil?: ConditionName | undefined;
   /**
-   * Continues after this time even if the condition does not hold. Default: the round reports a problem and
-   * ends.
+   * Continues after this time even if the condition does not hold. Default: the round reports a
+   * problem and ends.
    */
   readonly limitMs?: number | undefined;
   readonly waitMs?: number | undefined;
@@ -53,8 +55,8 @@ export interface Step {
 export type Action = FaultAction | HealAction | ClientsAction | RepeatAction;
 
 /**
- * The step is done as soon as the fault is in force. The fault then lasts for `forMs`, until a step heals it,
- * or until the round ends.
+ * The step is done as soon as the fault is in force. The fault then lasts for `forMs`, until a step
+ * heals it, or until the round ends.
  */
 export interface FaultAction {
   readonly type: 'fault';

@@ -5,8 +5,8 @@ import { endpointName } from './links.ts';
 import type { Target } from './target.ts';
 
 /**
- * The clock profile that each node must start with, and `none` if no skew can hit it. A skew aimed at the
- * leader or a follower can hit any node.
+ * The clock profile that each node must start with, and `none` if no skew can hit it. A skew aimed
+ * at the leader or a follower can hit any node.
  *
  * @throws UsageError if one node would need two profiles. It names the faults.
  */

@@ -28,8 +28,8 @@ export function isNode(endpoint: Endpoint): endpoint is NodeId {
 }
 
 /**
- * The streams of `links`, each once. Clients connect to nodes, never the other way round. So a client sends
- * no replies, and receives no requests.
+ * The streams of `links`, each once. Clients connect to nodes, never the other way round. So a
+ * client sends no replies, and receives no requests.
  */
 export function listStreams(links: readonly Link[]): readonly Stream[] {
   const byName = new Map<string, Stream>();

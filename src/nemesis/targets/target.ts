@@ -6,9 +6,9 @@ import { endpointNames } from './links.ts';
 export const TARGET_NAMES = ['leader', 'old-leader', 'follower', 'all'] as const;
 
 /**
- * What a fault is aimed at. `old-leader` is the leader that the last fault hit or elected. `follower` is a different
- * follower in each round. There is no random target: the seed chooses numbered nodes before the run, so that
- * a repeated run hits the same ones.
+ * What a fault is aimed at. `old-leader` is the leader that the last fault hit or elected.
+ * `follower` is a different follower in each round. There is no random target: the seed chooses
+ * numbered nodes before the run, so that a repeated run hits the same ones.
  */
 export type Target =
   | { readonly node: NodeId }
@@ -19,7 +19,10 @@ export type Target =
 export interface Scene {
   readonly nodes: readonly NodeId[];
   readonly snapshot: Snapshot;
-  /** Before the first fault, who led when the round began. Null if nobody did, or if the system does not report it. */
+  /**
+   * Before the first fault, who led when the round began. Null if nobody did, or if the system does
+   * not report it.
+   */
   readonly oldLeader: NodeId | null;
   /** From 1. */
   readonly round: number;

@@ -1,7 +1,10 @@
 import type { Fault } from '../faults/list.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 
-/** The faults of a scenario with fixed times. A fault that waits for a moment gets its latest possible time. */
+/**
+ * The faults of a scenario with fixed times. A fault that waits for a moment gets its latest
+ * possible time.
+ */
 export function faultsOf({ steps }: Scenario): readonly Fault[] {
   return steps
     .map(({ atMs, limitMs = 0, action }) => {

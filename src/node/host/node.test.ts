@@ -11,7 +11,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Starts a node with a server that only traces an event and writes; returns the trace at that moment. */
+/**
+ * Starts a node with a server that only traces an event and writes; returns the trace at that
+ * moment.
+ */
 async function traceAtFirstWrite(): Promise<string> {
   const traceFile = join(folder, 'trace.jsonl');
   let trace = '';

@@ -15,7 +15,10 @@ export interface HostParts {
   readonly fatal: (reason: string) => void;
 }
 
-/** The Host of a real process: libc's clocks, the kernel's random numbers, sockets and files. Both clocks go through libc, so that a run can skew them in a container. */
+/**
+ * The Host of a real process: libc's clocks, the kernel's random numbers, sockets and files. Both
+ * clocks go through libc, so that a run can skew them in a container.
+ */
 export class RealHost implements Host {
   readonly id: NodeId;
   readonly disk: Disk;

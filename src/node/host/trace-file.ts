@@ -9,8 +9,9 @@ const STANDARD_OUTPUT = '-';
 
 /**
  * Writes the node's trace as JSON lines. Lines are buffered during one turn of the event loop.
- * `flush` passes them to the kernel and is called before anything is sent or written to the disk. So
- * after a SIGKILL, the trace includes everything that other machines or the next process can see.
+ * `flush` passes them to the kernel and is called before anything is sent or written to the disk.
+ * So after a SIGKILL, the trace includes everything that other machines or the next process can
+ * see.
  */
 export class TraceFile {
   readonly #node: NodeId;

@@ -8,9 +8,9 @@ const TICKS_PER_SECOND = 100;
 const FIELDS_AFTER_NAME = 19;
 
 /**
- * The uptime of the kernel. It is the same for all containers on a machine, even if their clocks are
- * skewed, because that affects libc but not files. It is used only in traces, to put
- * events of several nodes in order. No node bases a decision on it.
+ * The uptime of the kernel. It is the same for all containers on a machine, even if their clocks
+ * are skewed, because that affects libc but not files. It is used only in traces, to put events of
+ * several nodes in order. No node bases a decision on it.
  */
 export class Uptime {
   /** The result of the last `update`, in milliseconds. */

@@ -166,7 +166,9 @@ export class OutgoingSnapshot {
   readonly snapshot: Snapshot;
   /** The number of the current part, from 0. */
   part = 0;
-  /** The `readRound` of the request that carried the current part. Later requests have higher ones. */
+  /**
+   * The `readRound` of the request that carried the current part. Later requests have higher ones.
+   */
   sentRound = 0;
 
   constructor(snapshot: Snapshot) {

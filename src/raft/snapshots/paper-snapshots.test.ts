@@ -61,8 +61,8 @@ function answerHeartbeat(server: TestServer): void {
 }
 
 /**
- * Server 3 replies to the last part that it was sent, and asks for part `next`. Returns the reply, so that it can
- * arrive again.
+ * Server 3 replies to the last part that it was sent, and asks for part `next`. Returns the reply,
+ * so that it can arrive again.
  */
 function answerPart(server: TestServer, next: number): SnapshotReply {
   const request = server.sentTo(3).findLast(({ type }) => type === 'snapshotRequest');

@@ -46,7 +46,8 @@ export function continueSnapshot(
   const { outgoingSnapshot: outgoing } = progress;
   // If the follower did not take the current part, the next heartbeat repeats it.
   if (outgoing?.snapshot.index !== index || part === outgoing.part) return;
-  // It has lost parts only if it says so in its reply to the current one. Other such replies are old.
+  // It has lost parts only if it says so in its reply to the current one. Other such replies are
+  // old.
   if (part < outgoing.part && readRound < outgoing.sentRound) return;
   sendPart(state, to, progress, part);
 }

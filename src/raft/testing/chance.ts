@@ -1,7 +1,9 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
-/** Each key as often as its weight says. A simulation picks millions of times from the same weights. */
+/**
+ * Each key as often as its weight says. A simulation picks millions of times from the same weights.
+ */
 const tables = new WeakMap<object, readonly string[]>();
 
 function tableOf(weights: Readonly<Record<string, number>>): readonly string[] {

@@ -19,7 +19,10 @@ export const ERRNO = {
 
 export type Errno = (typeof ERRNO)[keyof typeof ERRNO];
 
-/** Thrown when a call fails with this error. It is not an `Error`, because a stack trace takes longer than the call. */
+/**
+ * Thrown when a call fails with this error. It is not an `Error`, because a stack trace takes
+ * longer than the call.
+ */
 export class WasiError {
   readonly errno: Errno;
 

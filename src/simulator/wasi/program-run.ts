@@ -18,7 +18,10 @@ export interface Parts {
 
 const CONTINUE: Order = { kind: 'continue', answer: null };
 
-/** One run of a program, from its start to its end. Between its turns, the program waits for something. */
+/**
+ * One run of a program, from its start to its end. Between its turns, the program waits for
+ * something.
+ */
 export class ProgramRun {
   readonly #parts: Parts;
   readonly #events: MachineEvents;

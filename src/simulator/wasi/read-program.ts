@@ -81,7 +81,10 @@ function limitMemory(module: Uint8Array): Uint8Array {
   return module;
 }
 
-/** A section has the number of memories, then for each the flags, the minimum, and perhaps the maximum. */
+/**
+ * A section has the number of memories, then for each the flags, the minimum, and perhaps the
+ * maximum.
+ */
 function limitSection(section: Uint8Array): Uint8Array {
   const [count, flags = 0] = section;
   if (count !== 1 || flags > HAS_MAXIMUM) return section;

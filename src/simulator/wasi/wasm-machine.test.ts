@@ -79,7 +79,8 @@ test('a program sleeps on its own clock, also if its speed changes meanwhile', a
   await timeline.sleep(1500);
   machine.skew({ rate: 2 });
   await timeline.sleep(1500);
-  // The second sleep has half a second left, which takes a quarter of a second. Further ones take half a second.
+  // The second sleep has half a second left, which takes a quarter of a second. Further ones take
+  // half a second.
   expect(lines.map(([, atMs]) => atMs)).toEqual([1000, 1750, 2250, 2750]);
   expect(machine.clock.monotonicMs).toBeCloseTo(1500 + 2 * 1500);
 });

@@ -25,14 +25,17 @@ export interface Reason {
   readonly why: string;
 }
 
-/** If a compose tool was killed, Docker may still be creating objects, so look for them more than once. */
+/**
+ * If a compose tool was killed, Docker may still be creating objects, so look for them more than
+ * once.
+ */
 const MAX_PASSES = 5;
 
 const NOTHING: Removed = { containers: [], networks: [], volumes: [] };
 
 /**
- * Removes the containers, networks and volumes of dead runs. First it saves their nodes' traces and logs in
- * their results folders. It keeps volumes whose traces cannot be saved, and all images.
+ * Removes the containers, networks and volumes of dead runs. First it saves their nodes' traces and
+ * logs in their results folders. It keeps volumes whose traces cannot be saved, and all images.
  *
  * @param isForced removes everything, even if runs are still going on or traces cannot be saved
  * @throws HarnessError if there is no engine, or something cannot be removed
@@ -58,7 +61,8 @@ export async function clean(isForced = false): Promise<Cleaned> {
 }
 
 /**
- * Saves the traces of a run that is known to be dead, then removes everything that it left in Docker.
+ * Saves the traces of a run that is known to be dead, then removes everything that it left in
+ * Docker.
  *
  * @throws HarnessError if the traces cannot be saved; then nothing is removed
  */
@@ -99,7 +103,8 @@ async function removeRun(runId: string, withVolumes: boolean): Promise<Removed> 
     };
     if (found.containers.length + found.networks.length + found.volumes.length === 0) break;
     removed = union(removed, found);
-    // Only the last pass throws if something cannot be removed. Earlier passes leave it to the next one.
+    // Only the last pass throws if something cannot be removed. Earlier passes leave it to the next
+    // one.
     await removeFound(found, pass === MAX_PASSES - 1 ? docker : tryDocker);
   }
   return removed;

@@ -13,8 +13,8 @@ import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 const NO_SUCH_FILE = /no such container:path|could not find the file/i;
 
 /**
- * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does nothing if there are
- * none, no engine answers, or the run may still be going on.
+ * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does
+ * nothing if there are none, no engine answers, or the run may still be going on.
  *
  * @param nodesFolder gets `<node>.jsonl` and `<node>.log`
  * @throws HarnessError if there are traces, but they cannot be saved
@@ -25,9 +25,9 @@ export async function saveTraces(runId: string, nodesFolder: string): Promise<vo
 }
 
 /**
- * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills the nodes
- * first, so that the copies do not end in the middle of a line. It is not an error if a node never started and so
- * left no trace.
+ * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills
+ * the nodes first, so that the copies do not end in the middle of a line. It is not an error if a
+ * node never started and so left no trace.
  *
  * @throws HarnessError if something cannot be saved
  */
@@ -51,9 +51,13 @@ function nodeIn(name: string): string {
   return /\d+$/.exec(name)?.[0] ?? '';
 }
 
-/** Saves a container's output. Each line begins with its time, such as 2026-01-02T03:04:05.123456789Z. */
+/**
+ * Saves a container's output. Each line begins with its time, such as
+ * 2026-01-02T03:04:05.123456789Z.
+ */
 export async function saveLog(container: string, file: string): Promise<void> {
-  // Both streams go directly to the file. So they stay in order, and may be larger than this process's memory.
+  // Both streams go directly to the file. So they stay in order, and may be larger than this
+  // process's memory.
   const output = await open(file, 'w');
   const stdio = ['ignore', output.fd, output.fd] as const;
   const logs = spawn('docker', ['logs', '--timestamps', container], { stdio: [...stdio] });

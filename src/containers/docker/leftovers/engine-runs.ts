@@ -53,7 +53,10 @@ export async function findRuns(runId?: string): Promise<readonly EngineRun[]> {
   });
 }
 
-/** The reason why a run must not be cleaned: it is, or may be, still going on. Null if it is certainly dead. */
+/**
+ * The reason why a run must not be cleaned: it is, or may be, still going on. Null if it is
+ * certainly dead.
+ */
 export function whyInUse({ harness, containers }: EngineRun): string | null {
   const isAlive = harness === null ? null : isRunning(harness);
   if (isAlive === true) return `process ${harness?.pid} is still working on it`;

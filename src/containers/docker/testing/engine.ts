@@ -1,8 +1,9 @@
 import { checkDocker } from '../doctor.ts';
 
 /**
- * Whether to skip tests that need containers, because a prerequisite is missing. Says what was not tested and why.
- * If SPLITBRAIN_REQUIRE_DOCKER is set, nothing is skipped, so the tests fail instead.
+ * Whether to skip tests that need containers, because a prerequisite is missing. Says what was not
+ * tested and why. If SPLITBRAIN_REQUIRE_DOCKER is set, nothing is skipped, so the tests fail
+ * instead.
  */
 export async function skipsDocker(what: string): Promise<boolean> {
   const missing = (await checkDocker()).filter(({ ok }) => !ok);

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 
 /**
- * Runs `work` while this shell script is the `docker` command. PATH has only this command, so that a test can never
- * reach the real engine.
+ * Runs `work` while this shell script is the `docker` command. PATH has only this command, so that
+ * a test can never reach the real engine.
  *
  * @param work gets a folder that is removed afterwards. The script knows it as `$FOLDER`
  */

@@ -12,7 +12,10 @@ export interface SlowDiskFault extends Timed {
   readonly latency: number;
 }
 
-/** Reveals servers that rely on a write before it is on disk. With fast disks, that is hardly ever noticed. */
+/**
+ * Reveals servers that rely on a write before it is on disk. With fast disks, that is hardly ever
+ * noticed.
+ */
 export const slowDisk: FaultType<SlowDiskFault> = {
   describe: 'Every write and sync of some disks takes longer.',
   fields: z.strictObject({ target, latency: duration }),
@@ -34,8 +37,8 @@ export const slowDisk: FaultType<SlowDiskFault> = {
   drawing: {
     schedule: 'parallel',
     /**
-     * The leader or a minority of the nodes. If their disks were any slower, the leader would lose its
-     * followers.
+     * The leader or a minority of the nodes. If their disks were any slower, the leader would lose
+     * its followers.
      */
     begin:
       (_, { nodes, electionTimeoutMs }) =>

@@ -12,9 +12,9 @@ interface Traffic {
 }
 
 /**
- * The effect of a fault that stops streams: messages were sent on at least one of them, and none arrived on
- * any. Counters can be compared between two snapshots if the node answered both and did not restart in
- * between. The evidence says if some could not be measured.
+ * The effect of a fault that stops streams: messages were sent on at least one of them, and none
+ * arrived on any. Counters can be compared between two snapshots if the node answered both and did
+ * not restart in between. The evidence says if some could not be measured.
  *
  * @param quietFromNs when everything has arrived that had been on its way before the fault
  * @param word what the fault did to the streams
@@ -47,7 +47,9 @@ export function stoppedEffect(
   return { hadEffect: hit.length > 0, evidence: `${measured}${rest}` };
 }
 
-/** The effect of a fault that changes how messages travel: at least one was sent on these streams. */
+/**
+ * The effect of a fault that changes how messages travel: at least one was sent on these streams.
+ */
 export function passedEffect(
   streams: readonly Stream[],
   during: readonly Snapshot[],
@@ -78,8 +80,8 @@ function measureTraffic(
 }
 
 /**
- * How many messages were sent. The harness counts the requests of clients, even while the node is down. So
- * they are compared only over times for which the node's own counter is known.
+ * How many messages were sent. The harness counts the requests of clients, even while the node is
+ * down. So they are compared only over times for which the node's own counter is known.
  */
 function countOffered({ from, to, carries }: Stream, during: readonly Snapshot[]): number | null {
   if (!isNode(to)) return isNode(from) ? countFromClient(to, from, during) : null;

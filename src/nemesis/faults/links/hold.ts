@@ -6,8 +6,8 @@ import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem }
 import { stoppedEffect } from './effect.ts';
 
 /**
- * Old messages arrive when the cluster has moved on: requests of a leader that was replaced, votes of an old
- * term.
+ * Old messages arrive when the cluster has moved on: requests of a leader that was replaced, votes
+ * of an old term.
  */
 export interface HoldFault extends Timed, LinkChoice, Return {
   readonly kind: 'hold';

@@ -11,13 +11,16 @@ export interface LossyFault extends Timed, LinkChoice {
   readonly drop?: number | undefined;
   /** How many arrive twice, in percent. */
   readonly duplicate?: number | undefined;
-  /** Each message is delayed by a random time of up to this many ms, so that later ones can overtake it. */
+  /**
+   * Each message is delayed by a random time of up to this many ms, so that later ones can overtake
+   * it.
+   */
   readonly reorder?: number | undefined;
 }
 
 /**
- * This happens with UDP, or if a store uses many connections. Toxiproxy cannot do it, because one TCP
- * connection loses and reorders nothing.
+ * This happens with UDP, or if a store uses many connections. Toxiproxy cannot do it, because one
+ * TCP connection loses and reorders nothing.
  */
 export const lossy: FaultType<LossyFault> = {
   describe: 'Messages between nodes get lost, arrive twice, or overtake each other.',

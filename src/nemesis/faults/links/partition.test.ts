@@ -5,8 +5,8 @@ import { at, crash, isolate, isolateLeader, runFaults } from '../../testing/run-
 import { type PartitionShape, partitionProblem, withoutMajority } from './partition.ts';
 
 /**
- * When a client sends requests, if a fault cuts its links after 500 ms. An earlier request could still arrive: a lost
- * packet is sent again after up to 1.5 s.
+ * When a client sends requests, if a fault cuts its links after 500 ms. An earlier request could
+ * still arrive: a lost packet is sent again after up to 1.5 s.
  */
 const FROM_THE_CUT = [500, 2000] as const;
 
@@ -41,7 +41,8 @@ describe('a partition', () => {
       flaws: { leaky: true },
     });
     expect(only.hadEffect).toBe(false);
-    // The leader exchanges requests and replies with four followers. Three of these eight are listed.
+    // The leader exchanges requests and replies with four followers. Three of these eight are
+    // listed.
     expect(only.evidence).toMatch(
       /^\d+ of \d+ requests from n3 to n1 arrived.* and messages on 5 more links$/,
     );

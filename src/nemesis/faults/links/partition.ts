@@ -16,9 +16,13 @@ export interface PartitionFault extends Timed, PartitionShape, Return {
 
 /** What is cut: all links of a target, one direction, or what passes between groups. */
 export interface PartitionShape extends LinkChoice {
-  /** `leader-minority`: the leader and as many others as still make a minority, against the rest. */
+  /**
+   * `leader-minority`: the leader and as many others as still make a minority, against the rest.
+   */
   readonly split?: 'halves' | 'leader-minority' | undefined;
-  /** The order in which nodes join the first side of a `split`. The seed decides it before the run. */
+  /**
+   * The order in which nodes join the first side of a `split`. The seed decides it before the run.
+   */
   readonly order?: readonly NodeId[] | undefined;
   /** Nodes that are in no group can reach all others. */
   readonly groups?: readonly (readonly Endpoint[])[] | undefined;
@@ -126,8 +130,9 @@ function splitAt(order: readonly NodeId[], size: number, { snapshot }: Scene): C
 }
 
 /**
- * The nodes that can exchange messages only with less than a majority of the voters while these links are cut, even if
- * other nodes pass them on. A node that reaches only the leader can still have a write acknowledged.
+ * The nodes that can exchange messages only with less than a majority of the voters while these
+ * links are cut, even if other nodes pass them on. A node that reaches only the leader can still
+ * have a write acknowledged.
  */
 export function withoutMajority(
   links: readonly Link[],

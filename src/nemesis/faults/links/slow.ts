@@ -38,7 +38,9 @@ export const slow: FaultType<SlowFault> = {
   drawing: {
     schedule: 'parallel',
     nodesMin: 2,
-    /** Slows down the leader or a minority of the nodes, but so little that elections still succeed. */
+    /**
+     * Slows down the leader or a minority of the nodes, but so little that elections still succeed.
+     */
     begin:
       (_, { nodes, electionTimeoutMs }) =>
       (random, aim) => {

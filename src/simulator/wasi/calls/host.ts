@@ -19,9 +19,15 @@ export interface Host {
   readonly clock: ProgramClock;
   readonly input: Input;
   readonly disk: ProgramDisk;
-  /** Lets a call take some time. Others have their turn if the program's time is far ahead of theirs. */
+  /**
+   * Lets a call take some time. Others have their turn if the program's time is far ahead of
+   * theirs.
+   */
   spend(ns: number): void;
-  /** Waits until a time on the monotonic clock. It may return earlier: when input arrives, or a clock was set. */
+  /**
+   * Waits until a time on the monotonic clock. It may return earlier: when input arrives, or a
+   * clock was set.
+   */
   wait(deadlineNs: number, wakesOnInput: boolean): void;
   /** Writes to standard output (1) or standard error (2). */
   write(stream: 1 | 2, bytes: Uint8Array): void;

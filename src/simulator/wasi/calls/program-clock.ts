@@ -1,17 +1,22 @@
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { Clocks } from '../thread/messages.ts';
 
-/** How far a program's time may run ahead of the simulator's. Then it lets others have their turn. */
+/**
+ * How far a program's time may run ahead of the simulator's. Then it lets others have their turn.
+ */
 const MAX_AHEAD_NS = NS_PER_MS;
-/** The more calls a program makes without a real wait, the longer each takes. So busy waits end soon. */
+/**
+ * The more calls a program makes without a real wait, the longer each takes. So busy waits end
+ * soon.
+ */
 const SLOW_AFTER_CALLS = [5_000, 50_000];
 const SLOWDOWN = 20;
 /** Clocks in the simulator are exact to about this. */
 const ROUNDING_NS = 1_000;
 
 /**
- * The clocks that a program sees. Computing takes no time, but each call does. So the program's time runs a little
- * ahead of the simulator's while it works.
+ * The clocks that a program sees. Computing takes no time, but each call does. So the program's
+ * time runs a little ahead of the simulator's while it works.
  */
 export class ProgramClock {
   #clocks: Clocks = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };

@@ -6,7 +6,10 @@ export interface Change {
   readonly keptBytes: number;
 }
 
-/** How much a program may change without a sync before the oldest changes reach the disk on their own, as on Linux. */
+/**
+ * How much a program may change without a sync before the oldest changes reach the disk on their
+ * own, as on Linux.
+ */
 const MAX_BYTES = 64 << 20;
 const BYTES_PER_CHANGE = 100;
 
@@ -35,11 +38,15 @@ export class Unsynced<T extends Change> {
 
 /** A disk writes a sector whole, or not at all. */
 export const SECTOR_BYTES = 512;
-/** Linux copies a write page by page. Only between two pages does it notice a kill, or that the disk is full. */
+/**
+ * Linux copies a write page by page. Only between two pages does it notice a kill, or that the disk
+ * is full.
+ */
 export const PAGE_BYTES = 4096;
 
 /**
- * Draws how many bytes of an interrupted write are done: none, all, or those before a boundary between two units.
+ * Draws how many bytes of an interrupted write are done: none, all, or those before a boundary
+ * between two units.
  *
  * @param from where the write begins in its file
  */

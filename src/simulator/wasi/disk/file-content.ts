@@ -48,8 +48,8 @@ export class FileContent {
   }
 
   /**
-   * A sync failed. As on Linux, the data can still be read, but it counts as written. So no later sync writes it, and
-   * after the next power cut it is gone.
+   * A sync failed. As on Linux, the data can still be read, but it counts as written. So no later
+   * sync writes it, and after the next power cut it is gone.
    */
   failSync(): void {
     for (const { from, length, replaced } of this.#unsynced.changes) {

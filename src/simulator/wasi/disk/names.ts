@@ -107,8 +107,8 @@ const HEADER_BYTES = 24;
 export const FILE_TYPE = { terminal: 2, folder: 3, file: 4 } as const;
 
 /**
- * The entries of a folder in the format of fd_readdir: where the next one begins, number, length of the name, type,
- * name. The order does not depend on the order in which they were created.
+ * The entries of a folder in the format of fd_readdir: where the next one begins, number, length of
+ * the name, type, name. The order does not depend on the order in which they were created.
  */
 export function listFolder(folder: Folder): Uint8Array {
   const entries = [...folder.entries].sort(([a], [b]) => (a < b ? -1 : 1));

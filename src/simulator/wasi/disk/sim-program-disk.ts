@@ -25,8 +25,8 @@ interface Pending {
 }
 
 /**
- * The disk of a node that runs a program: its content, how long calls take, and what is wrong with it. The program waits
- * for each call, so there is at most one at a time.
+ * The disk of a node that runs a program: its content, how long calls take, and what is wrong with
+ * it. The program waits for each call, so there is at most one at a time.
  */
 export class SimProgramDisk {
   readonly #volume = new Volume();
@@ -72,7 +72,9 @@ export class SimProgramDisk {
     if (!isStalled) this.#begin(this.#pending, inNs + latencyMs * NS_PER_MS);
   }
 
-  /** The program died. A write in progress is done up to the end of a page, whole, or not at all. */
+  /**
+   * The program died. A write in progress is done up to the end of a page, whole, or not at all.
+   */
   kill(): void {
     const call = this.#pending?.call;
     this.#pending?.timer?.cancel();

@@ -27,7 +27,8 @@ export interface Turn {
 }
 
 /**
- * The thread that runs the programs of one node. It works only while the simulator waits for it, so that the same seed gives the same run.
+ * The thread that runs the programs of one node. It works only while the simulator waits for it, so
+ * that the same seed gives the same run.
  */
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
@@ -51,7 +52,8 @@ export class NodeThread {
   }
 
   /**
-   * Lets the program work until it needs the simulator. After a failure, the thread is of no more use.
+   * Lets the program work until it needs the simulator. After a failure, the thread is of no more
+   * use.
    *
    * @param input at most `maxInputBytes`
    */

@@ -8,7 +8,9 @@ export interface Output {
   readonly bytes: Uint8Array;
 }
 
-/** Each record has a time, a stream and a length before its bytes, and begins at a multiple of 8. */
+/**
+ * Each record has a time, a stream and a length before its bytes, and begins at a multiple of 8.
+ */
 const HEADER_BYTES = 16;
 
 /** Collects what a program writes during its turn. */

@@ -20,7 +20,10 @@ const BUSY_HINT =
 /** Thrown through a program to end it. */
 export class Stopped extends Error {}
 
-/** What one run of a program reaches through its calls. The thread of the node stops while the simulator has the turn. */
+/**
+ * What one run of a program reaches through its calls. The thread of the node stops while the
+ * simulator has the turn.
+ */
 export class ProgramHost implements Host {
   readonly memory: ProgramMemory = new ProgramMemory();
   readonly clock: ProgramClock = new ProgramClock();

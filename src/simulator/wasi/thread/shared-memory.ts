@@ -1,4 +1,6 @@
-/** What the simulator and the thread of a node share. Only the one whose turn it is may touch it. */
+/**
+ * What the simulator and the thread of a node share. Only the one whose turn it is may touch it.
+ */
 export interface SharedMemory {
   /** See `TURN` and `THREAD_ID`. */
   readonly state: Int32Array;

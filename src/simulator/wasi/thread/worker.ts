@@ -7,7 +7,10 @@ import type { ProgramStart, Request } from './messages.ts';
 import { ProgramHost, Stopped, waitForTurn } from './program-host.ts';
 import { type SharedMemory, THREAD_ID } from './shared-memory.ts';
 
-/** What the thread of a node gets when it starts. It runs all programs of that node, one after the other. */
+/**
+ * What the thread of a node gets when it starts. It runs all programs of that node, one after the
+ * other.
+ */
 export interface ThreadData {
   readonly shared: SharedMemory;
   readonly module: WebAssembly.Module;

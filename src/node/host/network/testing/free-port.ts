@@ -3,8 +3,8 @@ import { createServer } from 'node:net';
 import { listen } from '../listen.ts';
 
 /**
- * Finds a port on loopback that is currently free. It is below those that systems choose themselves, so
- * that no connection takes it before the caller listens there.
+ * Finds a port on loopback that is currently free. It is below those that systems choose
+ * themselves, so that no connection takes it before the caller listens there.
  */
 export async function freePort(): Promise<number> {
   const server = createServer();
