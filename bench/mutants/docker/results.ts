@@ -32,7 +32,7 @@ export interface DockerResult extends Stamp {
 export type DockerResults = Readonly<Record<string, DockerResult>>;
 
 /** A search ends after this time. */
-export const LIMIT_MINUTES = 10;
+const LIMIT_MINUTES = 10;
 
 export function isDecided({ found, minutes }: Pick<DockerResult, 'found' | 'minutes'>): boolean {
   return found !== null || minutes >= LIMIT_MINUTES;

@@ -21,7 +21,7 @@ export interface SnapshotLabel {
 export const PART_LENGTH: number = 64 * 1024;
 
 /** The text of a snapshot is invalid or contradicts itself. */
-export class SnapshotTextError extends Error {
+class SnapshotTextError extends Error {
   override readonly name = 'SnapshotTextError';
 }
 

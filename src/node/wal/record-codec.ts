@@ -42,7 +42,7 @@ export function decodeHeader(bytes: Buffer): SegmentHeader | null {
 /**
  * An upper bound for the size of the encoded record. UTF-8 needs at most three bytes per character.
  */
-export function maxRecordBytes(record: WalRecord): number {
+function maxRecordBytes(record: WalRecord): number {
   if (record.type !== 'entry') return FRAME_BYTES + 100;
   const { command, configuration } = record.entry;
   const text = configuration === undefined ? command : JSON.stringify(configuration);
@@ -56,7 +56,7 @@ export function maxRecordBytes(record: WalRecord): number {
  * @returns where the record ends
  * @throws RangeError if the record is too long to be read back
  */
-export function writeRecord(bytes: Buffer, at: number, record: WalRecord, crc: number): number {
+function writeRecord(bytes: Buffer, at: number, record: WalRecord, crc: number): number {
   const start = at + FRAME_BYTES;
   const json = (type: number, value: unknown) =>
     writeFrame(bytes, at, type, start + bytes.write(JSON.stringify(value), start), crc);
