@@ -1,17 +1,11 @@
 import type { NodeId, RaftMessage } from '../../raft/messages.ts';
 import type { Host } from '../host.ts';
-import type {
-  AdminOrder,
-  AdminReply,
-  ClientReply,
-  ClientRequest,
-  ServerConfig,
-  Status,
-} from '../protocol.ts';
+import type { AdminOrder, AdminReply, ServerConfig, Status } from '../protocol.ts';
 import { Turn } from './event-loop-turn.ts';
 import { FolderDisk } from './folder-disk.ts';
 import { HttpPort } from './http/http-port.ts';
 import { ClientPort } from './network/client-port.ts';
+import type { RequestHandler } from './network/parse-request.ts';
 import { Peers } from './network/peers.ts';
 import { RealHost } from './real-host.ts';
 import type { NodeSettings } from './settings.ts';
@@ -22,11 +16,7 @@ import { Uptime } from './uptime.ts';
 export interface NodeServer {
   start(done: (error: Error | null) => void): void;
   onPeerMessage(from: NodeId, message: RaftMessage): void;
-  onClientRequest(
-    clientHost: string,
-    request: ClientRequest,
-    reply: (reply: ClientReply) => void,
-  ): void;
+  onClientRequest: RequestHandler;
   /** Executes an operator's order, or refuses it with a reason. */
   order(order: AdminOrder): AdminReply;
   /** Runs the effects of everything that arrived since the last flush. */
@@ -82,7 +72,7 @@ export async function runNode(
   });
   const server = createServer(host, settings.server);
   const turn = new Turn({ flush: () => server.flush(), beforeSend: flushTrace });
-  const onRequest: NodeServer['onClientRequest'] = (clientHost, request, reply) =>
+  const onRequest: RequestHandler = (clientHost, request, reply) =>
     server.onClientRequest(clientHost, request, reply);
   const peers = new Peers({
     id,

@@ -37,7 +37,7 @@ import type {
   Status,
 } from '../../protocol.ts';
 import { listen, type Port } from '../network/listen.ts';
-import { makeRefusal } from '../network/parse-request.ts';
+import { makeRefusal, type RequestHandler } from '../network/parse-request.ts';
 import { parseOrder } from './admin-routes.ts';
 import { readJson, sendAdminReply, sendJson, sendReply } from './http-json.ts';
 import { parseCommand, parseSession } from './http-routes.ts';
@@ -54,11 +54,7 @@ const UNNAMED_CLIENT = 'http';
 
 export interface HttpPortOptions {
   readonly id: NodeId;
-  readonly onRequest: (
-    clientHost: string,
-    request: ClientRequest,
-    reply: (reply: ClientReply) => void,
-  ) => void;
+  readonly onRequest: RequestHandler;
   readonly onBatchEnd: () => void;
   readonly beforeSend: () => void;
   readonly status: () => Status;

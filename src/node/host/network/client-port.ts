@@ -10,7 +10,12 @@ import {
   parseHello,
 } from './frames.ts';
 import { listen, type Port } from './listen.ts';
-import { MalformedRequest, makeRefusal, parseRequest } from './parse-request.ts';
+import {
+  MalformedRequest,
+  makeRefusal,
+  parseRequest,
+  type RequestHandler,
+} from './parse-request.ts';
 
 /** Maximum number of unanswered requests on one connection. Further ones are refused as `busy`. */
 const IN_FLIGHT_LIMIT = 1024;
@@ -20,12 +25,7 @@ export interface ClientPortOptions {
   readonly id: NodeId;
   /** Calls back when it is time to send frames. */
   readonly sendLater: (send: () => void) => void;
-  /** Called for each request. `reply` is called at most once. */
-  readonly onRequest: (
-    clientHost: string,
-    request: ClientRequest,
-    reply: (reply: ClientReply) => void,
-  ) => void;
+  readonly onRequest: RequestHandler;
   /** Called after all requests that arrived together. */
   readonly onBatchEnd: () => void;
 }

@@ -7,6 +7,13 @@ import {
   type NodeId,
 } from '../../protocol.ts';
 
+/** Passes a client's request to the server. `reply` is called at most once. */
+export type RequestHandler = (
+  clientHost: string,
+  request: ClientRequest,
+  reply: (reply: ClientReply) => void,
+) => void;
+
 /** Creates a refusal by the node itself, without asking its server. */
 export function makeRefusal(node: NodeId, error: ClientErrorCode, detail?: string): ClientReply {
   const { definite, message } = CLIENT_ERRORS[error];
