@@ -14,7 +14,9 @@ export function snippetsOf(installed: string, name: string): Snippet[] {
   const text = readFileSync(join(installed, name), 'utf8');
   const plain = name.endsWith('.ts') ? text.replaceAll(/^ *\* ?/gm, '') : text;
   return [...plain.matchAll(/^```(\w*)\n(.*?)^```/gms)].map(([, language = '', code = ''], at) => ({
-    ...{ name: `${name.replaceAll(/[^\w-]+/g, '-')}-${at + 1}`, language, code },
+    name: `${name.replaceAll(/[^\w-]+/g, '-')}-${at + 1}`,
+    language,
+    code,
   }));
 }
 
