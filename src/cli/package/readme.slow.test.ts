@@ -1,35 +1,72 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { check } from '../../../checker/index.ts';
+import { CHECK_FIELDS, RUN_FIELDS, RUN_FOLDER } from '../../reference/testing/files.ts';
 import { command, temporaryFolder } from '../testing/command.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
 
-const [README, TOUR] = ['README.md', 'docs/break-a-rule.md'].map((name) =>
-  unbroken(readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8')),
-) as [string, string];
+const FIRST_RUN = readDocument('docs/first-run.md');
+const TOUR = readDocument('docs/break-a-rule.md');
 /** A run with a mistake, as the documents show it. */
-const MISTAKES = [...new Set(`${README} ${TOUR}`.match(/run --mistake [^$]*? --seed \d+/g))];
+const MISTAKES = [...new Set(TOUR.match(/run --mistake [^$]*? --seed \d+/g))];
 
-it('the valid run in the README is that of its seed', async () => {
-  const seed = /npm start -- --seed (\d+)/.exec(README)?.[1] ?? 'no such command';
+it('the first run in the documents is that of its seed', async () => {
+  const seed = /npm start -- --seed (\d+)/.exec(FIRST_RUN)?.[1] ?? 'no such command';
   const { stdout } = await command('run', '--seed', seed, '--results', path);
   // The last two lines depend on the folder.
   const lines = stdout.split('\n').slice(0, -2);
   expect(lines).toContainEqual(expect.stringMatching(/^valid: /));
-  expect(README).toContain(unbroken(lines.join('\n')));
+  expect(FIRST_RUN).toContain(unbroken(lines.join('\n')));
 });
 
 it.each(MISTAKES)("'%s' is a violation, as the documents show it", async (line) => {
   const { stdout } = await command(...line.split(' '), '--no-shrink', '--results', path);
   const violation = stdout.split('\n').find((one) => one.startsWith('violation: '));
   expect(TOUR).toContain(unbroken(violation ?? 'no violation'));
-  if (README.includes(line)) expect(README).toContain(unbroken(violation ?? 'no violation'));
 });
 
 it('there is a run for each mistake', () => {
   expect(MISTAKES).toHaveLength(3);
 });
+
+it('the reference describes every file of a run, and what run --json adds to its verdict', async () => {
+  const { stdout } = await command(
+    'run',
+    '--seed',
+    '1',
+    '--duration',
+    '10s',
+    '--json',
+    '--results',
+    path,
+  );
+  const printed = JSON.parse(stdout) as { readonly folder: string };
+  const verdict = JSON.parse(readFileSync(join(printed.folder, 'verdict.json'), 'utf8')) as object;
+  expect(Object.keys(printed).filter((key) => !(key in verdict))).toEqual(Object.keys(RUN_FIELDS));
+  const described = Object.keys(RUN_FOLDER).map((name) => name.split('/')[0]);
+  expect(described).toEqual(expect.arrayContaining(readdirSync(printed.folder)));
+});
+
+it('the reference describes what check --json adds to the result of a check', async () => {
+  const events = [
+    { process: 0, type: 'invoke', f: 'read' },
+    { process: 0, type: 'ok', f: 'read', value: 7 },
+  ] as const;
+  const [file, page] = [join(path, 'history.jsonl'), join(path, 'page.html')];
+  writeFileSync(file, events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+  const { stdout } = await command('check', file, '--json', '--report', page);
+  const result = check(events, 'register');
+  const added = Object.keys(JSON.parse(stdout) as object).filter((key) => !(key in result));
+  expect(added).toContain('report');
+  expect(Object.keys(CHECK_FIELDS)).toEqual(expect.arrayContaining(added));
+});
+
+function readDocument(name: string): string {
+  return unbroken(readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8'));
+}
 
 /** Removes line breaks and alignment. */
 function unbroken(text: string): string {

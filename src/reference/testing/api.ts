@@ -1,0 +1,127 @@
+import ts from 'typescript';
+import { listUsedTypes, renderDeclaration } from './declarations.ts';
+import { code, joinBlocks, makeAnchors, renderPage } from './markdown.ts';
+import type { Declared, Source } from './source.ts';
+
+/** What each entry point is for. */
+const INTRODUCTIONS: Readonly<Record<string, string>> = {
+  splitbrain:
+    'The chaos suite as a library. The guide is [Run from TypeScript](../run-from-typescript.md).',
+  'splitbrain/checker':
+    'The checker. It runs wherever JavaScript does. The guide is [Check in TypeScript](../check-in-typescript.md).',
+  'splitbrain/checker/formats':
+    'Readers for the [file formats](../history-format.md) of histories. They need Node.',
+  'splitbrain/checker/vitest':
+    'Matchers for [vitest](../check-in-typescript.md#assert-with-vitest).',
+  'splitbrain/checker/workers':
+    'The checker on several threads, for hard histories. It needs Node.',
+  'splitbrain/workloads':
+    'What clients do during a run. The guide is [Run from TypeScript](../run-from-typescript.md#choose-a-workload).',
+};
+
+const KINDS: readonly (readonly [string, (node: ts.Node) => boolean])[] = [
+  ['Functions', ts.isFunctionDeclaration],
+  ['Classes', ts.isClassDeclaration],
+  ['Constants', ts.isVariableDeclaration],
+  ['Types', (node) => ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)],
+];
+
+const OTHER_TYPES = 'types.md';
+
+/** The pages that describe declarations, and the links between them. */
+export class Api {
+  readonly #source: Source;
+  readonly #exports: ReadonlyMap<string, readonly Declared[]>;
+  readonly #others: readonly Declared[];
+  readonly #links = new Map<ts.Declaration, string>();
+
+  /** @param stored the types of files and of `--json`, which are described even if not exported */
+  constructor(source: Source, stored: readonly Declared[]) {
+    this.#source = source;
+    this.#exports = new Map(
+      [...source.listExports()].map(([entry, exports]) => [
+        entry,
+        KINDS.flatMap(([, isKind]) => exports.filter(({ node }) => isKind(node))),
+      ]),
+    );
+    for (const [entry, exports] of this.#exports) this.#addLinks(formatFileName(entry), exports);
+    // A Map also iterates over the entries that the loop adds.
+    const roots = [...[...this.#exports.values()].flat(), ...stored];
+    const reached = new Map(roots.map((one) => [one.node, one]));
+    for (const node of reached.keys()) {
+      // Following every method would lead through all internals, so this follows only data from there.
+      const isExported = this.#links.has(node);
+      if (!isExported && ts.isClassDeclaration(node)) continue;
+      for (const used of listUsedTypes(source, node, !isExported)) reached.set(used.node, used);
+    }
+    this.#others = [...reached.values()]
+      .filter(({ node }) => !this.#links.has(node))
+      .sort((a, b) => a.name.localeCompare(b.name, 'en'));
+    this.#addLinks(OTHER_TYPES, this.#others);
+  }
+
+  /** A link to the description of a declaration. */
+  link({ name, node }: Declared): string {
+    return `[${code(name)}](${this.#links.get(node)})`;
+  }
+
+  /** A link to the page of each entry point. */
+  listEntryPoints(): string[] {
+    return [...this.#exports.keys()].map((entry) => `[${code(entry)}](${formatFileName(entry)})`);
+  }
+
+  /** The pages by their file names. */
+  renderPages(): Record<string, string> {
+    const pages = [...this.#exports].map(([entry, exports]) => [
+      formatFileName(entry),
+      this.#renderEntryPoint(entry, exports),
+    ]);
+    const others = renderPage('Other types', [
+      'These types appear in the API, in [files and in the output of `--json`](files.md). The package does not export them, so their names may change.',
+      '## From A to Z',
+      ...this.#others.map((one) => this.#render(one)),
+    ]);
+    return { ...Object.fromEntries(pages), [OTHER_TYPES]: others };
+  }
+
+  #addLinks(file: string, declared: readonly Declared[]): void {
+    const anchors = makeAnchors(declared.map(({ name }) => name));
+    for (const [i, { node }] of declared.entries()) {
+      if (!this.#links.has(node)) this.#links.set(node, `${file}#${anchors[i]}`);
+    }
+  }
+
+  #renderEntryPoint(entry: string, exports: readonly Declared[]): string {
+    const introduction = INTRODUCTIONS[entry];
+    if (introduction === undefined) throw new Error(`add ${entry} to INTRODUCTIONS`);
+    const sections = KINDS.map(([title, isKind]) => ({
+      title,
+      declared: exports.filter(({ node }) => isKind(node)),
+    })).filter(({ declared }) => declared.length > 0);
+    return renderPage(`API of ${code(entry)}`, [
+      introduction,
+      sections.map(({ title, declared }) => `* ${title}: ${this.#linkAll(declared)}`).join('\n'),
+      ...sections.flatMap(({ title, declared }) => [
+        `## ${title}`,
+        ...declared.map((one) => this.#render(one)),
+      ]),
+    ]);
+  }
+
+  #render(declared: Declared): string {
+    const used = listUsedTypes(this.#source, declared.node).filter(({ node }) =>
+      this.#links.has(node),
+    );
+    const links = used.length === 0 ? '' : `See ${this.#linkAll(used)}.`;
+    return joinBlocks([renderDeclaration(this.#source, declared), links]);
+  }
+
+  #linkAll(declared: readonly Declared[]): string {
+    return declared.map((one) => this.link(one)).join(', ');
+  }
+}
+
+/** `splitbrain/checker/vitest` is described in `api-checker-vitest.md`. */
+function formatFileName(entry: string): string {
+  return `${entry.replace('splitbrain', 'api').replaceAll('/', '-')}.md`;
+}

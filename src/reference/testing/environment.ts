@@ -1,0 +1,85 @@
+import ts from 'typescript';
+import { code, renderPage, renderTable } from './markdown.ts';
+import type { Source } from './source.ts';
+
+/** Descriptions of environment variables, by section. */
+const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'Variables that you can set': {
+    SPLITBRAIN_BASE_IMAGE:
+      'The image on which the images of a run are built. Default: `node:24-bookworm-slim`',
+    SPLITBRAIN_TOXIPROXY_IMAGE:
+      'The image of Toxiproxy. Default: `ghcr.io/shopify/toxiproxy:2.12.0`',
+    SPLITBRAIN_NODE:
+      'The settings of one node of the bundled store, as JSON. Set it only to [start a node by hand](../../docker/README.md#start-the-store-by-hand).',
+    COLUMNS: 'The width of help pages if standard output is not a terminal.',
+    NO_COLOR: 'Turns colours off.',
+    FORCE_COLOR: 'Turns colours on, even if standard output is not a terminal.',
+  },
+  'Variables that other programs set': {
+    GITHUB_ACTIONS: 'If it is `true`, a night prints an annotation for each failure.',
+    GITHUB_STEP_SUMMARY: 'The file to which a night in GitHub Actions adds its table of claims.',
+    PATH: 'Decides whether printed commands can start with `splitbrain`.',
+    npm_execpath: 'Shows that npm started splitbrain, so printed commands can start with `npx`.',
+    INIT_CWD: 'The folder in which you called npm. Printed commands and paths work from there.',
+    npm_lifecycle_script: 'Shows that npm waits for splitbrain. If npm is killed, the run stops.',
+    _: 'Shows that `nohup` started splitbrain, which then ignores SIGHUP.',
+  },
+  'Variables that your programs get': {
+    SPLITBRAIN_DATA: 'For a [program that runs as a node](../test-a-node.md): its data folder.',
+    SPLITBRAIN_HOST:
+      'For a [client command](../test-your-store.md#clients-in-other-languages): the host of its node.',
+    SPLITBRAIN_PORT: 'For a client command: the port of its node.',
+    SPLITBRAIN_SET_NAME:
+      'For compose files, client commands and nodes: the value of each [setting](../test-your-store.md#settings). `--set reads=local` becomes `SPLITBRAIN_SET_READS=local`.',
+    SPLITBRAIN_VERDICT:
+      'For the command of [`nightly --on-failure`](../schedule-nights.md#with-cron): `violation` or `error`.',
+    SPLITBRAIN_SENTENCE:
+      "For `--on-failure`: the result, such as `violation: new failure in 'Linearizable reads': not linearizable`.",
+    SPLITBRAIN_NEW_FAILURES:
+      'For `--on-failure`: the number of new failures. With `0`, all failures were known before.',
+    SPLITBRAIN_PAGE:
+      "For `--on-failure`: the absolute path of the night's page. Empty if the night could not start.",
+  },
+};
+
+export const DESCRIBED_VARIABLES: readonly string[] = Object.values(SECTIONS).flatMap(Object.keys);
+
+export function renderEnvironment(): string {
+  return renderPage('Environment variables', [
+    'The programs that splitbrain starts inherit its environment, except for WebAssembly nodes. [CONTRIBUTING.md](../../CONTRIBUTING.md#tests) lists the variables of the tests.',
+    ...Object.entries(SECTIONS).flatMap(([title, variables]) => [
+      `## ${title}`,
+      renderTable(
+        ['variable', 'meaning'],
+        Object.entries(variables).map(([name, meaning]) => [code(name), meaning]),
+      ),
+    ]),
+  ]);
+}
+
+/** The variables that the product reads from `process.env`. */
+export function findReadVariables(source: Source): string[] {
+  const uses = source.findNodes('process.env', ts.isPropertyAccessExpression);
+  return uses
+    .filter((node) => node.getText() === 'process.env')
+    .flatMap(({ parent }) => {
+      if (ts.isPropertyAccessExpression(parent)) return [parent.name.text];
+      if (ts.isElementAccessExpression(parent)) {
+        const type = source.checker.getTypeAtLocation(parent.argumentExpression);
+        return [type.isStringLiteral() ? type.value : parent.getText()];
+      }
+      if (ts.isVariableDeclaration(parent) && ts.isObjectBindingPattern(parent.name)) {
+        return parent.name.elements.map((one) => (one.propertyName ?? one.name).getText());
+      }
+      // The environment is passed on as a whole.
+      return [];
+    });
+}
+
+/** Our own variables that the product names anywhere, such as those that it sets for programs. */
+export function findOwnVariables(source: Source): string[] {
+  const names = source.files.flatMap(
+    ({ text }) => text.match(/(?<!code = ')SPLITBRAIN_\w+/g) ?? [],
+  );
+  return names.map((name) => name.replace(/^SPLITBRAIN_SET_.*/, 'SPLITBRAIN_SET_NAME'));
+}

@@ -1,0 +1,134 @@
+import type { Command } from './commands.ts';
+import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
+import type { Declared, Source } from './source.ts';
+
+/*
+ * In these descriptions, `{RunFile}` links to a type. `{Check detail}` is the type `Check` that has
+ * the word `detail` in its declaration.
+ */
+const TYPE = /\{([A-Z]\w+)(?: (\w+))?\}/g;
+
+export const RUN_FOLDER: Readonly<Record<string, string>> = {
+  'run.json':
+    'The settings, the seed, the versions, and the command that repeats the run: {RunFile}',
+  'scenario.json':
+    'The faults and all that the seed decided, as a [scenario file](scenario-files.md). `run --scenario FILE` repeats the run.',
+  'history.jsonl': 'What the clients saw, with one {HistoryEvent} per line.',
+  'observations.jsonl':
+    'What splitbrain saw: faults and their effects, leaders, clocks, and how the run ended. Each line is a {RunObservation}.',
+  'nodes/<n>.jsonl':
+    'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
+  'nodes/<n>.log': 'What a node of your own store printed, if anything.',
+  'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
+  'nodes/<n>-….tar': 'A volume of a node in a container, if the run found a problem.',
+  'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
+  'docker/': 'The compose file that the run started.',
+  'shrunk/':
+    'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.json`, and `shrunk.json`: {ShrunkFile}',
+  'verdict.json': 'The verdict and its evidence: {VerdictFile}',
+  'report.html': 'The [report](../read-a-report.md).',
+  'junit.xml': 'The verdict for a CI system.',
+};
+
+const NIGHT_FOLDER = {
+  'index.html': 'The page of the night.',
+  'night.json':
+    'One line with all that the night learned. It does not grow with the number of runs: {NightRecord}',
+  'failures.jsonl': 'One {FailureLine} for each run of a seed that has failed.',
+  'junit.xml':
+    'The claims as tests, for a CI system. Outages and failed restarts fail the test `recovers from faults`.',
+  '<run>/':
+    'The folder of a run, with its report. A night keeps one for each failure, for each reason of inconclusive runs, and for one valid run of each claim.',
+  'failure-….html': 'What is known about a failure whose run left no records.',
+};
+
+const JSON_OUTPUT = {
+  run: 'One line for each run: its {VerdictFile} without `leaders` and `clocks`, with [more fields](#run---json).',
+  check: 'An [object](#check---json) for the file. With several files, an array of these.',
+  nightly: 'A {NightOutcome}.',
+  'nightly merge': 'A {NightOutcome}.',
+  claims:
+    'An object with the name of the store (`system`), the `version` of the last night or null, and `claims`: an array of {ClaimRow}.',
+  list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
+  doctor: 'An array of {Check detail}. With `--system`, an array of {ClientFinding}.',
+  'wal print': 'One line for each {WalRecord}, with its `file` and its offset `at`.',
+  'wal verify': 'An array of {WalFile}, {SnapshotFile} and {LogProblem}.',
+  admin:
+    'For `admin status`, an array of {AddressedStatus}. For a change, an {AdminReply}; if the change was accepted, `isDone` says whether it finished.',
+};
+
+export const RUN_FIELDS: Readonly<Record<string, string>> = {
+  seed: 'The seed of the run.',
+  folder: 'The path of its folder.',
+  history: 'The path of its history.',
+  report: 'The path of its report.',
+  command: 'The command that repeats it.',
+};
+
+export const CHECK_FIELDS: Readonly<Record<string, string>> = {
+  file: 'The path of the history.',
+  files: 'All files of the history, if it has several.',
+  reading: 'Why several files were read as one history, or why this one was read alone.',
+  operationCount: 'The number of checked operations.',
+  format: 'The {FormatName} of the file.',
+  truncated: 'Whether an incomplete last line was ignored.',
+  independent: 'Whether values were `[key value]` tuples.',
+  skipped: 'The number of records that are not events, if there are any.',
+  timeUnit: 'The unit of the times, if it was detected.',
+  notes: 'What was guessed or ignored: {ReadingNotes}',
+  evidence: 'What a `valid` rests on: {Evidence writtenValues}',
+  readMs: 'The time to read the file.',
+  calledAt: 'With several files: where the violating operation was called, as `FILE:LINE`.',
+  calledInLine: 'The line of the violating operation, if the file holds whole operations.',
+  report: 'The path of the page, if one was written.',
+};
+
+const CHECK_RESULT = [
+  'The object has the fields of a {CheckResult} without `results`, and those below. With `--stream`, it is based on a {StreamResult}, and for transactions on a {TransactionResult} without `order`.',
+  'For the folder of a run, it is the {VerdictFile} without `leaders` and `clocks`, with `file` and `operationCount`. If a file cannot be checked, the object has `file`, `problem`, and the `verdict` `refused` (the file is wrong) or `error` (the checker failed).',
+];
+
+/** The types that the page links to. */
+export function listStoredTypes(source: Source): Declared[] {
+  const texts = [RUN_FOLDER, NIGHT_FOLDER, JSON_OUTPUT, CHECK_FIELDS, CHECK_RESULT];
+  const matches = [...JSON.stringify(texts).matchAll(TYPE)];
+  return matches.map(([, name = '', word]) => source.findType(name, word));
+}
+
+export function renderFiles(
+  source: Source,
+  commands: readonly Command[],
+  link: (type: Declared) => string,
+): string {
+  const table = (header: string, rows: Readonly<Record<string, string>>) =>
+    renderTable(
+      [header, 'contents'],
+      Object.entries(rows).map(([name, text]) => [code(name), text]),
+    );
+  const withJson = commands.filter(({ options }) => options.some(([key]) => key === 'json'));
+  matchDescriptions(
+    'output of --json',
+    withJson.map(({ name }) => name),
+    JSON_OUTPUT,
+  );
+  const page = renderPage('Files and JSON output', [
+    'splitbrain writes its results to the folder `results`, or to the one that `--results` names. Names that end in `Ns` hold nanoseconds, and those in `Ms` milliseconds. Later versions [can read these files](../../CONTRIBUTING.md#compatibility), and may add fields.',
+    '## The folder of a run',
+    '`results/<run>/` is all that `check`, `report` and `shrink` need from a run. The records are written as they happen, so a killed run loses nothing.',
+    table('file', RUN_FOLDER),
+    '## The folder of a night',
+    'Each [night](../run-nightly.md) has a folder `results/night-<time>/`. The next night needs only `night.json` and `failures.jsonl` to know what is new.',
+    table('file', NIGHT_FOLDER),
+    '## Output of `--json`',
+    'JSON goes to standard output, and messages go to standard error. The exit code is the same as without `--json`.',
+    table('command', JSON_OUTPUT),
+    '### `run --json`',
+    table('field', RUN_FIELDS),
+    '### `check --json`',
+    ...CHECK_RESULT,
+    table('field', CHECK_FIELDS),
+  ]);
+  return page.replaceAll(TYPE, (_, name: string, word?: string) =>
+    link(source.findType(name, word)),
+  );
+}

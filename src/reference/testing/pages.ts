@@ -1,0 +1,35 @@
+import { Api } from './api.ts';
+import { listCommands, renderCommands } from './commands.ts';
+import { renderEnvironment } from './environment.ts';
+import { listStoredTypes, renderFiles } from './files.ts';
+import { renderPage, renderTable } from './markdown.ts';
+import { renderScenarioFiles } from './scenario-files.ts';
+import type { Source } from './source.ts';
+import { renderStoreFile } from './store-file.ts';
+
+/** All pages of docs/reference/, by their file names. */
+export async function renderReference(source: Source): Promise<Record<string, string>> {
+  const commands = await listCommands();
+  const api = new Api(source, listStoredTypes(source));
+  const index = renderTable(
+    ['to look up', 'see'],
+    [
+      ['a command, a flag or an exit code', '[Commands](commands.md)'],
+      ['an environment variable', '[Environment variables](environment.md)'],
+      ['a key of a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
+      ['a key of a scenario', '[Scenario files](scenario-files.md)'],
+      ['a file of a run or a night, or a field of `--json`', '[Files and JSON output](files.md)'],
+      ['a function, a class or a type', api.listEntryPoints().join(', ')],
+      ['a type that is not exported', '[Other types](types.md)'],
+    ],
+  );
+  return {
+    'README.md': renderPage('Reference', [index]),
+    'commands.md': renderCommands(commands),
+    'environment.md': renderEnvironment(),
+    'splitbrain-yaml.md': renderStoreFile(source),
+    'scenario-files.md': renderScenarioFiles(),
+    'files.md': renderFiles(source, commands, (type) => api.link(type)),
+    ...api.renderPages(),
+  };
+}

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { packageFolder } from '../../base/package-folder.ts';
+import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
+import { renderKeys } from './store-file.ts';
+
+/** The parts of JSON Schema that the page uses. */
+interface Schema {
+  readonly description?: string;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly required?: readonly string[];
+  readonly anyOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly enum?: readonly string[];
+}
+
+const FILE = {
+  name: 'The name of the scenario.',
+  about: 'A description for the report.',
+  run: '[Settings of the run](#run).',
+  every: 'Starts the steps again after this duration. Default: they run once',
+  steps: 'A list of [steps](#steps). One pass through them is a *round*.',
+  expect:
+    'A [condition](#conditions), or a list of them. A round counts only if each was true at some moment.',
+};
+
+const RUN = {
+  seed: 'The seed.',
+  duration: 'The length of the run.',
+  nodes: 'The number of nodes of the bundled store.',
+  workload: 'The [workload](../choose-faults.md#workloads).',
+  consistency: 'The [consistency](../check-transactions.md#consistencies) of transactions.',
+  concurrency: 'The number of clients.',
+  rate: 'Operations per second, of all clients together.',
+  keys: 'The number of keys in use at the same time.',
+  settings:
+    "The store's own settings: `{ reads: log, preVote: false }`. The `run.json` of a run lists them all, but `electionTimeoutMs` is fixed. Values are text as you write it: `16.10` is not `16.1`.",
+};
+
+const STEP = {
+  wait: 'Waits for this duration. With `wait-until`, the wait begins when the condition is true.',
+  'wait-until':
+    'Waits until a [condition](#conditions) is true. If it is still false after 10 s, the round fails.',
+  limit: 'With `wait-until`: continues after this duration, even if the condition is false.',
+  at: 'Starts the step at this time of the round, independently of the other steps. They do not wait for its `wait-until`.',
+  for: 'With a fault: how long it lasts. Default: until a step heals it, or the round ends',
+  id: 'With a fault: a name for `heal`.',
+  heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal single links](#heal).',
+  clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
+  repeat: 'Does the `steps` of this step so many times, from 1 to 10000.',
+  steps: 'With `repeat`: the steps to repeat.',
+};
+
+const HEAL = {
+  fault: 'The kind or the `id` of the fault.',
+  from: 'Heals only the links from this [target](#targets).',
+  to: 'Heals only the links to this target.',
+};
+
+const CLIENTS = {
+  avoid: 'Clients send no requests to this [target](#targets).',
+  only: 'Clients send all requests to this target, which may forward writes to the leader.',
+  rate: 'Operations per second. 0 stops the clients.',
+  writers: 'This percentage of the clients only writes.',
+  readers: 'This percentage of the clients only reads.',
+};
+
+const FAULT_FIELDS = {
+  target: 'The [nodes](#targets) to hit. A fault of links affects what they send and receive.',
+  from: 'Instead of `target`: affects only what this target sends. Default: all other nodes',
+  to: 'Instead of `target`: affects only what this target receives. Default: all other nodes',
+  groups:
+    'Cuts the links between groups: `[[n1, n2], [n3, n4]]`. A node that is in no group reaches all others.',
+  split: '`halves`, or `leader-minority`, which cuts off the leader with the largest minority.',
+  order:
+    'A list of nodes. In a `split`, they join the first side in this order. `transfer` chooses the first one that does not lead yet.',
+  links: 'Cuts exactly these [links](#links).',
+  lag: 'The links heal one by one, with this duration between them.',
+  jitter:
+    'For `slow`: how much the latency varies. Otherwise, [connections come back one by one](../write-a-scenario.md#connections-that-come-back-one-by-one) within this duration.',
+  latency: 'The delay of each message or disk operation.',
+  drop: 'The percentage of messages that are lost.',
+  duplicate: 'The percentage of messages that arrive twice.',
+  reorder: 'Messages are delayed by up to this duration, so they overtake each other.',
+  offset: 'The jump of the wall clock, such as `-2s`.',
+  rate: 'The speed of all clocks of the node, from 0.01 to 100. 1 is normal.',
+};
+
+const LINK = {
+  from: 'The sender: a node such as `n1`, or a client host such as `c1`.',
+  to: 'The receiver.',
+  carries:
+    '`requests`: connections that the sender opened. `replies`: connections that the receiver opened. Or `both`.',
+};
+
+const TARGETS = {
+  leader: 'The current leader.',
+  'old-leader':
+    'The leader that the last fault hit, or that `transfer` chose, even if another node leads now.',
+  follower: 'A follower, and another one in each round.',
+  all: 'All nodes.',
+  clients: 'All clients. Only in `from` and `to`.',
+};
+
+/** The page on scenario files, from their JSON schema. Another test keeps that equal to the code. */
+export function renderScenarioFiles(): string {
+  const path = join(packageFolder(), 'scenarios/scenario.schema.json');
+  const file = JSON.parse(readFileSync(path, 'utf8')) as Schema & { $defs: { step: Schema } };
+  const { step } = file.$defs;
+  // Only faults have a description in the schema.
+  const faults = Object.entries(step.properties ?? {}).filter(([, one]) => one.description);
+  const stepKeys = [...listKeys(step)].filter(([key]) => !faults.some(([kind]) => kind === key));
+  const fields = faults.flatMap(([, fault]) => [...listKeys(fault).keys()]);
+  const partition = getProperty(step, 'partition');
+  const targets = getProperty(partition, 'from').anyOf?.[0]?.enum ?? [];
+  const conditions = getProperty(step, 'wait-until').anyOf?.[0]?.enum ?? [];
+  return renderPage('Scenario files', [
+    'A scenario is a YAML or JSON file. [Write a scenario](../write-a-scenario.md) is the tutorial, and [scenario.schema.json](../../scenarios/scenario.schema.json) is the schema for editors. Durations need a unit, as in `30ms` or `2s`.',
+    renderKeys('scenario', listKeys(file), FILE),
+    '## `run`',
+    'Options on the command line override these keys.',
+    renderKeys('run', listKeys(getProperty(file, 'run')), RUN),
+    '## Steps',
+    'A step can wait, act, or wait and then act. Its action is one [fault](#faults), `heal`, `clients` or `repeat`.',
+    renderKeys('step', new Map(stepKeys), STEP),
+    '### `heal`',
+    renderKeys('heal', listKeys(getProperty(step, 'heal')), HEAL),
+    '### `clients`',
+    renderKeys('clients', listKeys(getProperty(step, 'clients')), CLIENTS),
+    '## Faults',
+    '`crash: leader` is short for `crash: { target: leader }`, and `transfer: n2` for `transfer: { order: [n2] }`. Required fields are bold. [Choose faults](../choose-faults.md#kinds-of-fault) says which faults work with which store.',
+    renderTable(
+      ['fault', 'what happens', 'fields'],
+      faults.map(([kind, fault]) => [code(kind), fault.description ?? '', formatFields(fault)]),
+    ),
+    renderKeys('fields of faults', new Map(fields.map((key) => [key, false])), FAULT_FIELDS),
+    '### `links`',
+    renderKeys('links', listKeys(getProperty(partition, 'links')), LINK),
+    '## Targets',
+    'A target is a node such as `n1`, a list such as `[n1, n2]`, or one of the names below. The nodes of your own store have the names of their services, such as `kv1`.',
+    renderTable(
+      ['target', 'meaning'],
+      matchDescriptions('targets', targets, TARGETS).map(([name, text]) => [code(name), text]),
+    ),
+    '## Conditions',
+    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders.',
+    ['n2 leads', ...conditions].map((condition) => `* ${code(condition)}`).join('\n'),
+  ]);
+}
+
+/** The object that a schema describes: itself, one of its alternatives, or its items. */
+function findObject(schema: Schema): Schema {
+  return schema.anyOf?.find(({ properties }) => properties) ?? schema.items ?? schema;
+}
+
+function getProperty(schema: Schema, key: string): Schema {
+  const property = findObject(schema).properties?.[key];
+  if (property === undefined) throw new Error(`the schema of scenarios has no key ${key}`);
+  return property;
+}
+
+function listKeys(schema: Schema): Map<string, boolean> {
+  const { properties = {}, required = [] } = findObject(schema);
+  return new Map(Object.keys(properties).map((key) => [key, required.includes(key)]));
+}
+
+function formatFields(fault: Schema): string {
+  const keys = [...listKeys(fault)];
+  return keys.map(([key, isRequired]) => (isRequired ? `**${code(key)}**` : code(key))).join(', ');
+}

@@ -1,0 +1,90 @@
+import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
+import type { Source } from './source.ts';
+
+const SHARED = {
+  name: 'The name of the store: letters, digits, dots and dashes.',
+  electionTimeout:
+    'How long the nodes wait before they replace a lost leader, from `50ms` to `60s`. Faults last several times as long. Default: `1s`',
+  settings:
+    'The [modes of the store](../test-your-store.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
+  consistency:
+    'The [consistency](../check-transactions.md#consistencies) that its transactions promise, such as `serializable`. Clients then run transactions.',
+  claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
+};
+
+const COMPOSE = {
+  compose: 'The path of the compose file.',
+  nodes: 'The services under test: `[etcd1, etcd2, etcd3]`.',
+  port: 'The port on which a node serves clients.',
+  client:
+    'The path of the [client module](../test-your-store.md#2-write-the-client). Either `client` or `command` is required.',
+  command:
+    'A command that starts a [client in another language](../test-your-store.md#clients-in-other-languages): `python3 client.py`.',
+  offers:
+    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember` and `removeMember`.',
+};
+
+const PROGRAM = {
+  node: 'A command that starts one node, or a `.wasm` file to run in the simulator.',
+  nodes: 'The number of nodes, from 1 to 9. Default: 3',
+  workload:
+    'What the nodes do if they are not a key-value store, such as [`broadcast`](../test-a-node.md#other-exercises).',
+};
+
+const CLAIM = {
+  name: 'What you claim, in your own words.',
+  set: 'Settings of the store, as in `run --set`: `{ reads: linearizable }`.',
+  consistency:
+    "Makes it a claim about [transactions](../check-transactions.md), such as `serializable`. Default: the store's `consistency`, if it has one",
+  faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',
+  scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',
+  evidence: 'The [evidence](#evidence) that the claim needs before it counts as upheld.',
+  expect:
+    '`violation` if the store is known to fail here. Every night must then find a violation, which shows that it could find others. Default: `linearizable`',
+};
+
+const EVIDENCE = {
+  operations: 'The number of checked operations. Default: 10000',
+  time: 'The time under test. In the simulator, this is simulated time. Default: `10m`',
+  faults:
+    'For each kind, the number of faults that had an effect: `{ partition: 10 }`. Default: 5 each of `partition`, `crash` and `pause`, if the runs can have them; none with a `scenario`',
+};
+
+/** The page on `splitbrain.yaml`. The keys come from the zod schemas. */
+export function renderStoreFile(source: Source): string {
+  const compose = source.findSchemaKeys('compose', 'port');
+  const program = source.findSchemaKeys('node', 'nodes', 'workload');
+  const select = (keys: Map<string, boolean>, isShared: boolean) =>
+    new Map([...keys].filter(([key]) => key in SHARED === isShared));
+  return renderPage('`splitbrain.yaml`', [
+    'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
+    'A file with `compose` describes a store in containers, and a file with `node` describes a program. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
+    '## Every store',
+    renderKeys('splitbrain.yaml', select(compose, true), SHARED),
+    '## A store in containers',
+    'See [Test your store](../test-your-store.md) for a tutorial.',
+    renderKeys('splitbrain.yaml with compose', select(compose, false), COMPOSE),
+    '## A program that runs as a node',
+    'See [Test a node](../test-a-node.md) for a tutorial.',
+    renderKeys('splitbrain.yaml with node', select(program, false), PROGRAM),
+    '## Claims',
+    'Each entry of `claims` says that the store is linearizable, or has a consistency, with some settings. [Run nightly](../run-nightly.md#say-what-your-store-promises) has an example.',
+    renderKeys('claims', source.findSchemaKeys('expect', 'evidence'), CLAIM),
+    '### Evidence',
+    'Valid runs of the same version of the store add up to the evidence, also over several nights.',
+    renderKeys('evidence', source.findSchemaKeys('operations', 'time'), EVIDENCE),
+  ]);
+}
+
+/** @param keys whether each key is required */
+export function renderKeys(
+  subject: string,
+  keys: ReadonlyMap<string, boolean>,
+  descriptions: Readonly<Record<string, string>>,
+): string {
+  const rows = matchDescriptions(subject, [...keys.keys()], descriptions);
+  return renderTable(
+    ['key', 'meaning'],
+    rows.map(([key, meaning]) => [code(key), `${keys.get(key) ? 'Required. ' : ''}${meaning}`]),
+  );
+}
