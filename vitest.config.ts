@@ -1,42 +1,30 @@
 import { defineConfig, type ViteUserConfig } from 'vitest/config';
 
-/**
- * Three projects: `fast` is part of `npm run verify`; `slow` holds the long simulations and
- * whole-command tests; `docker` needs an engine (it says so loudly where there is none, and
- * fails where SPLITBRAIN_REQUIRE_DOCKER is set).
- */
+const MAIN_JOB = 'src/cli/main-job.docker.test.ts';
+const MINUTE_MS = 60_000;
+
+function defineProject(name: string, include: string, timeoutMs: number, exclude: string[] = []) {
+  // A process for each file would take as long as the tests. No module keeps state between tests.
+  const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
+  return { test: { name, include: [include], exclude, ...shared } };
+}
+
+const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;
+
+/** The name of a test file says which project it is in. ARCHITECTURE.md says when each runs. */
 const config: ViteUserConfig = defineConfig({
   test: {
-    // vitest leaves a core free unless told; on two cores that is half of them.
+    // By default, vitest leaves one core free. On two cores, that is half of them.
     maxWorkers: '100%',
+    globalSetup: '.ci/no-leftovers.js',
     projects: [
-      {
-        test: {
-          name: 'fast',
-          include: ['{bench,checker,workloads,src}/**/*.test.ts'],
-          exclude: ['**/*.slow.test.ts', '**/*.docker.test.ts'],
-          testTimeout: 30_000,
-          // A process for each of 160 files takes as long as the tests. No module here keeps a state of
-          // its own between tests; one that did would be a bug to find.
-          isolate: false,
-        },
-      },
-      {
-        test: {
-          name: 'slow',
-          include: ['{bench,checker,workloads,src}/**/*.slow.test.ts'],
-          testTimeout: 600_000,
-          hookTimeout: 600_000,
-        },
-      },
-      {
-        test: {
-          name: 'docker',
-          include: ['{checker,workloads,src}/**/*.docker.test.ts'],
-          testTimeout: 900_000,
-          hookTimeout: 900_000,
-        },
-      },
+      defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, [
+        '**/*.{random,slow,docker}.test.ts',
+      ]),
+      defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS),
+      defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS),
+      defineProject('main-job', MAIN_JOB, 15 * MINUTE_MS),
+      defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, [MAIN_JOB]),
     ],
   },
 });

@@ -12,8 +12,8 @@ const endless = withFewValues(
 );
 
 test('a check that reaches its time limit is inconclusive, and says how far it came', () => {
-  const result = check(endless, 'cas-register', { engines: [], timeLimitMs: 300 });
-  expect(result.durationMs).toBeLessThan(1_500);
+  const options = { engines: [], timeLimitMs: 300, nowMs: createReadCounterClock() };
+  const result = check(endless, 'cas-register', options);
   expect(result).toMatchObject({ verdict: 'inconclusive', counterexample: null });
   expect(result.exhausted).toMatch(
     /^the time limit of 300 ms was reached after ordering \d+ of 1000 answered operations on key "k0"$/,
@@ -37,12 +37,12 @@ test('the search finds a violation with little memory as well as with much', () 
 });
 
 test('the time limit holds even if single steps are slow', () => {
+  let elapsedMs = 0;
   const slow: Model = {
     ...casRegister,
     onlyValuesCount: false,
     step: (state, operation) => {
-      const endMs = globalThis.performance.now() + 2;
-      while (globalThis.performance.now() < endMs);
+      elapsedMs += 2;
       return casRegister.step(state, operation);
     },
   };
@@ -50,7 +50,7 @@ test('the time limit holds even if single steps are slow', () => {
     ...Array.from({ length: 2_000 }, (_, n) => `${n} ${n * 2 + 3} ${n * 2 + 4} read 1\n`),
   );
   for (const history of [endless, historyOf(reads)]) {
-    const result = check(history, slow, { timeLimitMs: 100 });
+    const result = check(history, slow, { timeLimitMs: 100, nowMs: () => elapsedMs });
     expect(result.verdict).toBe('inconclusive');
     expect(result.durationMs).toBeLessThan(1_500);
   }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { check } from './check.ts';
 import type { HistoryEvent } from './history/event.ts';
 import { historyOf } from './testing/histories/history-of.ts';
-import { randomHistory } from './testing/histories/random-history.ts';
+import { randomHistory } from './testing/histories/random-run.ts';
 import { stream } from './testing/trials/stream-trial.ts';
 
 const SEED = 20_261_126;

@@ -27,7 +27,7 @@ jobs:
         with:
           node-version: "22"
           cache: npm
-      - run: npm ci && npm test
+      - run: npm ci && npm test && npm run test:long
         env:
           SPLITBRAIN_REQUIRE_DOCKER: "1"
   workflows:

@@ -1,4 +1,5 @@
-# Tests every night what the store promises. Written by: splitbrain init --github
+# Tests every night what the store promises, and runs the long tests with new seeds.
+# The job `night` was written by: splitbrain init --github
 name: nightly
 on:
   schedule:
@@ -45,3 +46,16 @@ jobs:
           name: night
           path: results
           overwrite: true
+  long-tests:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      # The command prints the seed, and so does the title of each random test.
+      - run: SPLITBRAIN_TEST_SEED=$((RANDOM * 32768 + RANDOM)) npm run test:long
+        env:
+          SPLITBRAIN_REQUIRE_DOCKER: "1"

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { smallPlan } from '../../checker/testing/histories/random-run.ts';
-import type { Tally } from '../../checker/testing/trials/harness.ts';
+import type { Tally } from '../../checker/testing/trials/try-many.ts';
 import { tryMany } from '../../checker/testing/trials/try-many.ts';
 import { fuzzFormats } from './fuzz-formats.ts';
 import { fuzzTargets, type Target } from './fuzz-targets.ts';

@@ -7,7 +7,7 @@ import { casRegister } from '../models/register/registers.ts';
 import { bruteForce, spansByKey } from '../testing/brute-force/brute-force.ts';
 import { eventsOf, subjectsOf } from '../testing/brute-force/subjects.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
-import { randomHistory } from '../testing/histories/random-history.ts';
+import { randomHistory } from '../testing/histories/random-run.ts';
 import { syntheticHistory, withStaleRead } from '../testing/histories/synthetic.ts';
 import { stream } from '../testing/trials/stream-trial.ts';
 import { confirm } from './confirm.ts';

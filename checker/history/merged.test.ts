@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../check.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
-import { randomHistory } from '../testing/histories/random-history.ts';
+import { randomHistory } from '../testing/histories/random-run.ts';
 import type { HistoryEvent } from './event.ts';
 import { merged } from './merged.ts';
 import { paired, toOperations } from './operations.ts';

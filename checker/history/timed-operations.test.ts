@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../check.ts';
-import { randomHistory } from '../testing/histories/random-history.ts';
+import { randomHistory } from '../testing/histories/random-run.ts';
 import { toOperations } from './operations.ts';
 import type { TimedOperation } from './timed-operation.ts';
 

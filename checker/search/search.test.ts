@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { searchRegisters, tryRegisters } from '../testing/trials/try-registers.ts';
+import { searchRegisters, tryRegisters } from '../testing/trials/register-trials.ts';
 
 const SEED = 20_260_801;
 

@@ -103,12 +103,15 @@ test('an operation that is open at the end may have happened or not', () => {
 test('running out of time or memory is inconclusive', () => {
   const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
   const endless = syntheticHistory(plan);
-  const late = stream(endless, 'cas-register', { ...byFrontier, timeLimitMs: 200 });
+  let elapsedMs = 0;
+  const nowMs = () => elapsedMs++;
+  const late = stream(endless, 'cas-register', { ...byFrontier, timeLimitMs: 200, nowMs });
   expect(late.verdict).toBe('inconclusive');
   expect(late.exhausted).toMatch(
     /^the time limit of 200 ms was reached after ordering \d+ answered operations on key "k0"$/,
   );
-  expect(late.durationMs).toBeLessThan(2_000);
+  // The clock is also read for each event that comes after the limit.
+  expect(late.durationMs).toBeLessThan(220 + endless.length);
   const full = stream(endless, 'cas-register', { ...byFrontier, memoryLimitBytes: 1e6 });
   expect(full.verdict).toBe('inconclusive');
   expect(full.exhausted).toContain('the memory limit of 1000000 bytes was reached');

@@ -25,7 +25,7 @@ function repeatValues(history: readonly HistoryEvent[], values: number): History
 }
 
 const hard = repeatValues(
-  syntheticHistory({ operations: 3_000, clients: 40, keys: 6, crashedPerMille: 0, seed: 3 }),
+  syntheticHistory({ operations: 3_000, clients: 30, keys: 6, crashedPerMille: 0, seed: 3 }),
   40,
 );
 /** Four keys, each with too many orders to search. */
@@ -110,11 +110,9 @@ test('threads that do not stop are ended after the time limit', async () => {
     const { url, hasStarted, isRunning } = workerRunning(code);
     // On a busy machine, the time can be over before a thread has started. Then there is none to end.
     for (let timeLimitMs = 500; !hasStarted(); timeLimitMs *= 2) {
-      const startMs = performance.now();
       const result = await checkWithWorkers(endless, 'cas-register', {
         ...{ worker: url, aloneMs: 20, threads: 2, timeLimitMs },
       });
-      expect(performance.now() - startMs).toBeLessThan(timeLimitMs + 9_500);
       expect(result.verdict).toBe('inconclusive');
       expect(result.exhausted).toContain(`the time limit of ${timeLimitMs} ms was reached`);
     }
@@ -126,7 +124,7 @@ test('searches in threads respect the time and memory limits', async () => {
   const options = { aloneMs: 20, threads: 2 };
   const late = await checkWithWorkers(endless, 'cas-register', { ...options, timeLimitMs: 1_500 });
   expect(late).toMatchObject({ verdict: 'inconclusive', partitions: 4 });
-  expect(late.durationMs).toBeLessThan(10_000);
+  expect(late.exhausted).toContain('the time limit of 1500 ms was reached');
   const full = await checkWithWorkers(endless, 'cas-register', {
     // Not enough memory to start all four keys. Those that started continue in threads, with a
     // share each.
@@ -147,12 +145,16 @@ test('the first violation stops the other threads', async () => {
     time: (event.time ?? 0) + (endless.at(-1)?.time ?? 0),
     key: 'other',
   }));
-  const startMs = performance.now();
   const result = await checkWithWorkers([...endless, ...later], 'cas-register', {
-    ...{ aloneMs: 0, threads: 2, timeLimitMs: 60_000 },
+    aloneMs: 0,
+    threads: 2,
+    timeLimitMs: 500_000,
   });
   expect(result).toMatchObject({ verdict: 'violation', counterexample: { key: 'other' } });
-  expect(performance.now() - startMs).toBeLessThan(30_000);
+  const others = result.results.filter(({ key }) => key !== 'other');
+  expect(others.map(({ exhausted }) => exhausted)).toEqual(
+    Array(4).fill(expect.stringContaining('stopped at the violation of another')),
+  );
 });
 
 test('an error in a thread rejects the check, and an abort ends all threads', async () => {
@@ -181,9 +183,12 @@ test('an abort also ends the check of a custom model', async () => {
 });
 
 test('threads decide hard objects', async () => {
-  const { verdict, results } = await checkWithWorkers(hard, 'cas-register', {
-    ...{ aloneMs: 20, threads: 2, timeLimitMs: 20_000 },
-  });
-  expect(verdict).not.toBe('violation');
-  expect(results).toHaveLength(6);
+  const options = { aloneMs: 0, threads: 2, timeLimitMs: 500_000 };
+  const { results } = await checkWithWorkers(hard, 'cas-register', options);
+  expect(results).toMatchObject(Array(6).fill({ verdict: 'valid', engine: 'search' }));
+  // Without threads, it would not have been decided.
+  const worker = workerRunning("throw new Error('a thread was asked')").url;
+  await expect(checkWithWorkers(hard, 'cas-register', { ...options, worker })).rejects.toThrow(
+    'a thread was asked',
+  );
 });

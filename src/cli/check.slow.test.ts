@@ -2,8 +2,10 @@ import { appendFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
-import { commandFed, temporaryFolder } from './testing/command.ts';
+import { commandFed, temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
 import { commandHere } from './testing/command-here.ts';
+
+workInTemporaryFolder();
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);

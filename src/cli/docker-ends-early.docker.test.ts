@@ -10,30 +10,6 @@ const isSkipped = await skipsDocker('runs in containers that end early');
 const { results, leftBehind, historyLines } = dockerRuns();
 
 describe.skipIf(isSkipped)('a run in containers that ends early', () => {
-  it('is kept by clean and report while it runs, and has its traces saved after kill -9', async () => {
-    const child = start(['run', '--cluster', 'docker', '--results', results, '--seed', '501']);
-    await eventually('the run records', () => historyLines(501) > 500, 120_000);
-    const name = readdirSync(results).find((folder) => folder.endsWith('-seed501')) ?? 'missing';
-    const folder = join(results, name);
-    expect((await command('clean')).stdout).toContain(`kept ${name}: process`);
-    expect((await command('report', folder)).stderr).toMatch(/is still working on/);
-    const before = historyLines(501);
-    await eventually('the run continues to record', () => historyLines(501) > before + 100);
-    child.kill('SIGKILL');
-    await child.ended;
-    expect((await leftBehind()).length).toBeGreaterThan(0);
-    const history = join(folder, 'history.jsonl');
-    expect((await command('check', history, '--allow-truncated')).exitCode).toBe(0);
-    expect((await command('report', folder)).exitCode).toBe(0);
-    const verdict = JSON.parse(readFileSync(join(folder, 'verdict.json'), 'utf8'));
-    expect(verdict.invariants.events).toBeGreaterThan(100);
-    const cleaned = await command('clean');
-    expect(cleaned.stdout).toMatch(/removed container/);
-    expect(cleaned.stdout).toMatch(/removed network/);
-    expect(cleaned.stdout).toMatch(/removed volume/);
-    expect(await leftBehind()).toEqual([]);
-  });
-
   it('has its traces saved by clean, or kept in Docker if the results folder is gone', async () => {
     const args = ['run', '--cluster', 'docker', '--results', results, '--seed', '504'];
     const child = start([...args, '--nodes', '5']);

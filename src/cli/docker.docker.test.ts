@@ -1,49 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { skipsDocker } from '../containers/docker/testing/engine.ts';
-import type { PhaseRecord } from '../run/records/results.ts';
-import { expectLecture, LECTURES } from '../run/testing/lecture-scenarios.ts';
+import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import { readTraced } from '../run/testing/traced.ts';
 import { command } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 
 const isSkipped = await skipsDocker('whole runs in containers');
-const { results, leftBehind } = dockerRuns();
+const { results } = dockerRuns();
 
 const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
 describe.skipIf(isSkipped)('splitbrain run in containers', () => {
-  it('is valid after 60 s of partitions, crashes and clock skew (seed 1)', async () => {
-    const { exitCode, stdout } = await run('--seed', '1', '--faults', 'partition,crash,skew');
-    const outcome = JSON.parse(stdout);
-    expect(outcome.sentence).toMatch(/^valid: /);
-    expect(exitCode).toBe(0);
-    // How many operations there are depends on the machine. All phases must have some.
-    const served = outcome.phases.filter(
-      ({ okReads, okWrites }: PhaseRecord) => okReads && okWrites,
-    );
-    expect(served.map(({ name }: PhaseRecord) => name)).toEqual(
-      expect.arrayContaining(['warm-up', 'faults', 'healed']),
-    );
-    expect(outcome.leaderChanges.duringFaults).toBeGreaterThanOrEqual(2);
-    expect(outcome.effects.skew.effective).toBeGreaterThanOrEqual(1);
-    expect(readFileSync(outcome.report, 'utf8')).toMatch(/skew/);
-    expect(await leftBehind()).toEqual([]);
-  });
-
-  it('detects stale reads, and stops there (seed 1)', async () => {
-    const { exitCode, stdout } = await run(
-      '--seed',
-      '1',
-      '--reads',
-      'stale',
-      '--stop-on-violation',
-    );
-    expect(JSON.parse(stdout).sentence).toMatch(/^violation: not linearizable: /);
-    expect(exitCode).toBe(1);
-  });
-
   it('transfers leadership, and removes nodes and adds them again (seed 1)', async () => {
     const faults = ['--faults', 'transfer,membership', '--nodes', '3', '--duration', '15s'];
     const { exitCode, stdout } = await run('--seed', '1', ...faults);
@@ -71,16 +40,15 @@ describe.skipIf(isSkipped)('splitbrain run in containers', () => {
     expect(leases.areInOrder).toBe(true);
   });
 
-  for (const scenario of LECTURES) {
-    it(`follows the lecture on '${scenario}', and stays linearizable (seed 1)`, async () => {
-      // With snapshots, nodes would not discard single entries as the lectures describe.
-      const usual = ['--rate', '200', '--snapshot-every', '0'];
-      const args = ['--seed', '1', '--scenario', scenario, '--duration', '20s', ...usual];
-      const { exitCode, stdout } = await run(...args);
-      const outcome = JSON.parse(stdout);
-      expect(outcome.sentence).toMatch(/^valid: /);
-      expect(exitCode).toBe(0);
-      expectLecture(scenario, outcome.folder);
-    });
-  }
+  // All lectures run in the simulator. This one needs links that are cut and healed.
+  it("follows the lecture on 'old-leader-heals', and stays linearizable (seed 1)", async () => {
+    // With snapshots, nodes would not discard single entries as the lecture describes.
+    const usual = ['--rate', '200', '--snapshot-every', '0'];
+    const args = ['--seed', '1', '--scenario', 'old-leader-heals', '--duration', '20s', ...usual];
+    const { exitCode, stdout } = await run(...args);
+    const outcome = JSON.parse(stdout);
+    expect(outcome.sentence).toMatch(/^valid: /);
+    expect(exitCode).toBe(0);
+    expectLecture('old-leader-heals', outcome.folder);
+  });
 });

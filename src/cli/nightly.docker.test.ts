@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { skipsDocker } from '../containers/docker/testing/engine.ts';
-import { command } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
+import { startNight } from './testing/night.ts';
 
 const isSkipped = await skipsDocker('a night with Docker');
 const { results, leftBehind } = dockerRuns();
@@ -11,13 +11,21 @@ const { results, leftBehind } = dockerRuns();
 describe.skipIf(isSkipped)('a night with Docker', () => {
   it('runs in both clusters', async () => {
     const claims = `
-  - { name: promise, set: { reads: index }, faults: [crash], evidence: { time: 25s, operations: 500 } }
+  - { name: promise, set: { reads: index }, faults: [crash], evidence: { time: 15s, operations: 100, faults: { crash: 1 } } }
   - { name: broken, set: { reads: stale }, expect: violation }`;
     const file = join(results, 'splitbrain.yaml');
     writeFileSync(file, `name: raft-kv\nclaims:${claims}`);
-    const night = ['nightly', '--seed', '1', '--duration', '25s', '--budget', '80s'];
-    const args = [...night, '--system', file, '--docker', 'always', '--results', results];
-    const { exitCode, stdout } = await command(...args, '--json');
+    const args = ['--seed', '1', '--duration', '15s', '--system', file, '--docker', 'always'];
+    const night = startNight(results, [...args, '--json']);
+    await night.until(
+      'both claims are decided, and containers have run',
+      ({ tallies }) =>
+        tallies.some(({ foundAfter }) => foundAfter !== null) &&
+        tallies.some(
+          ({ runs, containerRuns, faults }) => containerRuns > 0 && runs.valid > 2 && faults.crash,
+        ),
+    );
+    const { exitCode, stdout } = await night.finish();
     const { page } = JSON.parse(stdout);
     expect(page.sentence).toMatch(/^valid: /);
     expect(exitCode).toBe(0);

@@ -1,9 +1,15 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { NightRecord } from '../nightly/records.ts';
-import { runsIn } from '../nightly/tally.ts';
-import { command, eventually, start, temporaryFolder } from './testing/command.ts';
+import type { NightRecord, Tally } from '../nightly/records.ts';
+import { command, eventually, temporaryFolder } from './testing/command.ts';
+import {
+  countRuns,
+  listNightFolders,
+  readNight,
+  type StartedNight,
+  startNight,
+} from './testing/night.ts';
 
 let results: string;
 let remove: () => void;
@@ -22,29 +28,38 @@ const BROKEN = `
     set: { reads: stale }
     expect: violation`;
 
-/** A night of short runs with these claims about the bundled store. */
-function nightOf(claims: string, budget: string): string[] {
+/** Starts a night of short runs with these claims about the bundled store. */
+function startWith(claims: string): StartedNight {
   const file = join(results, 'splitbrain.yaml');
   writeFileSync(file, `name: raft-kv\nclaims:${claims}`);
-  const args = ['nightly', '--system', file, '--docker', 'never', '--seed', '1'];
-  return [...args, '--duration', '10s', '--budget', budget, '--results', results];
+  const args = ['--system', file, '--docker', 'never', '--seed', '1', '--duration', '10s'];
+  return startNight(results, args);
 }
 
-const folders = () => readdirSync(results).filter((name) => name.startsWith('night-'));
+const hasEvidence = ({ operations, timeMs, faults }: Tally) =>
+  operations >= 200 && timeMs >= 10_000 && (faults.partition ?? 0) >= 1;
 
-/** The `night.json` of the only night; null if there is none yet. */
-function night(): NightRecord | null {
-  const file = join(results, folders()[0] ?? '', 'night.json');
-  return folders().length > 0 && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null;
+/** Kills a night in the middle of a run, after another run has ended. */
+async function killDuringRun(claims: string): Promise<NightRecord> {
+  const child = startWith(claims);
+  await child.until(
+    'a run is going on',
+    (night) => countRuns(night) > 0 && night.running.length > 0,
+  );
+  child.kill('SIGKILL');
+  await child.ended;
+  const night = readNight(results);
+  // The kill can come just between two runs.
+  return night !== null && night.running.length > 0 ? night : killDuringRun(claims);
 }
 
-const runs = () => (night()?.tallies ?? []).reduce((sum, tally) => sum + runsIn(tally), 0);
+const nightFolder = () => listNightFolders(results)[0] ?? results;
 
 const SHRUNK = 'shrunk/shrunk.json';
 
 /** The folder of a run whose report shows the simplest run that fails like it. */
 function shrunkRun(): string | undefined {
-  const folder = join(results, folders()[0] ?? '');
+  const folder = nightFolder();
   return readdirSync(folder)
     .map((name) => join(folder, name))
     .filter((run) => existsSync(join(run, SHRUNK)) && existsSync(join(run, 'report.html')))
@@ -57,25 +72,35 @@ function shrunkRun(): string | undefined {
 
 describe('splitbrain nightly', () => {
   it('is valid if the claim is upheld and the expected violation was found', async () => {
-    const { exitCode, stdout } = await command(...nightOf(PROMISE + BROKEN, '20s'));
+    const night = startWith(PROMISE + BROKEN);
+    await night.until(
+      'both claims are decided',
+      ({ tallies }) =>
+        tallies.some(({ foundAfter }) => foundAfter !== null) && tallies.some(hasEvidence),
+    );
+    const { exitCode, stdout } = await night.finish();
     expect(stdout).toMatch(/^violation, as expected: Stale reads/m);
     expect(stdout).toMatch(/^valid: 2 of 2 claims as expected: 1 upheld, 1 known to be broken$/m);
     expect(stdout).toMatch(/^ {2}refuted, as expected +Stale reads/m);
     expect(exitCode).toBe(0);
-    const page = readFileSync(join(results, folders()[0] ?? '', 'index.html'), 'utf8');
+    const page = readFileSync(join(nightFolder(), 'index.html'), 'utf8');
     const links = [...page.matchAll(/href="(\S+report\.html)"/g)].map(([, link = '']) => link);
-    expect(links).toHaveLength(2);
-    for (const link of links) {
-      expect(existsSync(join(results, folders()[0] ?? '', link)), link).toBe(true);
-    }
+    const verdicts = links.map((link) => {
+      expect(existsSync(join(nightFolder(), link)), link).toBe(true);
+      return JSON.parse(readFileSync(join(nightFolder(), link, '../verdict.json'), 'utf8')).verdict;
+    });
+    // One report for each claim. Whether a run was inconclusive depends on how many there were.
+    expect(verdicts.filter((verdict) => verdict !== 'inconclusive').sort()).toEqual([
+      'valid',
+      'violation',
+    ]);
     const claims = await command('claims', '--system', results, '--results', results);
     expect(claims.stdout).toMatch(/^upheld +Confirmed reads/m);
   });
 
   it('looks for the simplest run of a new failure', async () => {
     const claim = BROKEN.replace('\n    expect: violation', '');
-    // Shrinking gets only the rest of the budget, and a busy machine does little in a short one.
-    const child = start(nightOf(claim, '10m'));
+    const child = startWith(claim);
     try {
       await eventually('a report shows the simplest run', () => shrunkRun() !== undefined);
     } finally {
@@ -88,27 +113,21 @@ describe('splitbrain nightly', () => {
   });
 
   it('continues after a kill, and repeats the runs that were going on', async () => {
-    const args = nightOf(PROMISE + BROKEN, '60s');
-    const child = start(args);
-    const isRunning = () => (night()?.running ?? []).length > 0;
-    await eventually('a run has ended, and one is going on', () => runs() >= 1 && isRunning());
-    child.kill('SIGKILL');
-    await child.ended;
-    const before = runs();
-    expect(night()?.endedAt).toBeNull();
-    expect(night()?.running).not.toEqual([]);
-    const { stdout } = await command(...args);
+    const before = await killDuringRun(PROMISE + BROKEN);
+    expect(before.endedAt).toBeNull();
+    const continued = startWith(PROMISE + BROKEN);
+    await continued.until('another run has ended', (night) => countRuns(night) > countRuns(before));
+    const { stdout } = await continued.finish();
     expect(stdout).toMatch(
       /^Continuing .* after \d+ runs?; \d+ interrupted runs? will be repeated$/m,
     );
-    expect(folders()).toHaveLength(1);
-    expect(night()?.endedAt).not.toBeNull();
-    expect(runs()).toBeGreaterThan(before);
+    expect(listNightFolders(results)).toHaveLength(1);
+    expect(readNight(results)?.endedAt).toEqual(expect.any(String));
   });
 
   it('is inconclusive if it is stopped early', async () => {
-    const child = start(nightOf(PROMISE, '10m'));
-    await eventually('a run has ended', () => runs() >= 1);
+    const child = startWith(PROMISE);
+    await child.until('a run has ended', (night) => countRuns(night) > 0);
     child.kill('SIGTERM');
     const { exitCode, stdout } = await child.ended;
     expect(stdout).toMatch(/^inconclusive: the night is not finished/m);
@@ -116,7 +135,9 @@ describe('splitbrain nightly', () => {
   });
 
   it('is an error if the expected violation is not found', async () => {
-    const { exitCode, stdout } = await command(...nightOf(BROKEN.replace('stale', 'index'), '10s'));
+    const child = startWith(BROKEN.replace('stale', 'index'));
+    await child.until('a run has ended', (night) => countRuns(night) > 0);
+    const { exitCode, stdout } = await child.finish();
     expect(stdout).toMatch(
       /^error: the expected violation of 'Stale reads' was not found in \d+ /m,
     );

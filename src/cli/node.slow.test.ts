@@ -3,6 +3,9 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
+
+workInTemporaryFolder();
+
 import {
   command,
   eventually,
@@ -10,6 +13,7 @@ import {
   runFolder,
   start,
   temporaryFolder,
+  workInTemporaryFolder,
 } from './testing/command.ts';
 
 const { path, remove } = temporaryFolder();

@@ -2,7 +2,16 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
-import { command, eventually, recordedEvents, start, temporaryFolder } from './testing/command.ts';
+import {
+  command,
+  eventually,
+  recordedEvents,
+  start,
+  temporaryFolder,
+  workInTemporaryFolder,
+} from './testing/command.ts';
+
+workInTemporaryFolder();
 
 let results: string;
 let remove: () => void;

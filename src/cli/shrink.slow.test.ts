@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { command, temporaryFolder } from './testing/command.ts';
+import { command, temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
+
+workInTemporaryFolder();
 
 let results: string;
 let remove: () => void;

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+workInTemporaryFolder();
+
 import {
   command,
   eventually,
@@ -8,6 +11,7 @@ import {
   runFolder,
   start,
   temporaryFolder,
+  workInTemporaryFolder,
 } from './testing/command.ts';
 
 let results: string;

@@ -12,10 +12,10 @@ import { skipsDocker } from './docker/testing/engine.ts';
 const isSkipped = await skipsDocker('clocks that run too fast or too slow');
 const PORT = 8000;
 
-/** Answers each message after 3 s. */
+/** Answers each message after half a second. */
 const NODE = `
 require('net').createServer((socket) => {
-  socket.on('data', () => setTimeout(() => socket.write('late'), 3000)).on('error', () => {});
+  socket.on('data', () => setTimeout(() => socket.write('late'), 500)).on('error', () => {});
 }).listen(${PORT});
 setInterval(Date.now, 100);
 `;
@@ -91,20 +91,17 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
 
   test.each([
     { node: 1, name: 'node', message: 'hello' },
-    { node: 2, name: 'redis', message: 'BLPOP nothing 3\r\n' },
+    { node: 2, name: 'redis', message: 'BLPOP nothing 0.5\r\n' },
   ])(
     '$name runs at another rate, with its timers, until the cluster heals',
     async ({ node, name, message }) => {
-      expect(await rateOf(node)).toBeCloseTo(1, 1);
-      await cluster.skew(node, { rate: 4 });
-      expect(Math.abs((await rateOf(node)) - 4)).toBeLessThan(1);
-      const fastMs = await answerMs(name, message);
-      expect(fastMs).toBeGreaterThan(700);
-      expect(fastMs).toBeLessThan(2000);
+      await cluster.skew(node, { rate: 0.2 });
+      expect(await rateOf(node)).toBeLessThan(0.5);
+      expect(await answerMs(name, message)).toBeGreaterThan(2400);
       await cluster.heal();
-      expect(await rateOf(node)).toBeCloseTo(1, 1);
+      expect(await rateOf(node)).toBeGreaterThan(0.5);
       expect((await cluster.observe())[node - 1]?.wallOffsetMs).toBe(0);
-      expect(await answerMs(name, message)).toBeGreaterThan(2900);
+      expect(await answerMs(name, message)).toBeGreaterThan(480);
     },
   );
 

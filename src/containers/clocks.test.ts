@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,18 +19,17 @@ const hasMusl = await canRun('musl-gcc');
 /** In the Debian package gcc-aarch64-linux-gnu. */
 const hasArm = await canRun('aarch64-linux-gnu-gcc');
 
-/** Both programs wait for a second in several ways, and print how many ms passed on each of their clocks. */
+/** Both programs wait for a minute in several ways, and print how many ms passed on each clock. */
 const NODE = `
 const clocks = () => [Date.now(), performance.now(), Number(process.hrtime.bigint()) / 1e6];
 const report = (name, began) => console.log(name, ...clocks().map((now, i) => now - began[i]));
-console.log('started');
 const began = clocks();
 setTimeout(() => {
   report('setTimeout', began);
   const again = clocks();
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000);
   report('Atomics.wait', again);
-}, 1000);
+}, 60_100);
 `;
 const PYTHON = `
 import asyncio, threading, time
@@ -40,10 +38,9 @@ def measure(name, wait):
     began = clocks()
     wait()
     print(name, *((now - then) * 1000 for now, then in zip(clocks(), began)), flush=True)
-print('started', flush=True)
-measure('sleep', lambda: time.sleep(1))
-measure('Event.wait', lambda: threading.Event().wait(1))
-measure('asyncio.sleep', lambda: asyncio.run(asyncio.sleep(1)))
+measure('sleep', lambda: time.sleep(60))
+measure('Event.wait', lambda: threading.Event().wait(60))
+measure('asyncio.sleep', lambda: asyncio.run(asyncio.sleep(60)))
 `;
 
 /** Reads its clock all the time until its input ends. Then it prints by how many ms the clock ever stepped back. */
@@ -111,51 +108,48 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     expect(Math.round((seconds - Date.now() / 1000) / 3600)).toBe(24);
   });
 
-  /** Runs `waits.c`, and checks how long each of its waits of 200 ms took. */
-  async function checkWaits(program: string, fromMs: number, toMs: number): Promise<void> {
+  /** Runs `waits.c`, and checks that none of its waits of 200 ms ended early. */
+  async function checkWaits(program: string, fromMs: number): Promise<void> {
     const lines = (await run(program)).split('\n');
     expect(lines).toHaveLength(26);
     for (const line of lines) {
       const [trueMs = 0, ...shownMs] = line.split(' ').slice(1).map(Number);
       expect(trueMs, line).toBeGreaterThan(fromMs - 1);
-      expect(trueMs, line).toBeLessThan(toMs);
       expect(Math.min(...shownMs), line).toBeGreaterThan(199);
     }
   }
 
+  // A wait that ignores the slow rate or the negative offset ends early. One that ignores the
+  // positive offset takes a day.
   test.each([
-    { rate: 4, offsetMs: 3000, fromMs: 50, toMs: 190 },
-    { rate: 0.8, offsetMs: -3000, fromMs: 250, toMs: 1000 },
+    { rate: 4, offsetMs: 86_400_000, fromMs: 50 },
+    { rate: 0.8, offsetMs: -3000, fromMs: 250 },
   ])(
     'at $rate times the speed and $offsetMs ms off, whatever a program waits for follows its clocks',
-    async ({ rate, offsetMs, fromMs, toMs }) => {
+    async ({ rate, offsetMs, fromMs }) => {
       await setClocks({ rate, offsetMs });
-      await checkWaits(await compile('waits'), fromMs, toMs);
+      await checkWaits(await compile('waits'), fromMs);
     },
   );
 
   test.skipIf(!hasMusl)('this also works with musl', async () => {
-    await setClocks({ rate: 4 });
-    await checkWaits(await compile('waits', [], 'musl-gcc'), 50, 190);
+    await setClocks({ rate: 0.8 });
+    await checkWaits(await compile('waits', [], 'musl-gcc'), 250);
   });
 
   test.each([
     { program: 'node', args: ['-e', NODE], waits: 2 },
     { program: 'python3', args: ['-c', PYTHON], waits: 3 },
   ])('timers of $program follow its clocks', async ({ program, args, waits }) => {
-    await setClocks({ rate: 4 });
+    // At the true rate, the waits would outlast the test.
+    await setClocks({ rate: 200 });
     const beganMs = performance.now();
-    const child = execa(program, args, { env: { LD_PRELOAD: library } });
-    // On a busy machine, an interpreter can take seconds to start.
-    await once(child.stdout, 'data');
-    const startedMs = performance.now();
-    const lines = (await child).stdout.split('\n').slice(1);
-    expect(performance.now() - beganMs).toBeGreaterThan(waits * 250 - 1);
-    expect(performance.now() - startedMs).toBeLessThan(waits * 1000);
+    const lines = (await run(program, args)).split('\n');
+    expect(performance.now() - beganMs).toBeGreaterThan(waits * 300 - 1);
     expect(lines).toHaveLength(waits);
     for (const line of lines) {
       const shownMs = line.split(' ').slice(1).map(Number);
-      expect(Math.min(...shownMs), line).toBeGreaterThan(998);
+      expect(Math.min(...shownMs), line).toBeGreaterThan(59_900);
     }
   });
 
@@ -171,24 +165,31 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
   });
 
   test('an offset is relative to the true time, and leaves the monotonic clock alone', async () => {
-    const read = async () => {
+    const trueClocks = () => [Date.now(), Number(process.hrtime.bigint()) / 1e6] as const;
+    /** The least and the most by which each clock of a program can be ahead, in ms. */
+    const measureOffsets = async () => {
+      const before = trueClocks();
       const script = 'console.log(Date.now(), Number(process.hrtime.bigint()) / 1e6)';
-      const [wallMs = 0, monotonicMs = 0] = (await run('node', ['-e', script]))
-        .split(' ')
-        .map(Number);
-      const trueMs = Number(process.hrtime.bigint()) / 1e6;
-      return { wallOffsetMs: wallMs - Date.now(), monotonicOffsetMs: monotonicMs - trueMs };
+      const shown = (await run('node', ['-e', script])).split(' ').map(Number);
+      const after = trueClocks();
+      const range = (i: 0 | 1) => ({
+        min: Number(shown[i]) - after[i],
+        max: Number(shown[i]) - before[i],
+      });
+      return { wall: range(0), monotonic: range(1) };
     };
     await setClocks({ rate: 100, offsetMs: 0 });
     await sleep(200);
     await setClocks({ rate: 1 });
-    const gained = await read();
-    expect(gained.wallOffsetMs).toBeGreaterThan(15_000);
+    const gained = await measureOffsets();
+    expect(gained.wall.max).toBeGreaterThan(15_000);
     for (const offsetMs of [-3_600_000, 0]) {
       await setClocks({ offsetMs });
-      const { wallOffsetMs, monotonicOffsetMs } = await read();
-      expect(Math.abs(wallOffsetMs - offsetMs)).toBeLessThan(1000);
-      expect(Math.abs(monotonicOffsetMs - gained.monotonicOffsetMs)).toBeLessThan(1000);
+      const { wall, monotonic } = await measureOffsets();
+      expect(wall.min).toBeLessThanOrEqual(offsetMs);
+      expect(wall.max).toBeGreaterThanOrEqual(offsetMs);
+      expect(monotonic.min).toBeLessThanOrEqual(gained.monotonic.max);
+      expect(monotonic.max).toBeGreaterThanOrEqual(gained.monotonic.min);
     }
   });
 });

@@ -190,8 +190,10 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
     expect(await offsets()).toEqual([0, 0, 0]);
     await cluster.skew(2, { offsetMs: -90_500 });
     expect(await offsets()).toEqual([0, -90_500, 0]);
-    const offMs = ((await ask(2))?.nowMs ?? 0) - Date.now();
-    expect(Math.abs(offMs + 90_500)).toBeLessThan(1000);
+    const beforeMs = Date.now();
+    const trueMs = ((await ask(2))?.nowMs ?? 0) + 90_500;
+    expect(trueMs).toBeGreaterThanOrEqual(beforeMs - 1);
+    expect(trueMs).toBeLessThanOrEqual(Date.now() + 1);
     await cluster.heal();
     expect(await offsets()).toEqual([0, 0, 0]);
   });

@@ -6,7 +6,7 @@ import {
   type Decisions,
   decideRegisters,
   tryRegisters,
-} from '../../testing/trials/try-registers.ts';
+} from '../../testing/trials/register-trials.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { zones } from './zones.ts';
 
@@ -68,7 +68,7 @@ const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryE
 
 test.each(mistakes)('the comparison with brute force notices if %s', (_, engine, distort) => {
   expect(() => compare(engine, distort)).toThrow(
-    /^zones on registers, seed \d+: .*minimal history:/s,
+    /^zones on cas-register, seed \d+: .*minimal history:/s,
   );
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { check } from '../../index.ts';
-import { randomHistory } from '../../testing/histories/random-history.ts';
+import { randomHistory } from '../../testing/histories/random-run.ts';
 import { type CheckFilesOptions, checkHistoryFiles, FileFormatError } from '../index.ts';
 import {
   fileOf,

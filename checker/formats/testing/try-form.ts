@@ -6,7 +6,7 @@ import { check } from '../../check.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { toOperations } from '../../history/operations.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
-import { drawHistory } from '../../testing/histories/random-history.ts';
+import { randomRun, registersPlan } from '../../testing/histories/random-run.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { readOperations } from '../history-file.ts';
 
@@ -92,7 +92,7 @@ function tableOf(lines: readonly Line[], delimiter: string): string {
  * @throws Error if the verdict is another one, or if nonsense is not refused as such
  */
 export async function tryForm(chance: Chance, folder: string): Promise<void> {
-  const events = drawHistory((limit) => chance.int(limit)).map(({ time, index, ...event }) => {
+  const events = randomRun(registersPlan(chance), chance).map(({ time, index, ...event }) => {
     return { ...event, recorder: 'a', index, time: Number(STEP_NS) * (time ?? index) };
   });
   const timeOf = chance.pick(TIMES);

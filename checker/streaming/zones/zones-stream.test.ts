@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { Chance } from '../../testing/histories/chance.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
-import { generateLongHistory } from '../../testing/histories/long-history.ts';
-import { smallPlan } from '../../testing/histories/random-run.ts';
+import { busyRegisterPlan, randomRun, smallPlan } from '../../testing/histories/random-run.ts';
 import { syntheticHistory, withStaleRead } from '../../testing/histories/synthetic.ts';
 import {
   type ByEngine,
@@ -45,7 +45,7 @@ test('zones decide 50 clients on one register, with few blocks at a time', () =>
 });
 
 test('zones decide 50 clients with many failed cas', () => {
-  const history = [...generateLongHistory({ ...plan, crashedPerTenThousand: 50 })];
+  const history = randomRun(busyRegisterPlan(plan.operations, 50, 0.5), new Chance(plan.seed));
   expect(history.filter(({ error }) => error === 'mismatch').length).toBeGreaterThan(50);
   const result = stream(history, 'cas-register', { keptOperations: 0 });
   expect(result).toMatchObject({ verdict: 'valid', engine: 'streaming zones' });

@@ -1,10 +1,13 @@
 import type { Subject } from '../../engines/engine.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { toOperations } from '../../history/operations.ts';
+import { interpret } from '../../models/interpret.ts';
+import { casRegister } from '../../models/register/registers.ts';
 
-/** The history of each key, as engines get it. */
+/** The history of each register, as engines get it. */
 export function subjectsOf(history: readonly HistoryEvent[]): Subject[] {
-  const { operations, clock } = toOperations(history);
+  const { operations: recorded, clock } = toOperations(history);
+  const operations = recorded.map((operation) => interpret(casRegister, operation));
   const keys = new Set(operations.map(({ key }) => key));
   return [...keys].map((key) => {
     const candidates = operations.filter(

@@ -14,9 +14,9 @@ export class Chance {
     return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * limit);
   }
 
-  /** True with this probability in percent. */
+  /** True with this probability in percent, which may be a fraction. */
   percent(share: number): boolean {
-    return this.int(100) < share;
+    return this.int(2 ** 32) / 2 ** 32 < share / 100;
   }
 
   /** One of the items. The list must not be empty. */

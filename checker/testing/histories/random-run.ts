@@ -1,5 +1,6 @@
+import fc from 'fast-check';
 import type { HistoryEvent, Json } from '../../history/event.ts';
-import type { Chance } from './chance.ts';
+import { Chance } from './chance.ts';
 import type { Invocation, OperationStyle } from './invocation.ts';
 import { type ModelTest, testOf } from './model-tests.ts';
 import type { Answer } from './spec.ts';
@@ -10,6 +11,8 @@ export interface RunPlan {
   readonly model: string;
   readonly operations: number;
   readonly clients: number;
+  /** The number of objects, with the keys `k0`, `k1` and so on. Default: one, without a key. */
+  readonly keys?: number;
   /** The shares of operations that crash, and of answers that are wrong. */
   readonly crashes: number;
   readonly wrongAnswers: number;
@@ -22,9 +25,24 @@ export interface RunPlan {
   readonly style: OperationStyle;
 }
 
+/** One object of the simulated store. */
+interface StoredObject {
+  readonly key: string | null;
+  /** JSON text. */
+  state: string;
+  /** Every state that the object has had, to draw wrong answers from. */
+  readonly states: string[];
+}
+
+interface OpenOperation {
+  readonly process: number;
+  readonly object: StoredObject;
+  readonly invocation: Invocation;
+}
+
 interface Client {
   process: number;
-  open: Invocation | null;
+  open: OpenOperation | null;
   /** The answer of the open operation; null until it takes effect. */
   answer: Answer | null;
   willCrash: boolean;
@@ -33,10 +51,10 @@ interface Client {
 }
 
 /** Draws the parameters of a small history, to cover many different cases. */
-export function smallPlan(model: string, chance: Chance, mostOperations = 8): RunPlan {
+export function smallPlan(model: string, chance: Chance, maxOperations = 8): RunPlan {
   return {
     model,
-    operations: 2 + chance.int(mostOperations - 1),
+    operations: 2 + chance.int(maxOperations - 1),
     clients: 1 + chance.int(4),
     crashes: chance.pick([0, 0, 10, 30]),
     wrongAnswers: chance.pick([0, 10, 25]),
@@ -52,12 +70,39 @@ export function smallPlan(model: string, chance: Chance, mostOperations = 8): Ru
   };
 }
 
+/** Draws the parameters of a small history of up to three registers. */
+export function registersPlan(chance: Chance, maxOperations = 7): RunPlan {
+  const plan = smallPlan('cas-register', chance, maxOperations);
+  const keys = chance.pick([0, 1, 1, 1, 2, 3]);
+  return { ...plan, wrongAnswers: chance.pick([0, 25, 40]), ...(keys === 0 ? {} : { keys }) };
+}
+
+/** Small histories of up to three registers, for tests that use fast-check. */
+export function randomHistory(maxOperations = 7): fc.Arbitrary<HistoryEvent[]> {
+  return fc.noShrink(fc.noBias(fc.integer())).map((seed) => {
+    const chance = new Chance(seed);
+    return randomRun(registersPlan(chance, maxOperations), chance);
+  });
+}
+
+/** The parameters of a linearizable history of one busy register, on which many cas fail. */
+export function busyRegisterPlan(operations: number, clients: number, crashes: number): RunPlan {
+  const style = { unique: true, reads: false, removes: false, delta: null };
+  const faultless = { wrongAnswers: 0, equalTimes: 0, timed: true };
+  return { model: 'cas-register', keys: 1, operations, clients, crashes, style, ...faultless };
+}
+
 /**
- * Simulates clients that use an object, and records their history. An operation takes effect
+ * Simulates clients that use a store, and records their history. An operation takes effect
  * between its call and its return. One that crashes may take effect later or never. Some answers
  * are wrong on purpose.
  */
 export function randomRun(plan: RunPlan, chance: Chance): HistoryEvent[] {
+  return [...generateEvents(plan, chance)];
+}
+
+/** Like `randomRun`, without keeping the history in memory. */
+export function generateEvents(plan: RunPlan, chance: Chance): Iterable<HistoryEvent> {
   return new Simulation(plan, chance).run();
 }
 
@@ -66,12 +111,10 @@ class Simulation {
   readonly #chance: Chance;
   readonly #test: ModelTest;
   readonly #clients: Client[];
-  readonly #events: HistoryEvent[] = [];
+  readonly #objects: readonly StoredObject[];
   /** Crashed operations that may still take effect. */
-  readonly #late: { readonly process: number; readonly invocation: Invocation }[] = [];
-  /** Every state that the object has had. */
-  readonly #states: string[] = ['null'];
-  #state = 'null';
+  readonly #late: OpenOperation[] = [];
+  #events = 0;
   #time = 0;
   #called = 0;
   #processes: number;
@@ -82,114 +125,104 @@ class Simulation {
     this.#test = testOf(plan.model);
     this.#processes = plan.clients;
     this.#clients = Array.from({ length: plan.clients }, (_, process) => idle(process));
+    this.#objects = Array.from({ length: plan.keys ?? 1 }, (_, key) => {
+      return { key: plan.keys === undefined ? null : `k${key}`, state: 'null', states: ['null'] };
+    });
   }
 
-  run(): HistoryEvent[] {
-    const mostSteps = this.#plan.operations * 20;
-    for (let step = 0; step < mostSteps; step++) {
+  *run(): Generator<HistoryEvent> {
+    const maxSteps = this.#plan.operations * 20;
+    for (let step = 0; step < maxSteps; step++) {
       const isOver = this.#called === this.#plan.operations;
-      const active = this.#clients.filter(({ open }) => open !== null || !isOver);
-      if (active.length === 0) break;
-      this.#advance(this.#chance.pick(active));
+      const active = isOver ? this.#clients.filter(({ open }) => open !== null) : this.#clients;
+      if (active.length === 0) return;
+      const client = this.#chance.pick(active);
+      if (this.#late.length > 0 && this.#chance.percent(20)) this.#takeLateEffect();
+      if (client.open === null) yield this.#invoke(client);
+      else if (client.answer === null && !client.willCrash) this.#takeEffect(client, client.open);
+      else yield this.#complete(client, client.open);
     }
-    return this.#events;
   }
 
-  /** Lets the client invoke an operation, take effect, or complete. */
-  #advance(client: Client): void {
-    if (this.#late.length > 0 && this.#chance.percent(20)) this.#takeLateEffect();
-    if (client.open === null) this.#invoke(client);
-    else if (client.answer === null && !client.willCrash) this.#takeEffect(client, client.open);
-    else this.#complete(client, client.open);
-  }
-
-  #invoke(client: Client): void {
-    const { style, crashes } = this.#plan;
-    const context = {
-      chance: this.#chance,
-      style,
-      fresh: this.#called,
-      state: this.#state,
-      last: client.last,
-    };
+  #invoke(client: Client): HistoryEvent {
+    const { style, crashes, keys } = this.#plan;
+    const chance = this.#chance;
+    const object = this.#objects[keys === undefined ? 0 : chance.int(keys)] as StoredObject;
+    const context = { chance, style, fresh: this.#called, state: object.state, last: client.last };
     const invocation = this.#test.draw(context);
     this.#called += 1;
-    client.open = invocation;
-    client.willCrash = this.#chance.percent(crashes);
-    this.#record(client.process, 'invoke', invocation, invocation.input);
+    client.open = { process: client.process, object, invocation };
+    client.willCrash = chance.percent(crashes);
+    return this.#record(client.open, 'invoke');
   }
 
-  #takeEffect(client: Client, invocation: Invocation): void {
-    const request = { process: client.process, input: null, ...invocation };
-    const answer = this.#test.spec(this.#state, request);
+  #takeEffect(client: Client, open: OpenOperation): void {
+    const answer = this.#answer(open);
     // Usually a client waits for a lock, instead of being refused.
-    const isRefused = answer.outcome !== 'ok' && invocation.f !== 'cas';
+    const isRefused = answer.outcome !== 'ok' && open.invocation.f !== 'cas';
     if (isRefused && !this.#chance.percent(20 + this.#plan.wrongAnswers)) return;
     client.answer = answer;
-    this.#changeTo(answer.state);
+    this.#change(open.object, answer.state);
   }
 
   #takeLateEffect(): void {
     const [late] = this.#late.splice(this.#chance.int(this.#late.length), 1);
-    if (late === undefined) return;
-    const request = { process: late.process, input: null, ...late.invocation };
-    this.#changeTo(this.#test.spec(this.#state, request).state);
+    if (late !== undefined) this.#change(late.object, this.#answer(late).state);
   }
 
-  #complete(client: Client, invocation: Invocation): void {
+  #answer({ process, object, invocation }: OpenOperation): Answer {
+    return this.#test.spec(object.state, { process, input: null, ...invocation });
+  }
+
+  #complete(client: Client, open: OpenOperation): HistoryEvent {
     const { answer: right, process, willCrash } = client;
+    const { invocation, object } = open;
     client.open = null;
     client.answer = null;
     if (willCrash || right === null) {
-      this.#record(process, 'info', invocation, invocation.input);
-      if (this.#chance.percent(50)) this.#late.push({ process, invocation });
+      const event = this.#record(open, 'info');
+      if (this.#chance.percent(50)) this.#late.push(open);
       client.process = this.#processes++;
       client.last = null;
-      return;
+      return event;
     }
     const answer = this.#chance.percent(this.#plan.wrongAnswers)
-      ? drawWrongAnswer(right, invocation, process, this.#test, this.#states, this.#chance)
+      ? drawWrongAnswer(right, invocation, process, this.#test, object.states, this.#chance)
       : right;
     if (answer.error !== undefined && this.#chance.percent(30)) {
-      this.#record(process, 'fail', invocation, invocation.input, answer.error);
-      return;
+      return this.#record(open, 'fail', invocation.input, answer.error);
     }
     client.last = answer.outcome === 'ok' ? invocation.f : client.last;
     const seen = answer.seen === null ? invocation.input : (JSON.parse(answer.seen) as Json);
     const type = answer.outcome === 'ok' ? 'ok' : 'fail';
-    this.#record(
-      process,
-      type,
-      invocation,
-      seen,
-      answer.outcome === 'mismatch' ? 'mismatch' : null,
-    );
+    return this.#record(open, type, seen, answer.outcome === 'mismatch' ? 'mismatch' : null);
   }
 
-  #changeTo(state: string): void {
-    if (state === this.#state) return;
-    this.#state = state;
-    this.#states.push(state);
+  #change(object: StoredObject, state: string): void {
+    if (state === object.state) return;
+    object.state = state;
+    if (this.#plan.wrongAnswers > 0) object.states.push(state);
   }
 
   #record(
-    process: number,
+    { process, object, invocation }: OpenOperation,
     type: HistoryEvent['type'],
-    { f }: Invocation,
-    value: Json | undefined,
+    value: Json | undefined = invocation.input,
     error: string | null = null,
-  ): void {
+  ): HistoryEvent {
     if (!this.#chance.percent(this.#plan.equalTimes)) this.#time += 1;
-    this.#events.push({
-      index: this.#events.length,
+    const index = this.#events++;
+    return {
+      index,
       ...(this.#plan.timed ? { time: this.#time } : {}),
-      ...(this.#plan.merged === true ? { recorder: this.#events.length % 2 } : {}),
+      ...(this.#plan.merged === true ? { recorder: index % 2 } : {}),
       process,
       type,
-      f,
+      f: invocation.f,
+      ...(object.key === null ? {} : { key: object.key }),
       ...(value === undefined ? {} : { value }),
       ...(error === null ? {} : { error }),
-    });
+    };
   }
 }
 

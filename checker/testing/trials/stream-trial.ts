@@ -88,12 +88,6 @@ export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
   };
 }
 
-/** The counts in one line of text. */
-export function showByEngine(name: string, counts: ByEngine): string {
-  const text = [...counts].map(([what, times]) => `${what} ${times}`).join(', ');
-  return `${name}: ${shareOfZones(counts).toFixed(1)} % by zones (${text})\n`;
-}
-
 /** The percentage of histories that zones decided. */
 export function shareOfZones(counts: ByEngine): number {
   let [all, byZones] = [0, 0];

@@ -1,49 +1,103 @@
+import type { HistoryEvent } from '../../history/event.ts';
 import { modelByName } from '../../models/index.ts';
+import type { Model } from '../../models/model.ts';
 import type { CheckVerdict } from '../../result.ts';
-import type { Chance } from '../histories/chance.ts';
+import { Chance } from '../histories/chance.ts';
 import { type RunPlan, randomRun, smallPlan } from '../histories/random-run.ts';
-import { runTrials, type Seeds, type Tally, type TrialVerdict } from './harness.ts';
+import { shrink, toJsonLines } from './shrink.ts';
 import { TestCase } from './test-case.ts';
+
+/** The verdict on one history; `unknown` if there was none. */
+export type TrialVerdict = 'valid' | 'violation' | 'unknown';
+
+/** The number of histories with each verdict. */
+export type Tally = Record<TrialVerdict, number>;
 
 /** Tests something on one history. @throws Error if a result is wrong */
 export type Trial = (testCase: TestCase) => TrialVerdict;
 
-/** Which histories to try. */
-export interface Runs extends Seeds {
+/** Which histories to draw. */
+export interface Seeds {
+  /** The first seed. Every history has its own: seed, seed + 1, … */
+  readonly seed: number;
+  readonly runs: number;
   /** Default: `smallPlan`. */
   readonly plan?: (chance: Chance) => RunPlan;
 }
+
+/**
+ * Each trial gets this many histories in a row. If the trials took turns after every history, all
+ * of them would be a third slower, because of misses in the processor's caches.
+ */
+const BATCH = 50;
 
 /**
  * Runs a trial on random histories of the model.
  *
  * @throws Error with the seed and a minimal history, if the trial fails
  */
-export function tryMany(model: string, trial: Trial, runs: Runs): Tally {
-  return tryTogether(model, { trial }, runs).trial;
+export function tryMany(model: string, trial: Trial, seeds: Seeds): Tally {
+  return tryTogether(model, { trial }, seeds).trial;
 }
 
 /**
- * Runs several trials on the same random histories of the model, so that each history is drawn and decided by
- * brute force only once.
+ * Runs several trials on the same random histories of the model, so that each history is drawn and
+ * decided by brute force only once.
  *
  * @throws Error with the trial's name, the seed and a minimal history, if a trial fails
  */
 export function tryTogether<Name extends string>(
-  name: string,
+  modelName: string,
   trials: Readonly<Record<Name, Trial>>,
-  { plan = (chance) => smallPlan(name, chance), ...seeds }: Runs,
+  { seed, runs, plan = (chance) => smallPlan(modelName, chance) }: Seeds,
 ): Record<Name, Tally> {
-  const model = modelByName(name);
-  const source = {
-    name,
-    draw: (chance: Chance) => randomRun(plan(chance), chance),
-    toCase: (history: TestCase['history']) => new TestCase(history, model),
-  };
-  return runTrials(source, trials, seeds);
+  const model = modelByName(modelName);
+  const names = Object.keys(trials) as Name[];
+  const tallies = Object.fromEntries(
+    names.map((name) => [name, { valid: 0, violation: 0, unknown: 0 }]),
+  ) as Record<Name, Tally>;
+  for (let first = seed; first < seed + runs; first += BATCH) {
+    const cases = Array.from({ length: Math.min(BATCH, seed + runs - first) }, (_, offset) => {
+      const chance = new Chance(Math.imul(first + offset, 0x9e3779b1));
+      return new TestCase(randomRun(plan(chance), chance), model);
+    });
+    for (const name of names) {
+      for (const [offset, testCase] of cases.entries()) {
+        try {
+          tallies[name][trials[name](testCase)] += 1;
+        } catch (error) {
+          const failure = describeFailure(trials[name], testCase.history, model, error);
+          const where = `${name} on ${modelName}, seed ${first + offset}`;
+          throw new Error(`${where}: ${failure}`, { cause: error });
+        }
+      }
+    }
+  }
+  return tallies;
 }
 
 /** A trial's verdict for a verdict of `check`. */
 export function outcomeOf(verdict: CheckVerdict): TrialVerdict {
   return verdict === 'inconclusive' ? 'unknown' : verdict;
+}
+
+/** The smallest part of the history that still fails, with its error. */
+function describeFailure(
+  trial: Trial,
+  history: readonly HistoryEvent[],
+  model: Model,
+  error: unknown,
+): string {
+  const findError = (part: readonly HistoryEvent[]): unknown => {
+    try {
+      trial(new TestCase(part, model));
+      return null;
+    } catch (thrown) {
+      return thrown;
+    }
+  };
+  const minimal = shrink(history, (part) => findError(part) !== null);
+  const last = findError(minimal) ?? error;
+  const text = last instanceof Error ? last.message : String(last);
+  return `${text}\nminimal history:\n${toJsonLines(minimal)}`;
 }

@@ -3,7 +3,14 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { syntheticHistory, withFewValues } from '../../../checker/testing/histories/synthetic.ts';
-import { BIN, commandMeasured, temporaryFolder } from '../testing/command.ts';
+import {
+  BIN,
+  commandMeasured,
+  temporaryFolder,
+  workInTemporaryFolder,
+} from '../testing/command.ts';
+
+workInTemporaryFolder();
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);

@@ -2,8 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, expect, test, vi } from 'vitest';
-import { commandFed, temporaryFolder } from '../testing/command.ts';
+import { commandFed, temporaryFolder, workInTemporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
+
+workInTemporaryFolder();
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);

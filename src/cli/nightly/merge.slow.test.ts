@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { command, temporaryFolder } from '../testing/command.ts';
+import { countRuns, startNight } from '../testing/night.ts';
 
 let folder: string;
 let remove: () => void;
@@ -10,13 +11,14 @@ beforeEach(() => {
 afterEach(() => remove());
 
 it('two machines share a night, and the merged one has the runs of both', async () => {
-  // The first run begins only if 5 s are left.
-  const shared = ['--docker', 'never', '--budget', '12s', '--duration', '10s', '--json'];
+  const shared = ['--docker', 'never', '--duration', '10s', '--json'];
   const results = [1, 2].map((index) => join(folder, `shard-${index}`));
   const shards = await Promise.all(
-    results.map((path, i) =>
-      command('nightly', ...shared, '--shard', `${i + 1}/2`, '--results', path),
-    ),
+    results.map(async (path, i) => {
+      const shard = startNight(path, [...shared, '--shard', `${i + 1}/2`]);
+      await shard.until('a run has ended', (night) => countRuns(night) > 0);
+      return await shard.finish();
+    }),
   );
   const runsOf = ({ stdout }: { readonly stdout: string }): number =>
     JSON.parse(stdout).page.nights.at(-1).runs;

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { afterAll, beforeAll } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 
 export const BIN: string = join(packageFolder(), 'bin/splitbrain.js');
@@ -24,16 +25,16 @@ export interface Ended {
 
 /** A running command. */
 export interface Started {
-  kill(signal: 'SIGINT' | 'SIGTERM' | 'SIGKILL'): void;
+  kill(signal: NodeJS.Signals): void;
   /** What it has printed there so far. */
   stderr(): string;
   readonly ended: Promise<Ended>;
 }
 
 /** Starts the compiled command as a user does. `ended` never rejects, whatever the exit code. */
-export function start(args: readonly string[]): Started {
+export function start(args: readonly string[], nodeArgs: readonly string[] = []): Started {
   // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can take longer.
-  const child = execa(process.execPath, [BIN, ...args], {
+  const child = execa(process.execPath, [...nodeArgs, BIN, ...args], {
     reject: false,
     forceKillAfterDelay: false,
   });
@@ -79,6 +80,16 @@ export async function commandFed(input: string, ...args: readonly string[]): Pro
 export function temporaryFolder(): { readonly path: string; readonly remove: () => void } {
   const path = mkdtempSync(join(tmpdir(), 'splitbrain-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
+}
+
+/** Runs the tests of a file in a temporary folder, so that the pages of `check` are written there. */
+export function workInTemporaryFolder(): void {
+  const { path, remove } = temporaryFolder();
+  beforeAll(() => process.chdir(path));
+  afterAll(() => {
+    process.chdir(packageFolder());
+    remove();
+  });
 }
 
 /**

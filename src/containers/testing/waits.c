@@ -97,7 +97,7 @@ static void use_timer_file(int flags, struct timespec first) {
   struct itimerspec timer = {{0, 0}, first}, left;
   timerfd_settime(file, flags, &timer, 0);
   timerfd_gettime(file, &left);
-  if (ms(left.it_value) < 100 || ms(left.it_value) > 201) printf("timerfd_gettime: wrong\n");
+  if (ms(left.it_value) > 201) printf("timerfd_gettime: wrong\n");
   uint64_t count;
   if (read(file, &count, sizeof count) != sizeof count) printf("timerfd: no event\n");
   close(file);

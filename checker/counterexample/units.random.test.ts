@@ -5,16 +5,17 @@ import type { Operation } from '../history/operation.ts';
 import { casRegister } from '../models/register/registers.ts';
 import { bruteForce } from '../testing/brute-force/brute-force.ts';
 import { eventsOf, subjectsOf } from '../testing/brute-force/subjects.ts';
-import { randomHistory } from '../testing/histories/random-history.ts';
+import { randomHistory } from '../testing/histories/random-run.ts';
+import { randomCases } from '../testing/random-cases.ts';
 import { unitsOf, without } from './units.ts';
 
-const SEED = 20_260_831;
+const CASES = randomCases(6_000, 20_260_831);
 
 /** Counts how often removing one part makes a linearizable history a violation. */
-function broken(
-  partsOf: (operations: readonly Operation[]) => readonly (readonly Operation[])[],
-  numRuns: number,
-): { readonly made: number; readonly tried: number } {
+function broken(partsOf: (operations: readonly Operation[]) => readonly (readonly Operation[])[]): {
+  readonly made: number;
+  readonly tried: number;
+} {
   const seen = { made: 0, tried: 0 };
   const look = (history: readonly HistoryEvent[]) => {
     for (const { key, operations } of subjectsOf(history)) {
@@ -34,24 +35,21 @@ function broken(
       }
     }
   };
-  fc.assert(fc.property(randomHistory(6), look), { seed: SEED, numRuns });
+  fc.assert(fc.property(randomHistory(6), look), CASES);
   return seen;
 }
 
-test(`a linearizable history stays linearizable without any of its units (seed ${SEED})`, () => {
-  const { made, tried } = broken(
-    (operations) =>
-      unitsOf(operations, casRegister).map((unit) => without(operations, [unit], casRegister)),
-    6_000,
+test(`a linearizable history stays linearizable without any of its units (${CASES.title})`, () => {
+  const { made, tried } = broken((operations) =>
+    unitsOf(operations, casRegister).map((unit) => without(operations, [unit], casRegister)),
   );
   expect(made).toBe(0);
-  expect(tried).toBeGreaterThan(5_000);
+  expect(tried).toBeGreaterThan(0.8 * CASES.runs);
 });
 
-test(`the comparison notices that single operations are no units (seed ${SEED})`, () => {
-  const { made } = broken(
-    (operations) => operations.map((one) => operations.filter((other) => other !== one)),
-    1_000,
+test(`the comparison notices that single operations are no units (${CASES.title})`, () => {
+  const { made } = broken((operations) =>
+    operations.map((one) => operations.filter((other) => other !== one)),
   );
-  expect(made).toBeGreaterThan(100);
+  expect(made).toBeGreaterThan(0.1 * CASES.runs);
 });

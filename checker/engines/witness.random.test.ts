@@ -7,10 +7,11 @@ import { replay } from '../replay.ts';
 import { bruteForce } from '../testing/brute-force/brute-force.ts';
 import { subjectsOf } from '../testing/brute-force/subjects.ts';
 import { withLogIndexes } from '../testing/histories/log-indexes.ts';
-import { randomHistory } from '../testing/histories/random-history.ts';
+import { randomHistory } from '../testing/histories/random-run.ts';
+import { randomCases } from '../testing/random-cases.ts';
 import { witnessOf } from './witness.ts';
 
-const SEED = 20_260_821;
+const CASES = randomCases(10_000, 20_260_821);
 const witness = witnessOf(casRegister);
 
 /** Gives each write of the order a log index, and each read that of the write before it. */
@@ -24,7 +25,7 @@ function logOf(history: readonly HistoryEvent[], order: readonly number[]): Map<
   return log;
 }
 
-test(`accepts the log's order if it explains the history (seed ${SEED})`, () => {
+test(`accepts the log's order if it explains the history (${CASES.title})`, () => {
   const tally = { accepted: 0, undecided: 0 };
   fc.assert(
     fc.property(randomHistory(), (history) => {
@@ -42,13 +43,13 @@ test(`accepts the log's order if it explains the history (seed ${SEED})`, () => 
         expect(replay(subject.operations, decision.order, casRegister)).toBeNull();
       }
     }),
-    { seed: SEED, numRuns: 1_500 },
+    CASES,
   );
   // Undecided are histories that need two crashed operations in a row, or one long before it is read.
   expect(tally.accepted).toBeGreaterThan(20 * tally.undecided);
 });
 
-test(`never accepts a wrong order of the log (seed ${SEED})`, () => {
+test(`never accepts a wrong order of the log (${CASES.title})`, () => {
   const tally = { accepted: 0, undecided: 0 };
   const indices = fc.array(fc.nat(9), { minLength: 16, maxLength: 16 });
   fc.assert(
@@ -61,8 +62,8 @@ test(`never accepts a wrong order of the log (seed ${SEED})`, () => {
         expect(bruteForce(history.filter(({ key }) => (key ?? null) === subject.key))).toBe(true);
       }
     }),
-    { seed: SEED, numRuns: 3_000 },
+    CASES,
   );
-  expect(tally.accepted).toBeGreaterThan(250);
-  expect(tally.undecided).toBeGreaterThan(500);
+  expect(tally.accepted).toBeGreaterThan(0.08 * CASES.runs);
+  expect(tally.undecided).toBeGreaterThan(0.16 * CASES.runs);
 });

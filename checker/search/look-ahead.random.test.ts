@@ -4,8 +4,9 @@ import { check } from '../check.ts';
 import type { HistoryEvent } from '../history/event.ts';
 import type { Model } from '../models/model.ts';
 import { porcupineKv } from '../models/presets/porcupine-kv.ts';
+import { randomCases } from '../testing/random-cases.ts';
 
-const SEED = 20_260_811;
+const CASES = randomCases(8_000, 20_260_811);
 const NAMES = ['get', 'append', 'append', 'put'] as const;
 
 /** Operations on one text. Some overlap, crash, or get a wrong answer. */
@@ -42,7 +43,7 @@ function withoutGrowth({ growth: _, ...model }: Model): Model {
   return model;
 }
 
-test(`looking ahead changes no verdict, and its culprits are a violation by themselves (seed ${SEED})`, () => {
+test(`looking ahead changes no verdict, and its culprits are a violation by themselves (${CASES.title})`, () => {
   const plain = withoutGrowth(porcupineKv);
   const seen = { valid: 0, violation: 0, inconclusive: 0 };
   fc.assert(
@@ -58,7 +59,7 @@ test(`looking ahead changes no verdict, and its culprits are a violation by them
       const few = history.filter(({ process }) => processes.has(process));
       expect(check(few, plain, { minimizingMs: 0 }).verdict).toBe('violation');
     }),
-    { seed: SEED, numRuns: 8_000 },
+    CASES,
   );
-  expect(Math.min(seen.valid, seen.violation)).toBeGreaterThan(500);
+  expect(Math.min(seen.valid, seen.violation)).toBeGreaterThan(0.06 * CASES.runs);
 });

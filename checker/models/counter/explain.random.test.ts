@@ -3,9 +3,12 @@ import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import { toOperations } from '../../history/operations.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { explainCounter } from './explain.ts';
 
-test('no read of a linearizable history is explained as impossible (seed 20261221)', () => {
+const CASES = randomCases(5_000, 20_261_221);
+
+test(`no read of a linearizable history is explained as impossible (${CASES.title})`, () => {
   const moment = fc.integer({ min: 0, max: 20 });
   const line = fc.tuple(moment, moment, fc.constantFrom('add', 'read'), fc.nat(4), fc.boolean());
   let seen = 0;
@@ -23,7 +26,7 @@ test('no read of a linearizable history is explained as impossible (seed 2026122
         seen += 1;
       }
     }),
-    { seed: 20_261_221, numRuns: 2_000 },
+    CASES,
   );
-  expect(seen).toBeGreaterThan(1_000);
+  expect(seen).toBeGreaterThan(0.5 * CASES.runs);
 });

@@ -1,13 +1,19 @@
 /**
- * Runs the slow tests and the Docker tests side by side. Docker tests often wait for real time to pass, so
- * the others can have the processor meanwhile. They get the lowest priority: containers that are short
- * of time would look like a broken cluster. The output of the slow tests follows when they are done, and
- * after it, once more, what failed in Docker: whoever sees only the end of a log sees why it is red.
+ * The tests that follow `npm run verify`: `node .ci/test.js short` or `long`.
+ *
+ * Runs in containers mostly wait for real time to pass, so the other tests run beside them. These
+ * get the lowest priority, because containers that are short of CPU time look like a broken cluster.
+ * Their output follows when they are done. Failures in containers are printed again after it, so
+ * that the end of a log shows why it is red.
  */
 import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { endWhenSilent } from './end-when-silent.js';
+
+const IS_LONG = process.argv[2] === 'long';
+const OTHER_TESTS = ['--project', 'random', ...(IS_LONG ? ['--project', 'slow'] : [])];
+const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
 
 const VITEST = 'node_modules/vitest/vitest.mjs';
 /** Vitest lists what failed below such a line. */
@@ -16,8 +22,12 @@ const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
 /** Longer than the time limit of any test. */
 const SILENCE_MINUTES = 20;
 
-/** Tools do not colour what they write into a pipe unless they are told to. */
-const env = process.stdout.hasColors?.() ? { FORCE_COLOR: '1', ...process.env } : process.env;
+const env = {
+  // By default, tools do not colour what they write into a pipe.
+  ...(process.stdout.hasColors?.() ? { FORCE_COLOR: '1' } : {}),
+  ...process.env,
+  ...(IS_LONG ? { SPLITBRAIN_TEST_LONG: '1' } : {}),
+};
 
 /** Resolves with the exit code and all output. */
 function run(args, { isHeld }) {
@@ -45,10 +55,14 @@ function run(args, { isHeld }) {
 
 const builtAt = () => statSync('dist/bundle/command.js').mtimeMs;
 
+if (env.SPLITBRAIN_TEST_SEED !== undefined) {
+  const command = `SPLITBRAIN_TEST_SEED=${env.SPLITBRAIN_TEST_SEED} npm ${IS_LONG ? 'run test:long' : 'test'}`;
+  process.stdout.write(`To try the same random cases again, run: ${command}\n`);
+}
 const builtBefore = builtAt();
 const [slow, docker] = await Promise.all([
-  run(['--project', 'slow'], { isHeld: true }),
-  run(['--project', 'docker', '--max-workers', '2'], { isHeld: false }),
+  run(OTHER_TESTS, { isHeld: true }),
+  run(DOCKER_TESTS, { isHeld: false }),
 ]);
 process.stdout.write(slow.output);
 if (docker.code !== 0) {

@@ -2,10 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import { toOperations } from '../../history/operations.ts';
-import { randomHistory } from '../../testing/histories/random-history.ts';
+import { randomHistory } from '../../testing/histories/random-run.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { explainRegister } from './explain.ts';
 
-test('no operation of a linearizable history is explained as impossible (seed 20260803)', () => {
+const CASES = randomCases(10_000, 20_260_803);
+
+test(`no operation of a linearizable history is explained as impossible (${CASES.title})`, () => {
   let seen = 0;
   fc.assert(
     fc.property(randomHistory(), (history) => {
@@ -17,7 +20,7 @@ test('no operation of a linearizable history is explained as impossible (seed 20
         seen += 1;
       }
     }),
-    { seed: 20_260_803, numRuns: 4_000 },
+    CASES,
   );
-  expect(seen).toBeGreaterThan(4_000);
+  expect(seen).toBeGreaterThan(CASES.runs);
 });

@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
-import { randomHistory } from '../../testing/histories/random-history.ts';
+import { randomHistory } from '../../testing/histories/random-run.ts';
 import { syntheticHistory, withStaleRead } from '../../testing/histories/synthetic.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { zones } from './zones.ts';
 
-const SEED = 20_260_813;
+const CASES = randomCases(5_000, 20_260_813);
 
-test(`zones and search agree on histories too large for brute force (seed ${SEED})`, () => {
+test(`zones and search agree on histories too large for brute force (${CASES.title})`, () => {
   const tally = new Map<string, number>();
   fc.assert(
     fc.property(randomHistory(24), (history) => {
@@ -16,11 +17,11 @@ test(`zones and search agree on histories too large for brute force (seed ${SEED
       const what = `${engine === 'zones' ? 'zones' : 'others'}: ${verdict}`;
       tally.set(what, (tally.get(what) ?? 0) + 1);
     }),
-    { seed: SEED, numRuns: 1_500 },
+    CASES,
   );
-  expect(tally.get('zones: valid')).toBeGreaterThan(50);
-  expect(tally.get('zones: violation')).toBeGreaterThan(200);
-  expect(tally.get('others: violation')).toBeGreaterThan(200);
+  expect(tally.get('zones: valid')).toBeGreaterThan(0.03 * CASES.runs);
+  expect(tally.get('zones: violation')).toBeGreaterThan(0.13 * CASES.runs);
+  expect(tally.get('others: violation')).toBeGreaterThan(0.07 * CASES.runs);
 });
 
 const plans = [1, 2, 3, 4, 5, 6].map((seed) => ({

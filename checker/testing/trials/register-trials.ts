@@ -8,41 +8,34 @@ import { replay } from '../../replay.ts';
 import type { Counterexample } from '../../result.ts';
 import { bruteForce, type Span, spansByKey } from '../brute-force/brute-force.ts';
 import { eventsOf, subjectsOf } from '../brute-force/subjects.ts';
-import { drawHistory } from '../histories/random-history.ts';
-import { runTrials, type Seeds, type Tally, type TrialVerdict } from './harness.ts';
-import { Registers } from './registers.ts';
-
-/** Tests something on a history of several registers. @throws Error if a result is wrong */
-export type RegistersTrial = (registers: Registers) => TrialVerdict;
+import { registersPlan } from '../histories/random-run.ts';
+import { type Seeds, type Tally, type Trial, tryTogether } from './try-many.ts';
 
 /**
- * Runs several trials on the same random histories of registers.
- *
- * @throws Error with the trial's name, the seed and a minimal history, if a trial fails
+ * Runs trials on random histories of several registers. These trials use a brute force that reads
+ * the events itself, so they also test pairing and partitioning.
  */
 export function tryRegisters<Name extends string>(
-  trials: Readonly<Record<Name, RegistersTrial>>,
+  trials: Readonly<Record<Name, Trial>>,
   seeds: Seeds,
 ): Record<Name, Tally> {
-  const source = {
-    name: 'registers',
-    draw: (chance: { int(limit: number): number }) => drawHistory((limit) => chance.int(limit)),
-    toCase: (history: readonly HistoryEvent[]) => new Registers(history),
-  };
-  return runTrials(source, trials, seeds);
+  return tryTogether('cas-register', trials, { ...seeds, plan: (chance) => registersPlan(chance) });
+}
+
+function selectKey(history: readonly HistoryEvent[], wanted: string | null): HistoryEvent[] {
+  return history.filter(({ key = null }) => key === wanted);
 }
 
 /**
  * Compares the search with brute force: the verdict, and for a violation the first violating operation and the
  * linearized prefix.
  */
-export const searchRegisters: RegistersTrial = (registers) => {
-  const { history, areLinearizable } = registers;
+export const searchRegisters: Trial = ({ history }) => {
   const { verdict, counterexample } = check(history, 'cas-register', { engines: [] });
-  const isAnswered = history.some(({ type, error }) => type === 'ok' || error === 'mismatch');
-  const expected = areLinearizable ? 'valid' : 'violation';
+  const isAnswered = history.some(({ type, error }) => type === 'ok' || error !== undefined);
+  const expected = bruteForce(history) ? 'valid' : 'violation';
   assert.equal(verdict, isAnswered ? expected : 'inconclusive');
-  if (counterexample !== null) compareViolation(registers, counterexample);
+  if (counterexample !== null) compareViolation(history, counterexample);
   return verdict === 'inconclusive' ? 'unknown' : verdict;
 };
 
@@ -50,9 +43,9 @@ export const searchRegisters: RegistersTrial = (registers) => {
  * Checks that the operations returned before the violating operation have an order, and have none together
  * with it.
  */
-function compareViolation(registers: Registers, counterexample: Counterexample): void {
+function compareViolation(history: readonly HistoryEvent[], counterexample: Counterexample): void {
   const { key, violatingOperation, linearizedPrefix } = counterexample;
-  const ofKey = registers.eventsOf(key);
+  const ofKey = selectKey(history, key);
   const spans = spansByKey(ofKey).get(key ?? '') ?? [];
   const violatingSpan = spans.find(({ id }) => id === violatingOperation);
   if (violatingSpan === undefined)
@@ -84,17 +77,17 @@ export function decideRegisters(
   engine: Engine,
   decisions: Decisions,
   distort: (history: readonly HistoryEvent[]) => readonly HistoryEvent[] = (history) => history,
-): RegistersTrial {
-  return (registers) => {
-    for (const subject of subjectsOf(distort(registers.history))) {
+): Trial {
+  return ({ history }) => {
+    for (const subject of subjectsOf(distort(history))) {
       const decision = engine.decide(subject);
       decisions[decision?.verdict ?? 'nothing'] += 1;
       if (decision === null) continue;
-      const expected = registers.isLinearizable(subject.key) ? 'valid' : 'violation';
-      assert.equal(decision.verdict, expected);
-      compareProof(decision, subject.operations, registers.eventsOf(subject.key));
+      const events = selectKey(history, subject.key);
+      assert.equal(decision.verdict, bruteForce(events) ? 'valid' : 'violation');
+      compareProof(decision, subject.operations, events);
     }
-    return registers.areLinearizable ? 'valid' : 'violation';
+    return 'unknown';
   };
 }
 

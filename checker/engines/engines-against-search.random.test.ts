@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { check } from '../check.ts';
 import type { Chance } from '../testing/histories/chance.ts';
 import type { RunPlan } from '../testing/histories/random-run.ts';
+import { randomCases } from '../testing/random-cases.ts';
 import { type Trial, tryMany } from '../testing/trials/try-many.ts';
 import { askEngines, engines } from './index.ts';
 
-const SEED = 8_000_000;
-const RUNS = 150;
+const CASES = randomCases(600, 8_000_000);
 
 /** Plans histories that are too long for brute force, with few wrong answers, so that some are valid. */
 function largerPlan(model: string, chance: Chance): RunPlan {
@@ -21,7 +21,7 @@ function largerPlan(model: string, chance: Chance): RunPlan {
 }
 
 test.each(['list-append', 'set', 'fifo-queue', 'lock', 'counter'])(
-  `%s: its engine agrees with the search on ${RUNS} larger histories (from seed ${SEED})`,
+  `%s: its engine agrees with the search on larger histories (${CASES.title})`,
   (name) => {
     const trial: Trial = ({ paired, model, subject }) => {
       const decision = askEngines(subject, model, engines)?.decision;
@@ -36,8 +36,8 @@ test.each(['list-append', 'set', 'fifo-queue', 'lock', 'counter'])(
       return verdict;
     };
     const plan = (chance: Chance) => largerPlan(name, chance);
-    const tally = tryMany(name, trial, { seed: SEED, runs: RUNS, plan });
-    expect(tally.valid).toBeGreaterThan(20);
-    expect(tally.violation).toBeGreaterThan(20);
+    const tally = tryMany(name, trial, { ...CASES, plan });
+    expect(tally.valid).toBeGreaterThan(0.13 * CASES.runs);
+    expect(tally.violation).toBeGreaterThan(0.13 * CASES.runs);
   },
 );

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { modelByName } from '../models/index.ts';
+import type { Chance } from '../testing/histories/chance.ts';
+import { smallPlan } from '../testing/histories/random-run.ts';
+import { randomCases } from '../testing/random-cases.ts';
+import { verdictTrial } from '../testing/trials/check-trial.ts';
+import { engineTrial } from '../testing/trials/engine-trial.ts';
+import { prunedTrial, searchTrial } from '../testing/trials/search-trials.ts';
+import { type ByEngine, shareOfZones, streamTrial } from '../testing/trials/stream-trial.ts';
+import type { Tally } from '../testing/trials/try-many.ts';
+import { tryTogether } from '../testing/trials/try-many.ts';
+import { counterEngine } from './counter/counter.ts';
+import type { Engine } from './engine.ts';
+import { listAppendEngine } from './list-append/list-append.ts';
+import { lockEngine } from './lock/lock.ts';
+import { queueEngine } from './queue/queue.ts';
+import { zones } from './register/zones.ts';
+import { setEngine } from './set/set.ts';
+
+const CASES = randomCases(50_000, 2_000_000);
+
+compareWithBruteForce('register', zones, { undecided: [5, 70], streamsByZones: 80 });
+compareWithBruteForce('cas-register', zones, { undecided: [5, 70], streamsByZones: 75 });
+compareWithBruteForce('kv', zones, { undecided: [5, 70], streamsByZones: 35 });
+compareWithBruteForce('list-append', listAppendEngine, { undecided: [2, 20] });
+compareWithBruteForce('set', setEngine, { undecided: [2, 40] });
+compareWithBruteForce('fifo-queue', queueEngine, { undecided: [0, 0.2] });
+compareWithBruteForce('lock', lockEngine, { undecided: [0, 0] });
+compareWithBruteForce('counter', counterEngine, { undecided: [0, 20] });
+
+/** What must be decided without the search. Otherwise a test could pass because an engine never answers. */
+interface Coverage {
+  /** How many percent of the histories the engine must leave to the search, at least and at most. */
+  readonly undecided: readonly [number, number];
+  /** How many percent of the streams zones must decide, at least. Only zones decide streams. */
+  readonly streamsByZones?: number;
+}
+
+/** Defines the tests in which everything that can decide a model's histories is compared with brute force. */
+function compareWithBruteForce(name: string, engine: Engine, coverage: Coverage): void {
+  test(`${name}: check, the search, an engine and streams agree with brute force (${CASES.title})`, () => {
+    const byEngine: ByEngine = new Map();
+    const cuts = { keptOperations: 0, cutEvery: 1, minimizingMs: 0 };
+    const trials = {
+      check: verdictTrial,
+      search: searchTrial(modelByName(name)),
+      engine: engineTrial(engine),
+      stream: streamTrial({ minimizingMs: 0 }),
+    };
+    const { streamsByZones } = coverage;
+    const more =
+      streamsByZones === undefined ? {} : { 'stream with cuts': streamTrial(cuts, byEngine) };
+    const tallies = tryTogether<keyof typeof trials>(name, { ...trials, ...more }, CASES);
+    expectBoth(tallies.search);
+    expectCoverage(engine, coverage, tallies.engine);
+    if (streamsByZones !== undefined) expectZones(streamsByZones, byEngine);
+  });
+
+  test(`${name}: a search that prunes from its first step, and an engine, agree with brute force on larger histories (${CASES.title})`, () => {
+    const trials = { pruned: prunedTrial, engine: engineTrial(engine) };
+    const plan = (chance: Chance) => smallPlan(name, chance, 11);
+    const tallies = tryTogether(name, trials, { ...CASES, plan });
+    expectBoth(tallies.pruned);
+    expectCoverage(engine, coverage, tallies.engine);
+  });
+}
+
+function expectBoth({ valid, violation }: Tally): void {
+  expect(valid).toBeGreaterThan(0.1 * CASES.runs);
+  expect(violation).toBeGreaterThan(0.1 * CASES.runs);
+}
+
+function expectCoverage(engine: Engine, { undecided }: Coverage, tally: Tally): void {
+  const { valid, violation, unknown } = tally;
+  expect(valid).toBeGreaterThan(0.15 * CASES.runs);
+  // Zones leave every kv history with an append to the search.
+  expect(violation).toBeGreaterThan((engine.name === 'zones' ? 0.05 : 0.1) * CASES.runs);
+  const percent = (100 * unknown) / (valid + violation + unknown);
+  expect(percent).toBeGreaterThanOrEqual(undecided[0]);
+  expect(percent).toBeLessThanOrEqual(undecided[1]);
+}
+
+function expectZones(percent: number, byEngine: ByEngine): void {
+  expect(shareOfZones(byEngine)).toBeGreaterThan(percent);
+  expect(byEngine.get('streaming zones: valid')).toBeGreaterThan(0.1 * CASES.runs);
+  expect(byEngine.get('streaming zones: violation')).toBeGreaterThan(0.02 * CASES.runs);
+}

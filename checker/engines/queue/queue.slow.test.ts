@@ -1,4 +1,0 @@
-import { compareWithBruteForce } from '../../testing/trials/compare-with-brute-force.ts';
-import { queueEngine } from './queue.ts';
-
-compareWithBruteForce('fifo-queue', queueEngine, { undecided: [0, 0.2] });

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { smallPlan } from '../../testing/histories/random-run.ts';
+import { randomCases } from '../../testing/random-cases.ts';
+import { type ByEngine, zonesAgainstFrontierTrial } from '../../testing/trials/stream-trial.ts';
+import { tryMany } from '../../testing/trials/try-many.ts';
+
+const CASES = randomCases(10_000, 10_000_000);
+
+test.each(['register', 'cas-register', 'kv'])(
+  `%s: zones and a frontier find the same violations of longer histories at the same returns (${CASES.title})`,
+  (name) => {
+    const byEngine: ByEngine = new Map();
+    tryMany(name, zonesAgainstFrontierTrial(byEngine), {
+      ...CASES,
+      plan: (chance) => ({
+        ...smallPlan(name, chance, 40),
+        ...{ clients: 1 + chance.int(6), wrongAnswers: chance.pick([0, 2, 5]) },
+        crashes: chance.pick([0, 0, 5, 15]),
+      }),
+    });
+    expect(byEngine.get('streaming zones: valid')).toBeGreaterThan(0.1 * CASES.runs);
+    expect(byEngine.get('streaming zones: violation')).toBeGreaterThan(0.025 * CASES.runs);
+    expect(byEngine.get('streaming frontier: valid')).toBeGreaterThan(0.1 * CASES.runs);
+  },
+);

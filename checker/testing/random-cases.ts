@@ -1,0 +1,31 @@
+import { env } from 'node:process';
+
+/** `npm run test:long` sets this. Otherwise, tests try a tenth of their random cases. */
+const IS_LONG = env.SPLITBRAIN_TEST_LONG === '1';
+
+/** Added to the seeds, so that a nightly run tries new cases. */
+const SEED_OFFSET = Number(env.SPLITBRAIN_TEST_SEED ?? 0);
+if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30) {
+  throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
+}
+
+/** The random cases that a `*.random.test.ts` file tries. */
+export interface RandomCases {
+  /** The first seed. */
+  readonly seed: number;
+  readonly runs: number;
+  /** The same as `runs`, under the name that fast-check has for it. */
+  readonly numRuns: number;
+  /** For the title of the test: `5000 cases from seed 7`. */
+  readonly title: string;
+}
+
+/**
+ * Scales a random test to the command that runs it. State what the cases must cover as a share of
+ * `runs`, with enough room for any seed.
+ */
+export function randomCases(longRuns: number, firstSeed: number): RandomCases {
+  const runs = IS_LONG ? longRuns : Math.ceil(longRuns / 10);
+  const seed = firstSeed + SEED_OFFSET;
+  return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
+}
