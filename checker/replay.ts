@@ -1,4 +1,5 @@
 import type { Operation } from './history/operation.ts';
+import { isRecordedId, partIndex, recordedId } from './history/sub-operations.ts';
 import { FAIL, MISMATCH, OK } from './history/table/outcomes.ts';
 import { positionsById } from './history/table/positions-by-id.ts';
 import { ListRows, type Rows } from './history/table/rows.ts';
@@ -13,7 +14,7 @@ export type MustContain = (rows: Rows, position: number) => boolean;
  * order is correct if:
  *
  * - it contains every operation that it must, none twice, and none that failed
- * - it respects real time, and the order of what a single recorded operation stands for
+ * - it respects real time, and the order of sub-operations
  * - every answer is right
  *
  * @param operations all operations on the object
@@ -47,7 +48,8 @@ export function replay(
   const wrong =
     model.firstWrong === undefined ? firstRefused(ordered, model) : model.firstWrong(ordered);
   if (wrong !== null) return `operation ${wrong.id} could not have got its answer there`;
-  return sequenceProblem(order) ?? orderProblem(rows, positions, isInOrder);
+  const outOfSequence = order.every(isRecordedId) ? null : sequenceProblem(ordered);
+  return outOfSequence ?? orderProblem(rows, positions, isInOrder);
 }
 
 /** Whether every linearization contains the operation. */
@@ -69,15 +71,15 @@ function firstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContai
   return -1;
 }
 
-/** What one operation stands for has ids between its own and the next one, and happens in their order. */
-function sequenceProblem(order: readonly number[]): string | null {
-  if (order.every(Number.isInteger)) return null;
+/** Says which sub-operations are in the wrong order, or returns null. */
+function sequenceProblem(ordered: Iterable<Operation>): string | null {
   const last = new Map<number, number>();
-  for (const id of order) {
-    const recorded = Math.floor(id);
-    const before = last.get(recorded) ?? id;
-    if (before > id) return `operation ${id} must take effect before operation ${before}`;
-    last.set(recorded, id);
+  for (const operation of ordered) {
+    const [id, index] = [recordedId(operation), partIndex(operation)];
+    const before = last.get(id) ?? index;
+    if (before > index)
+      return `part ${index} of operation ${id} must take effect before part ${before}`;
+    last.set(id, index);
   }
   return null;
 }

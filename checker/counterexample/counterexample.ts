@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
 import type { Limits } from '../partition/object-result.ts';
@@ -86,7 +87,8 @@ export function counterexampleOf(
       ? reason
       : `${reason} ${STOPPED_EARLY}, so it may be another one.`;
   };
-  return new LazyCounterexample(subject.key, { ...first, earliest }, culprits, explain);
+  const prefix = toRecordedIds(first.prefix, partition.rows);
+  return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);
 }
 
 /** Everything until the last answer that the culprits need. */

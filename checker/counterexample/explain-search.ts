@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { recordedId } from '../history/sub-operations.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import type { Violation } from '../models/model.ts';
 import { hasAnswer } from '../replay.ts';
@@ -38,13 +39,14 @@ export function explainSearch(
 /** Explains a violation whose first wrong answer was not found within the budget. It is not after `latestAt`. */
 export function explainUnknown(
   { operations, clock }: Pick<Violation, 'operations' | 'clock'>,
-  { key, id, returnAt }: Operation,
+  earliest: Operation,
   latestAt: number,
 ): string {
+  const { key, returnAt } = earliest;
   const at = momentText(clock, [returnAt, latestAt]);
   const possible = operations.filter((one) => {
     return hasAnswer(one) && one.returnAt >= returnAt && one.returnAt <= latestAt;
   });
-  const which = `one of the ${possible.length} answers since ${at(returnAt)}, beginning with that to event ${Math.floor(id)}`;
+  const which = `one of the ${possible.length} answers since ${at(returnAt)}, beginning with that to event ${recordedId(earliest)}`;
   return `no order explains all answers on ${keyText(key, 'the object')} until ${at(latestAt)}. The first that none explains is ${which}. ${STOPPED_EARLY}.`;
 }

@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { compareRecorded } from '../history/sub-operations.ts';
 import { Memory } from '../memory.ts';
 import { beginSearch } from '../search/begin-search.ts';
 import { historyUntil } from './history-until.ts';
@@ -34,7 +35,7 @@ export function findFirstViolation(
 ): FirstViolation {
   const returned = operations
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
-    .sort((a, b) => a.returnAt - b.returnAt || a.id - b.id);
+    .sort((a, b) => a.returnAt - b.returnAt || compareRecorded(a, b));
   let prefix = found?.prefix ?? [];
   // The first `valid` returns have an order, the first `invalid` returns have none.
   let valid = found === null ? 0 : returned.indexOf(found.violatingOperation);

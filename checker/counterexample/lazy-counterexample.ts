@@ -1,4 +1,4 @@
-import { recordedIds } from '../history/recorded.ts';
+import { recordedId } from '../history/sub-operations.ts';
 import { visible } from '../history/visible.ts';
 import type { Counterexample } from '../result.ts';
 import type { Confirmed } from './confirm.ts';
@@ -39,10 +39,10 @@ export class LazyCounterexample implements Counterexample {
     this.#explain = explain;
     this.key = key;
     Object.defineProperty(this, 'explanation', LazyCounterexample.#EXPLANATION);
-    this.linearizedPrefix = recordedIds(prefix);
-    this.violatingOperation = Math.floor(violatingOperation.id);
+    this.linearizedPrefix = prefix;
+    this.violatingOperation = recordedId(violatingOperation);
     this.earliest = earliest;
-    this.culprits = recordedIds(operations.map(({ id }) => id));
+    this.culprits = [...new Set(operations.map(recordedId))];
     this.minimal = minimal;
     this.refutedBy = refutedBy;
   }

@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { partIndex, recordedId } from '../history/sub-operations.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 
@@ -29,7 +30,7 @@ function canOrder(
   });
 }
 
-/** By real time, or because a single recorded operation stands for both. */
+/** `a` returned before `b` was called, or is an earlier sub-operation of the same operation. */
 function isBefore(a: Operation, b: Operation): boolean {
-  return a.returnAt < b.callAt || (Math.floor(a.id) === Math.floor(b.id) && a.id < b.id);
+  return a.returnAt < b.callAt || (recordedId(a) === recordedId(b) && partIndex(a) < partIndex(b));
 }

@@ -1,5 +1,6 @@
 import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
+import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
 import { callText, valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
 import { historyUntil, unfinished } from './history-until.ts';
@@ -104,20 +105,19 @@ function firstAttempt(operation: Operation): Operation {
   return { ...operation, outcome: 'ok' };
 }
 
-/** Adds the first attempt. What the operation was answered then comes after it: see `Model.expand`. */
+/** Adds a successful first attempt. The recorded answer then belongs to a second one. */
 function withAttempt(operations: readonly Operation[], attempt?: Operation): readonly Operation[] {
   if (attempt === undefined) return operations;
-  const second = ({ id, ...rest }: Operation) => ({
-    ...rest,
-    id: id === attempt.id ? id + 0.5 : id,
-  });
-  return [firstAttempt(attempt), ...operations.map(second)];
+  const others = operations.map((one) =>
+    one.id === attempt.id ? createSuccessor(one, operations) : one,
+  );
+  return [firstAttempt(attempt), ...others];
 }
 
 function hasOrder(operations: readonly Operation[], context: RefuteContext): boolean {
   let looks = LOOKS + operations.length / 100;
   const goOn = () => looks-- > 0;
-  const sorted = operations.toSorted((a, b) => a.callAt - b.callAt || a.id - b.id);
+  const sorted = operations.toSorted((a, b) => a.callAt - b.callAt || compareRecorded(a, b));
   return isRefuted(sorted, { ...context, goOn }) === false;
 }
 

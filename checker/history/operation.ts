@@ -24,8 +24,13 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  * 1.7 ms, both are at 1 in whole milliseconds, and c's null is valid.
  */
 export interface Operation {
-  /** The index of its `invoke` event. */
+  /** The index of its `invoke` event, unless `partOf` is set. Unique on its object. */
   readonly id: number;
+  /**
+   * Set only during a check, for a sub-operation that `Model.expand` made: the id of the recorded
+   * operation, and the position among its sub-operations, from 0.
+   */
+  readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
   readonly f: string;
   /** The object; null if the history's events have no keys. */

@@ -1,5 +1,6 @@
 import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
+import { recordedId } from '../history/sub-operations.ts';
 import { callText } from '../history/text.ts';
 import { copyState, isUnchanged, NotJson } from './json-state.ts';
 import { type Model, REFUSED } from './model.ts';
@@ -26,7 +27,7 @@ export function checkedModel(model: Model): Model {
         attempt(name, () => 'init', init),
       ),
     step: (state, operation) => {
-      const from = () => `step for ${callText(operation)} of event ${operation.id}`;
+      const from = () => `step for ${callText(operation)} of event ${recordedId(operation)}`;
       const copy = copyState(state);
       const next = attempt(name, from, () => step(copy, operation));
       if (!isUnchanged(copy, state)) throw changedState(name, from());
@@ -73,7 +74,7 @@ function changedState(model: string, from: string): ModelError {
 }
 
 function changedByPure(model: string, operation: Operation): ModelError {
-  const what = `isPure returned true for ${callText(operation)} of event ${operation.id}, but step changed the state`;
+  const what = `isPure returned true for ${callText(operation)} of event ${recordedId(operation)}, but step changed the state`;
   return new ModelError(model, `${what}. Return false for operations that can change a state.`);
 }
 

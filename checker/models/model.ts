@@ -150,9 +150,9 @@ export interface Model<S = Json> {
   readonly interpretsOnlyErrors?: boolean;
 
   /**
-   * Optional: the operations that a recorded one stands for, each with an id from its own up to the next whole
-   * number; null if it is a single one. They take effect one by one, in this order, between its call and its
-   * return.
+   * Optional: the sub-operations that a recorded operation stands for; null if it is a single one.
+   * They take effect one by one, in this order, between its call and its return. The checker gives
+   * them ids.
    */
   expand?(operation: Operation): readonly Operation[] | null;
 

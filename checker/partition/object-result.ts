@@ -1,6 +1,6 @@
 import { counterexampleOf } from '../counterexample/counterexample.ts';
 import type { Subject } from '../engines/engine.ts';
-import { recordedIds } from '../history/recorded.ts';
+import { isRecordedId, toRecordedIds } from '../history/sub-operations.ts';
 import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
 import { replay } from '../replay.ts';
 import type { PartitionResult } from '../result.ts';
@@ -49,8 +49,8 @@ export function resultOfObject(partition: Partition, limits: Limits): PartitionR
   let [answered, happened] = [0, 0];
   for (let position = 0; position < rows.length; position++) {
     const outcome = outcomes[position];
-    // An operation that stands for several counts once: see `recordedIds`.
-    if (outcome === FAIL || !Number.isInteger(ids[position])) continue;
+    // An operation that stands for several counts once.
+    if (outcome === FAIL || !isRecordedId(ids[position] as number)) continue;
     happened += 1;
     if (outcome === OK || outcome === MISMATCH) answered += 1;
   }
@@ -69,7 +69,7 @@ export function resultOfObject(partition: Partition, limits: Limits): PartitionR
     verdict: isValid ? 'valid' : isRefuted ? 'violation' : 'inconclusive',
     engine,
     operations: happened,
-    linearization: linearization === null ? null : recordedIds(linearization),
+    linearization: linearization === null ? null : toRecordedIds(linearization, rows),
     counterexample: isRefuted ? counterexampleOf(partition, search, limits) : null,
     exhausted: isValid || isRefuted ? null : explainExhausted(partition, limits, answered),
     explained: isValid ? answered : (search?.furthest.event ?? 0),

@@ -1,6 +1,7 @@
 import { HistoryError } from '../history/history-error.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Paired } from '../history/pairing.ts';
+import { SubOperationIds } from '../history/sub-operations.ts';
 import { ListRows, type Rows } from '../history/table/rows.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { isBuiltIn } from '../models/index.ts';
@@ -39,13 +40,17 @@ export function objectsOf(history: Paired, model: Model): ObjectRows[] {
   return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
 }
 
-/** Replaces operations that stand for several by these. Makes no list of a history without any. */
+/** Replaces operations by their sub-operations. Makes no list of a history that has none. */
 function expandAll(object: ObjectRows, model: Model): ObjectRows {
   const expand = (operation: Operation) => model.expand?.(operation) ?? null;
   let isSame = true;
   for (const operation of object.rows) isSame &&= expand(operation) === null;
   if (isSame) return object;
-  const expanded = object.rows.list.flatMap((one) => expand(one) ?? [one]);
+  const ids = new SubOperationIds();
+  const expanded = object.rows.list.flatMap((one) => {
+    const parts = expand(one);
+    return parts === null ? one : ids.assign(one, parts);
+  });
   const candidates = expanded.filter((operation) => isCandidate(operation, model));
   return { key: object.key, rows: new ListRows(expanded), candidates: new ListRows(candidates) };
 }

@@ -1,9 +1,10 @@
 import type { Operation } from '../history/operation.ts';
+import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import { NONE } from './short-code.ts';
 
 /**
- * Operations that must take effect in a given order although they overlap, because a single recorded operation
- * stands for them: see `Model.expand`. Operations are identified by their positions.
+ * The sub-operations of one recorded operation form a sequence: they overlap, but must take effect
+ * in their order. Operations are identified by their positions.
  */
 export class Sequences {
   readonly #next = new Map<number, number>();
@@ -11,8 +12,8 @@ export class Sequences {
 
   constructor(operations: readonly Operation[]) {
     const last = new Map<number, number>();
-    for (const [position, { id }] of operations.entries()) {
-      const recorded = Math.floor(id);
+    for (const [position, operation] of operations.entries()) {
+      const recorded = recordedId(operation);
       const previous = last.get(recorded);
       last.set(recorded, position);
       if (previous === undefined) continue;
@@ -38,8 +39,8 @@ export class Sequences {
 }
 
 /** @returns null if there is none */
-export function sequencesOf(operations: readonly Operation[]): Sequences | null {
+export function findSequences(operations: readonly Operation[]): Sequences | null {
   // This is called for every search, and a loop is faster than `every`.
-  for (const { id } of operations) if (!Number.isInteger(id)) return new Sequences(operations);
+  for (const { id } of operations) if (!isRecordedId(id)) return new Sequences(operations);
   return null;
 }

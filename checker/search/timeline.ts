@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 import { Kinds } from './operation-kinds.ts';
-import { type Sequences, sequencesOf } from './sequences.ts';
+import { findSequences, type Sequences } from './sequences.ts';
 
 /** No slot, no class, or no operation. */
 export const NONE = -1;
@@ -54,7 +54,7 @@ export function timelineOf(
   const pureKinds = kinds.examples.map((operation) => model.isPure(operation));
   const isPure = (position: number) => pureKinds[kindOf[position] ?? 0] === true;
   const returnOrder = positionsByReturn(operations);
-  const sequences = sequencesOf(operations);
+  const sequences = findSequences(operations);
   const { crashed, classOf } = classifyCrashed(operations, kindOf, sequences);
   const { calledBefore, slotOf, pureSlots, slots } = assignSlots(
     operations,

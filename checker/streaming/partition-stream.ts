@@ -1,4 +1,5 @@
 import type { Operation } from '../history/operation.ts';
+import { isRecordedId, SubOperationIds } from '../history/sub-operations.ts';
 import { Memory } from '../memory.ts';
 import type { StreamContext } from './context.ts';
 import { EventQueue } from './event-queue.ts';
@@ -31,6 +32,7 @@ export class PartitionStream {
   /** All operations, including failed ones, for a counterexample. Null once there were too many. */
   past: Operation[] | null = [];
   readonly #context: StreamContext;
+  readonly #subOperationIds: SubOperationIds = new SubOperationIds();
   #bytes = 0;
 
   constructor(key: string | null, context: StreamContext) {
@@ -60,9 +62,8 @@ export class PartitionStream {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      const { operation } = invocation;
       // Engines recognize an operation by its object, so call and return need the same ones.
-      invocation.expanded ??= this.#context.model.expand?.(operation) ?? [operation];
+      invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
         else if (this.status === 'undecided') this.#passReturn(one);
@@ -91,6 +92,11 @@ export class PartitionStream {
     this.#bytes = 0;
   }
 
+  #expand(operation: Operation): readonly Operation[] {
+    const parts = this.#context.model.expand?.(operation) ?? null;
+    return parts === null ? [operation] : this.#subOperationIds.assign(operation, parts);
+  }
+
   #call(operation: Operation): void {
     this.past?.push(operation);
     if (operation.outcome === 'fail' || this.#isUnansweredRead(operation)) return;
@@ -103,7 +109,7 @@ export class PartitionStream {
     const result = this.engine.passReturn(operation);
     if (result === 'refuted') this.#refute(operation);
     else if (result === 'explained' || result === 'undecidable') {
-      if (Number.isInteger(operation.id)) this.explained += 1;
+      if (isRecordedId(operation.id)) this.explained += 1;
       if (result === 'undecidable') this.#switchToFrontier();
       this.#releaseMemory();
     } else this.giveUp(result);

@@ -1,6 +1,7 @@
 import { historyUntil, keepingAnswers } from '../counterexample/history-until.ts';
 import type { Engine } from '../engines/engine.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
+import { recordedId } from '../history/sub-operations.ts';
 import { ListRows } from '../history/table/rows.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
@@ -54,7 +55,7 @@ export function confirmViolation(
     return {
       key,
       explanation,
-      violatingOperation: Math.floor(violatingOperation.id),
+      violatingOperation: recordedId(violatingOperation),
       counterexample,
       refutedBy,
     };
@@ -69,7 +70,7 @@ export function confirmViolation(
   return {
     key,
     explanation,
-    violatingOperation: Math.floor(violatingOperation.id),
+    violatingOperation: recordedId(violatingOperation),
     counterexample: null,
     refutedBy,
   };

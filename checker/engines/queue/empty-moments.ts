@@ -1,6 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
+import { recordedId } from '../../history/sub-operations.ts';
 import { countLeading } from '../count-leading.ts';
-import { itemsOfDrains } from './drains.ts';
+import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /** A dequeue that found the queue empty although there was always something in it. */
@@ -32,13 +33,13 @@ export function findEmptyMoments(
     const before = longest.at(-1);
     longest.push(before !== undefined && before.dequeueFrom >= one.dequeueFrom ? before : one);
   }
-  const drains = itemsOfDrains(items, emptyDequeues);
+  const drains = groupByDrain(items);
   const moments: number[] = [];
   for (const dequeue of emptyDequeues) {
     const cover: Item[] = [];
     let moment = dequeue.callAt;
     let after: Item | null = null;
-    for (const item of drains.get(Math.floor(dequeue.id)) ?? []) {
+    for (const item of drains.get(recordedId(dequeue)) ?? []) {
       if (item.enqueueFrom <= moment) continue;
       after = item;
       moment = item.enqueueFrom;

@@ -1,4 +1,4 @@
-import { itemsOfDrains } from './drains.ts';
+import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
@@ -76,7 +76,7 @@ export function sortItems(items: readonly Item[]): Item[] {
 /** The number of the item that a drain took next, by the number of an item. */
 function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
   const next = new Map<number, number>();
-  const drains = itemsOfDrains(items);
+  const drains = groupByDrain(items);
   if (drains.size === 0) return next;
   const numberOf = new Map(items.map((item, number) => [item, number]));
   for (const taken of drains.values()) {

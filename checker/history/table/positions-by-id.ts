@@ -3,7 +3,7 @@ const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function positionsById(ids: Float64Array): (id: number) => number {
-  const [least, most] = rangeOf(ids);
+  const [least, most] = findRange(ids);
   // This is false for ids that are not numbers, too.
   if (!(most - least < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
@@ -19,12 +19,10 @@ export function positionsById(ids: Float64Array): (id: number) => number {
   return (id) => (table[id - least] ?? 0) - 1;
 }
 
-/** Without an end if some ids are not whole numbers: see `recordedIds`. */
-function rangeOf(ids: Float64Array): [least: number, most: number] {
+function findRange(ids: Float64Array): [least: number, most: number] {
   let [least, most] = [ids[0] ?? 0, ids[0] ?? 0];
   for (let position = 0; position < ids.length; position++) {
     const id = ids[position] as number;
-    if (!Number.isInteger(id)) return [0, Number.POSITIVE_INFINITY];
     if (id < least) least = id;
     else if (id > most) most = id;
   }

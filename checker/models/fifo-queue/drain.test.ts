@@ -108,13 +108,18 @@ function withSwaps(history: readonly HistoryEvent[], chance: Chance): HistoryEve
   });
 }
 
-/** The operations as brute force knows them: a drain is a series of dequeues, with ids between two whole numbers. */
+/** The operations as brute force knows them: a drain is a series of dequeues. */
 function asDequeues(history: readonly HistoryEvent[]): Operation[] {
   return toOperations(history).operations.flatMap((one) => {
     if (one.error === 'empty') return [{ ...one, outcome: 'ok', output: null }];
     if (one.f !== 'drain') return [one];
     const taken = [...(one.output as Json[]), null];
-    return taken.map((output, i) => ({ ...one, f: 'dequeue', output, id: one.id + i / 16 }));
+    return taken.map((output, index) => ({
+      ...one,
+      f: 'dequeue',
+      output,
+      partOf: { id: one.id, index },
+    }));
   });
 }
 

@@ -7,12 +7,10 @@ import { unexpectedValue, wrongType } from '../objections.ts';
  * effect by itself between the call and the return, in the order in which the answer lists them.
  */
 export function expandDrain(operation: Operation): readonly Operation[] | null {
-  const { id, f, outcome, output } = operation;
+  const { f, outcome, output } = operation;
   if (f !== 'drain' || outcome !== 'ok') return null;
   const taken = [...(isList(output) ? output : []), null];
-  return taken.map((value, place) => {
-    return { ...operation, id: id + place / taken.length, f: 'dequeue', output: value };
-  });
+  return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
 }
 
 export function objectionToDrain(operation: Operation): string | null {

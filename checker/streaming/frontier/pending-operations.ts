@@ -1,5 +1,6 @@
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { recordedId } from '../../history/sub-operations.ts';
 
 const WORD_BITS = 32;
 
@@ -62,9 +63,9 @@ export class PendingOperations {
     const slot = this.#freeSlots.pop() ?? this.slots.length;
     this.slots[slot] = operation;
     this.isPure[slot] = isPure;
-    // What a single recorded operation stands for is added in its order.
+    // Sub-operations are added in their order.
     const last = this.#lastAdded;
-    const follows = last !== null && Math.floor(last.id) === Math.floor(operation.id);
+    const follows = last !== null && recordedId(last) === recordedId(operation);
     this.#previous[slot] = follows ? last : null;
     this.#lastAdded = operation;
     this.hasSequences ||= follows;

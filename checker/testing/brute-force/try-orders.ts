@@ -25,9 +25,10 @@ export function tryOrders(
     (mask, one, i) => (one.outcome === 'info' || !mustHappen(one) ? mask : mask | (1 << i)),
     0,
   );
-  // What one operation stands for happens in the order of the ids, which are between its own and the next one.
+  // The sub-operations of one recorded operation happen in their order.
   const isBefore = (a: Operation, b: Operation) =>
-    a.returnAt < b.callAt || (Math.floor(a.id) === Math.floor(b.id) && a.id < b.id);
+    a.returnAt < b.callAt ||
+    (a.partOf !== undefined && a.partOf.id === b.partOf?.id && a.partOf.index < b.partOf.index);
   const before = possible.map((operation) =>
     possible.reduce((mask, one, i) => (isBefore(one, operation) ? mask | (1 << i) : mask), 0),
   );
