@@ -7,10 +7,10 @@ import type { Rows } from '../history/table/rows.ts';
 import type { Memory } from '../memory.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model, Simplified } from '../models/model.ts';
-import { decideByValue } from '../parts/one-value.ts';
-import { type Refuted, Windows } from '../parts/windows.ts';
 import { beginSearch } from '../search/begin-search.ts';
 import { Search } from '../search/search.ts';
+import { decideByValue } from '../shortcuts/one-value.ts';
+import { type Refuted, Windows } from '../shortcuts/windows.ts';
 import { isCandidate, objectsOf } from './objects.ts';
 import { restrictCulprits } from './restrict-culprits.ts';
 
