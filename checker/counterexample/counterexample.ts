@@ -2,8 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import { toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
-import type { Limits } from '../partition/object-result.ts';
-import type { Partition } from '../partition/partition.ts';
+import type { Partition, SearchPhase } from '../partition/partition.ts';
 import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
 import type { Search } from '../search/search.ts';
@@ -16,7 +15,7 @@ import { historyUntil, keepingAnswers } from './history-until.ts';
 import { LazyCounterexample } from './lazy-counterexample.ts';
 import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
-import { refutationOf } from './refutation.ts';
+import { findRefutation } from './refutation.ts';
 import type { RefuteContext } from './refute.ts';
 import { StepBudget } from './step-budget.ts';
 
@@ -25,69 +24,78 @@ const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
 /** The share of the time after which minimizing ends. The rest is for refuting the culprits again. */
 const MINIMIZING_SHARE = 0.7;
 
+/** The limits of a check, as far as they apply to a counterexample. */
+export interface CounterexampleLimits {
+  readonly memoryLimitBytes: number;
+  /** Whether the time limit has not been reached. */
+  readonly hasTime: () => boolean;
+  /** Whether less than this share (0 to 1) of the time for minimizing has passed. */
+  readonly goOn: (share: number) => boolean;
+}
+
 /**
- * Makes the counterexample of an object that has no linearization. It reduces the operations to as few
- * culprits as it can find in time, and refutes these again.
+ * Builds the counterexample of an object that has no linearization: finds the first wrong answer,
+ * reduces the operations to as few culprits as time allows, and refutes these again.
  *
- * @param refuting one that ended `refuted`
- * @throws Error if the order before the violation is wrong, or the culprits have an order; both are bugs in
- *   this checker
+ * @param phase the partition's phase, whose search ended `refuted`
+ * @throws Error if the order before the violation is wrong, or the culprits have an order; both are
+ *   bugs in this checker
  */
-export function counterexampleOf(
+export function buildCounterexample(
   partition: Partition,
-  refuting: Search,
-  limits: Limits,
+  phase: SearchPhase,
+  limits: CounterexampleLimits,
 ): Counterexample {
-  const { subject } = partition;
+  const { subject, rows } = partition;
   const { engines } = partition.context;
-  const own = keepingAnswers(partition.context.model);
   const memoryLimitBytes = Math.min(MAX_MEMORY_BYTES, limits.memoryLimitBytes);
-  const isSearched = partition.decided === null;
-  let model = own;
+  const isSearched = phase.kind !== 'verifying';
   // Not by spreading, which is slow for many small histories.
-  const contextFor = (share: number, cache?: StepCache): RefuteContext => {
+  const createContext = (model: Model, share: number, cache?: StepCache): RefuteContext => {
     const goOn = () => limits.goOn(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, goOn };
   };
   // Asked at the start, so that it does not depend on how long minimizing takes.
   const hasTime = limits.goOn(1);
-  const budget = new StepBudget(partition.rows.length, limits.hasTime);
-  const found = refutationOf(partition, refuting, contextFor(1), budget);
-  // A window counts only if no earlier violation was found.
-  const refuted = found.search === refuting ? partition.refuted : null;
-  if (refuted !== null) model = keepingAnswers(refuted.model);
-  const { decided, operations: among, search } = found;
-  const cache = new StepCache(model, among, memoryLimitBytes);
-  const context = contextFor(1, cache);
-  // What was simplified says less about the first violation than what was recorded.
-  const recorded =
-    refuted?.isSimplified === true ? recordedUntil(partition, refuted.culprits) : null;
-  const ofFirst = recorded === null ? model : own;
+  const budget = new StepBudget(rows.length, limits.hasTime);
+  const objectModel = keepingAnswers(partition.context.model);
+  const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
+  const { operations, search, violation, window } = refutation;
+
+  // A window starts in a state of its own.
+  const model = window === undefined ? objectModel : keepingAnswers(window.model);
+  const cache = new StepCache(model, operations, memoryLimitBytes);
+  const context = createContext(model, 1, cache);
+
+  // Simplifying loses detail, so the first violation is looked for in the recorded operations.
+  const recorded = window?.isSimplified === true ? recordedUntil(partition, window.culprits) : null;
+  const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
   const first =
     recorded === null
-      ? firstViolationOf(search, among, context, budget)
-      : findFirstViolation(recorded, null, { ...context, model: own }, budget);
-  const isWhole = decided === null && refuted === null;
-  expectOrder(first, isWhole ? partition.rows : (recorded ?? among), ofFirst);
-  const early = contextFor(MINIMIZING_SHARE, cache);
+      ? locateViolation(search, operations, context, budget)
+      : findFirstViolation(recorded, null, firstContext, budget);
+  const isWholeObject = violation === undefined && window === undefined;
+  expectOrder(first, isWholeObject ? rows : (recorded ?? operations), firstContext.model);
+
+  const minimizing = createContext(model, MINIMIZING_SHARE, cache);
   const fewest =
-    refuted === null
-      ? minimize(reduceToWindow(among, first.violatingOperation, early), early)
-      : { operations: among, minimal: refuted.minimal };
-  const confirmed = confirm(among, fewest, decided?.engine ?? 'search', context);
-  const culprits = refuted === null ? confirmed : { ...confirmed, operations: refuted.culprits };
-  const earliest = first.latestAt === undefined && found.mayBeLate !== true;
+    window === undefined
+      ? minimize(reduceToWindow(operations, first.violatingOperation, minimizing), minimizing)
+      : { operations, minimal: window.minimal };
+  const confirmed = confirm(operations, fewest, violation?.engine ?? 'search', context);
+  const culprits = window === undefined ? confirmed : { ...confirmed, operations: window.culprits };
+
+  const earliest = first.latestAt === undefined && refutation.mayBeLate !== true;
   const explain = () => {
-    const reason = explainCulprits(partition, decided, culprits, first, {
-      ...context,
-      model: ofFirst,
+    const reason = explainCulprits(partition, violation ?? null, culprits, first, {
+      ...firstContext,
       hasTime,
     });
     return earliest || reason.includes(STOPPED_EARLY)
       ? reason
       : `${reason} ${STOPPED_EARLY}, so it may be another one.`;
   };
-  const prefix = toRecordedIds(first.prefix, partition.rows);
+  const prefix = toRecordedIds(first.prefix, rows);
   return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);
 }
 
@@ -120,7 +128,7 @@ function expectOrder(
   );
 }
 
-function firstViolationOf(
+function locateViolation(
   search: Search,
   among: readonly Operation[],
   context: RefuteContext,

@@ -1,4 +1,5 @@
-import { askEngines, type EngineDecision } from '../engines/index.ts';
+import type { EngineViolation } from '../engines/engine.ts';
+import { askEngines } from '../engines/index.ts';
 import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
@@ -27,7 +28,7 @@ const MAX_STEPS = 200_000;
  */
 export function explainCulprits(
   partition: Partition,
-  decided: EngineDecision | null,
+  decided: EngineViolation | null,
   culprits: Culprits,
   first: FirstViolation,
   { hasTime, ...context }: RefuteContext & { readonly hasTime: boolean },
@@ -66,13 +67,13 @@ function partsOf(value: Json | undefined): readonly Json[] {
 
 function explainReason(
   { subject, operations }: Partition,
-  decided: EngineDecision | null,
+  decided: EngineViolation | null,
   culprits: Culprits,
   first: FirstViolation,
   context: RefuteContext,
 ): string {
   const { model, engines } = context;
-  const found = decided?.decision.verdict === 'violation' ? decided.decision : null;
+  const found = decided?.decision ?? null;
   if (found !== null && found.explanation !== null) {
     const isComplete = valuesUsedFor(model, culprits.operations) !== null;
     const few = { ...subject, operations: culprits.operations };

@@ -1,55 +1,62 @@
 import { countLeading } from '../engines/count-leading.ts';
-import { askEngines, type EngineDecision } from '../engines/index.ts';
+import { type EngineViolation, restrictCulprits } from '../engines/engine.ts';
+import { askEngines } from '../engines/index.ts';
 import type { Operation } from '../history/operation.ts';
 import { Memory } from '../memory.ts';
-import { type Partition, selectCandidates } from '../partition/partition.ts';
-import { restrictCulprits } from '../partition/restrict-culprits.ts';
+import { type Partition, type SearchPhase, selectCandidates } from '../partition/partition.ts';
 import { beginSearch } from '../search/begin-search.ts';
 import type { Search } from '../search/search.ts';
+import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { historyUntil } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
-/** Of a longer history only so many operations are looked at again, because each needs an object in memory. */
+/** Only this many operations of a history are examined again, because each needs an object. */
 const MAX_OPERATIONS = 1_000_000;
 /** Each beginning that is tried is this many times as long as the last one that had an order. */
 const GROWTH = 4;
 
 /** Operations that have no order. */
 export interface Refutation {
-  /** The engine that found them; null if the search did. */
-  readonly decided: EngineDecision | null;
   /** In the order of their calls. May have only the values that the violation is about. */
   readonly operations: readonly Operation[];
   /** The search that refuted them. */
   readonly search: Search;
+  /** Set if an engine found them. */
+  readonly violation?: EngineViolation;
+  /** Set if they are a window. */
+  readonly window?: RefutedWindow;
   /** Whether the object may have an earlier violation than any among these operations. */
   readonly mayBeLate?: boolean;
 }
 
-/** The earliest violation that can be found within the budget. */
-export function refutationOf(
+/** Finds the earliest violation that the budget allows. @param phase its search ended `refuted` */
+export function findRefutation(
   partition: Partition,
-  search: Search,
+  phase: SearchPhase,
   context: RefuteContext,
   budget: StepBudget,
 ): Refutation {
-  const { subject, decided, refuted, engineCulprits } = partition;
-  if (engineCulprits === null) {
-    const operations =
-      refuted?.operations ?? historyUntil(subject.operations, search.refutedAt, context.model);
-    const found = { decided: null, operations, search };
-    // A window may lie behind answers that the search had not reached.
-    const isBehind = refuted?.isSimplified !== true && search.refutedAt > partition.orderedUntil;
-    return refuted !== null && isBehind ? findEarliest(partition, found, context, budget) : found;
+  const { search } = phase;
+  if (phase.kind === 'searching') {
+    const all = partition.subject.operations;
+    return { operations: historyUntil(all, search.refutedAt, context.model), search };
   }
-  const operations = restrictCulprits(engineCulprits, decided, context.model);
-  return findEarliest(partition, { decided, operations, search }, context, budget);
+  if (phase.kind === 'verifying') {
+    const found = { operations: phase.culprits, search, violation: phase.violation };
+    return findEarliest(partition, found, context, budget);
+  }
+  const { window, orderedUntil } = phase;
+  const found = { operations: window.operations, search, window };
+  // A window may come after answers that the search had not reached.
+  const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
+  return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * An engine or a window finds some violation, not always the first one. So this looks for the shortest beginning of the history that
- * has one. Often the engine was right, so that is tried first. Then it goes on from the front, where tries are cheap.
+ * An engine or a window finds some violation, not always the first. So this looks for the shortest
+ * prefix of the history that has one. The violation that was found often is the first, so that is
+ * tested first. Then it continues from the front, where attempts are cheap.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -77,7 +84,7 @@ function findEarliest(
     const next = mayTryLast ? wrong - 1 : Math.min((right + wrong) >> 1, (right + 1) * GROWTH);
     // An undecided try must leave steps for the short ones.
     const share = mayTryLast ? budget.half() : budget;
-    const refuted = refutationUntil(moments[next] as number, all, context, share);
+    const refuted = refuteUntil(moments[next] as number, all, context, share);
     if (refuted === null && !mayTryLast) return { ...earliest, mayBeLate: true };
     mayTryLast = false;
     if (refuted === 'none') right = next;
@@ -89,8 +96,8 @@ function findEarliest(
   return { ...earliest, mayBeLate: earliest === found && endAt < refutedAt };
 }
 
-/** A violation in the history until a moment; null if the budget does not suffice to tell whether there is one. */
-function refutationUntil(
+/** Refutes the history until a moment. @returns null if the budget runs out before it is decided */
+function refuteUntil(
   moment: number,
   all: readonly Operation[],
   { model, engines, subject, memoryLimitBytes }: RefuteContext,
@@ -100,13 +107,19 @@ function refutationUntil(
   if (!budget.take(called)) return null;
   const before = historyUntil(all.slice(0, called), moment, model);
   const decided = askEngines({ ...subject, operations: before }, model, engines);
-  if (decided?.decision.verdict === 'valid') return 'none';
-  const ids = new Set(decided?.decision.culprits);
-  const culprits = before.filter(({ id }) => decided === null || ids.has(id));
-  const operations = restrictCulprits(culprits, decided, model);
-  const search = budget.run(beginSearch(operations, model, new Memory(memoryLimitBytes)));
-  if (search.status === 'found' && decided === null) return 'none';
+  const runSearch = (operations: readonly Operation[]) =>
+    budget.run(beginSearch(operations, model, new Memory(memoryLimitBytes)));
+  if (decided === null) {
+    const search = runSearch(before);
+    if (search.status !== 'refuted') return search.status === 'found' ? 'none' : null;
+    return { operations: historyUntil(before, search.refutedAt, model), search };
+  }
+  const { engine, decision } = decided;
+  if (decision.verdict === 'valid') return 'none';
+  const ids = new Set(decision.culprits);
+  const culprits = before.filter(({ id }) => ids.has(id));
+  const operations = restrictCulprits(culprits, decision, model);
+  const search = runSearch(operations);
   if (search.status !== 'refuted') return null;
-  const needed = decided === null ? historyUntil(before, search.refutedAt, model) : operations;
-  return { decided, operations: needed, search };
+  return { operations, search, violation: { engine, decision } };
 }

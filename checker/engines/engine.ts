@@ -15,29 +15,34 @@ export interface Subject {
 }
 
 /**
- * The decision of an engine. Both kinds are verified: an order is replayed, and the culprits are refuted
- * once more by the search.
+ * The decision of an engine. Both kinds are verified: an order is replayed, and the culprits are
+ * refuted once more by the search.
  */
-export type Decision =
-  | {
-      readonly verdict: 'valid';
-      /** The ids of the operations, in an order that explains every answer. */
-      readonly order: readonly number[];
-    }
-  | {
-      readonly verdict: 'violation';
-      /** The ids of a few operations that have no linearization by themselves. */
-      readonly culprits: readonly number[];
-      /**
-       * The values that the violation is about, if they suffice to refute the culprits: see the
-       * model's `restrict`.
-       */
-      readonly values?: readonly JsonKey[];
-      /** What remains of a culprit if only these values are looked at. Default: the model's `restrict`. */
-      readonly restrict?: Model['restrict'];
-      /** The reason in one sentence; null if the engine cannot say it. */
-      readonly explanation: string | null;
-    };
+export type Decision = ValidDecision | ViolationDecision;
+
+interface ValidDecision {
+  readonly verdict: 'valid';
+  /** The ids of the operations, in an order that explains every answer. */
+  readonly order: readonly number[];
+}
+
+export interface ViolationDecision {
+  readonly verdict: 'violation';
+  /** The ids of a few operations that have no linearization by themselves. */
+  readonly culprits: readonly number[];
+  /** The values that suffice to refute the culprits, if known: see the model's `restrict`. */
+  readonly values?: readonly JsonKey[];
+  /** Reduces a culprit to these values. Default: the model's `restrict`. */
+  readonly restrict?: Model['restrict'];
+  /** The reason in one sentence; null if the engine cannot say it. */
+  readonly explanation: string | null;
+}
+
+/** A violation, and the name of the engine that found it. */
+export interface EngineViolation {
+  readonly engine: string;
+  readonly decision: ViolationDecision;
+}
 
 /** Decides histories of certain models in nearly linear time. It must be pure. */
 export interface Engine {
@@ -51,4 +56,16 @@ export interface Engine {
    * @param initialValue what the object starts with, for registers. Default: null
    */
   decide(subject: Subject, initialValue?: Json): Decision | null;
+}
+
+/** Reduces the culprits of an engine to the values that the violation is about. */
+export function restrictCulprits(
+  culprits: readonly Operation[],
+  decision: ViolationDecision,
+  model: Model,
+): readonly Operation[] {
+  const restrict = decision.restrict ?? model.restrict;
+  if (decision.values === undefined || restrict === undefined) return culprits;
+  const values = new Set(decision.values);
+  return culprits.flatMap((operation) => restrict(operation, values) ?? []);
 }

@@ -26,7 +26,7 @@ export const engines: readonly Engine[] = [
 ];
 
 /** A decision, and the name of the engine that made it. */
-export interface EngineDecision {
+interface EngineDecision {
   readonly engine: string;
   readonly decision: Decision;
 }

@@ -8,7 +8,7 @@ import { searchPart } from './search-part.ts';
 import { WindowPicker } from './window-picker.ts';
 
 /** A few answered operations that have no order, whatever else happened. */
-export interface Refuted {
+export interface RefutedWindow {
   readonly culprits: readonly Operation[];
   /** The culprits, and as `info` all others that may have happened between them. */
   readonly operations: readonly Operation[];
@@ -64,7 +64,7 @@ export class Windows {
   }
 
   /** @param until when the last operation of the window returned */
-  refuteUntil(until: number, maxSteps: number): Refuted | null {
+  refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     this.#stepsLeft = maxSteps;
     for (const size of SIZES) {
@@ -80,7 +80,7 @@ export class Windows {
    *
    * @param moment there is an order of everything that had returned before
    */
-  refuteAfter(moment: number, maxSteps: number): Refuted | null {
+  refuteAfter(moment: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     this.#answers ??= this.#operations
       .map(({ returnAt }) => returnAt)
@@ -111,7 +111,7 @@ export class Windows {
   }
 
   /** Leaves out every answer that is not needed. */
-  #minimize(window: readonly Operation[], found: Model): Refuted {
+  #minimize(window: readonly Operation[], found: Model): RefutedWindow {
     let [operations, model] = [window, found];
     for (const one of window) {
       if (one.outcome === 'info') continue;

@@ -9,7 +9,7 @@ import { Memory } from '../memory.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { resultOfObject } from '../partition/object-result.ts';
-import { Partition, selectCandidates } from '../partition/partition.ts';
+import { hasSearch, Partition, selectCandidates } from '../partition/partition.ts';
 import type { Counterexample } from '../result.ts';
 import type { PartitionStream } from './partition-stream.ts';
 import type { StreamViolation } from './result.ts';
@@ -110,8 +110,8 @@ function isRefutedFrom(
   const partition = partitionFrom(start, window, key, context);
   while (partition.advance(STEPS_PER_SLICE) && context.goOn(1));
   partition.abandon();
-  const { decided, search } = partition;
-  if (decided?.decision.verdict === 'valid' || search?.status === 'found') {
+  const { phase } = partition;
+  if (phase.kind === 'ordered' || (hasSearch(phase) && phase.search.status === 'found')) {
     throw contradictionError(window);
   }
   return partition.isRefuted;

@@ -1,3 +1,6 @@
+import type { Operation } from '../operation.ts';
+import type { Rows } from './rows.ts';
+
 /** The table may have this many entries per operation. Without other objects there are two: one per event. */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
@@ -17,6 +20,12 @@ export function positionsById(ids: Float64Array): (id: number) => number {
     table[(ids[position] as number) - least] = position + 1;
   }
   return (id) => (table[id - least] ?? 0) - 1;
+}
+
+/** The operations with these ids, in the order of their calls. Makes no objects for the others. */
+export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
+  const findPosition = positionsById(rows.ids.subarray(0, rows.length));
+  return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;
 }
 
 function findRange(ids: Float64Array): [least: number, most: number] {

@@ -1,0 +1,108 @@
+import type { Decision } from '../engines/engine.ts';
+import type { Operation } from '../history/operation.ts';
+import { pickByIds } from '../history/table/positions-by-id.ts';
+import type { Rows } from '../history/table/rows.ts';
+import type { Model, Simplified } from '../models/model.ts';
+import type { Search } from '../search/search.ts';
+import { decideByValue } from './one-value.ts';
+import { type RefutedWindow, Windows } from './windows.ts';
+
+/** The first attempt is due when the search has entered this many configurations. */
+const FIRST_ATTEMPT_AT = 2_000;
+/** The budget of an attempt, per configuration that the search has entered. */
+const STEPS_PER_CONFIGURATION = 10;
+/** With a slow custom model this takes about a second, during which the time is not checked. */
+const MAX_STEPS = 200_000;
+/** Minimizing more recorded operations takes too long if the search refuted a simpler form. */
+const MAX_TO_MINIMIZE = 100;
+
+/** What decided an object before the search did. */
+export type Shortcut =
+  | { readonly kind: 'values'; readonly decision: Decision }
+  | {
+      readonly kind: 'window';
+      readonly window: RefutedWindow;
+      /** The search had found an order for everything that returned before this moment. */
+      readonly orderedUntil: number;
+    };
+
+/**
+ * Tries to decide a hard object without searching all of it: value by value (`one-value.ts`), or by
+ * a few consecutive operations that have no order from any state (`windows.ts`).
+ */
+export class Shortcuts {
+  /**
+   * The next attempt is due when the search has entered this many configurations. This counts work
+   * instead of time, so every machine finds the same shortcut.
+   */
+  nextAttemptAt: number = FIRST_ATTEMPT_AT;
+  readonly #operations: readonly Operation[];
+  readonly #rows: Rows;
+  readonly #model: Model;
+  #windows: Windows | null = null;
+
+  /**
+   * @param operations those that the search orders
+   * @param rows all operations on the object
+   */
+  constructor(operations: readonly Operation[], rows: Rows, model: Model) {
+    this.#operations = operations;
+    this.#rows = rows;
+    this.#model = model;
+  }
+
+  /** Makes the attempt that is due while the search is running. */
+  tryDuring(search: Search): Shortcut | null {
+    const maxSteps = Math.min(this.nextAttemptAt * STEPS_PER_CONFIGURATION, MAX_STEPS);
+    this.nextAttemptAt *= 2;
+    return this.#tryAll(search, maxSteps);
+  }
+
+  /** Looks for a smaller proof after the search has refuted a history that is hard to minimize. */
+  tryAfterRefutation(search: Search): Shortcut | null {
+    if (this.#operations.length <= MAX_TO_MINIMIZE) return null;
+    if (this.#model.growth === undefined && this.#simplify() === null) return null;
+    return this.#tryAll(search, MAX_STEPS);
+  }
+
+  #tryAll(search: Search, maxSteps: number): Shortcut | null {
+    // In a list, a window has fewer operations than a single value has.
+    return this.#model.growth === undefined
+      ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
+      : (this.#tryWindows(search, maxSteps) ?? this.#tryValues(maxSteps));
+  }
+
+  #tryValues(maxSteps: number): Shortcut | null {
+    const decision = decideByValue(this.#operations, this.#model, maxSteps);
+    return decision === null ? null : { kind: 'values', decision };
+  }
+
+  #tryWindows(search: Search, maxSteps: number): Shortcut | null {
+    const operations = this.#operations;
+    const stuckAt = operations.find(({ id }) => id === search.violatingOperation)?.returnAt;
+    if (stuckAt === undefined) return null;
+    const simpler = this.#simplify();
+    this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
+    let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
+    // The search may have stopped long before the answer that no order can reach.
+    if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
+    else if (search.refutedAt > stuckAt) {
+      refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
+    }
+    if (refuted === null) return null;
+    const window = simpler === null ? refuted : this.#restoreCulprits(refuted, simpler);
+    return { kind: 'window', window, orderedUntil: stuckAt };
+  }
+
+  #simplify(): Simplified | null {
+    return this.#model.simplify?.(this.#operations, this.#model.init()) ?? null;
+  }
+
+  /** Replaces simplified culprits by the recorded operations that they depend on. */
+  #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
+    const ids = simpler.withSources(window.culprits.map(({ id }) => id));
+    const culprits = pickByIds(this.#rows, ids);
+    const minimal = window.minimal && culprits.length === window.culprits.length;
+    return { ...window, culprits, minimal, isSimplified: true };
+  }
+}
