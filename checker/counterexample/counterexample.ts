@@ -8,7 +8,7 @@ import type { Counterexample } from '../result.ts';
 import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
 import { confirm } from './confirm.ts';
-import { explainCulprits } from './explain-culprits.ts';
+import { explainCulprits } from './explain.ts';
 import { STOPPED_EARLY } from './explain-search.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
 import { historyUntil, keepingAnswers } from './history-until.ts';

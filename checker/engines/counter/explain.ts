@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { readText } from '../../history/text.ts';
+import { type Wording, wordingOf } from '../../models/wording.ts';
 import type { Subject } from '../engine.ts';
-import { type Wording, wordingOf } from '../wording.ts';
 import type { ImpossibleRead } from './adds-and-reads.ts';
 import type { WrongCount } from './assign-adds.ts';
 

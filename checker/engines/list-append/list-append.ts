@@ -1,5 +1,6 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { explainConflict } from '../../models/list-append/explain.ts';
 import { listSeen } from '../../models/list-append/list-append.ts';
 import { restrictToValues } from '../../models/restrict-to-values.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
@@ -13,7 +14,6 @@ import {
   shortestReadWith,
   valuesIn,
 } from './conflict.ts';
-import { explainConflict } from './explain.ts';
 
 /**
  * Decides lists to which every value is appended once, in O(n log n) plus the total length of all reads.

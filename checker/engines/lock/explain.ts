@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
+import { type Wording, wordingOf } from '../../models/wording.ts';
 import type { Subject } from '../engine.ts';
-import { type Wording, wordingOf } from '../wording.ts';
 import type { CriticalSection } from './critical-sections.ts';
 import type { SectionTimes } from './order-sections.ts';
 

@@ -1,10 +1,5 @@
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { findLeftOver, type LeftOver } from '../../models/fifo-queue/left-over.ts';
-import type { Decision, Engine, Subject } from '../engine.ts';
-import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
-import { delayDrained, findReversed } from './drains.ts';
-import { findEmptyMoments } from './empty-moments.ts';
 import {
   explainImpossibleDequeue,
   explainLeftOver,
@@ -12,8 +7,13 @@ import {
   explainOvertaking,
   explainReversed,
   explainTooManyLost,
-} from './explain.ts';
+} from '../../models/fifo-queue/explain.ts';
+import type { Decision, Engine, Subject } from '../engine.ts';
+import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
+import { delayDrained, findReversed } from './drains.ts';
+import { findEmptyMoments } from './empty-moments.ts';
 import { findItems, type Item } from './items.ts';
+import { findLeftOver, type LeftOver } from './left-over.ts';
 import { orderOperations } from './order.ts';
 import { findOvertaking } from './overtaking.ts';
 import { pairRepeated } from './pair-repeated.ts';

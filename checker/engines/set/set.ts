@@ -1,13 +1,13 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Decision, Engine, Subject } from '../engine.ts';
-import { violationOfValues } from '../violation-of-values.ts';
 import {
   explainDuplicate,
   explainGrowthConflict,
   explainIncomparable,
   explainValueConflict,
-} from './explain.ts';
+} from '../../models/set/explain.ts';
+import type { Decision, Engine, Subject } from '../engine.ts';
+import { violationOfValues } from '../violation-of-values.ts';
 import { groupByValue, type SetOperations } from './group-by-value.ts';
 import { type GrowthConflict, orderGrowing } from './order-growing.ts';
 import { type LinearizationPoint, orderOneValue } from './order-one-value.ts';

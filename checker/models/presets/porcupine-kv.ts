@@ -7,7 +7,7 @@ import { type Growth, type Model, REFUSED } from '../model.ts';
 import { differentAnswer, missingAnswer, unknownOperation, wrongType } from '../objections.ts';
 import { registerHolding } from '../register/holding.ts';
 import { singleValue } from '../state-operations.ts';
-import { explainLostText } from './explain-text.ts';
+import { explainLostText } from './explain.ts';
 import { keyOfText, withoutTexts } from './texts.ts';
 
 /** Between puts a text only grows, so it must be a prefix of what the next get returns. */

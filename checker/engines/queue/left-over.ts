@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { foundEmpty } from './facts.ts';
+import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 
 /** A dequeue that found the queue empty, although too few others can have taken what was in it. */
 export interface LeftOver {

@@ -1,10 +1,10 @@
+import type { Subject } from '../../engines/engine.ts';
+import { type Conflict, operationsOf } from '../../engines/list-append/conflict.ts';
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { readText } from '../../history/text.ts';
-import { listSeen } from '../../models/list-append/list-append.ts';
-import type { Subject } from '../engine.ts';
 import { type Wording, wordingOf } from '../wording.ts';
-import { type Conflict, operationsOf } from './conflict.ts';
+import { listSeen } from './list-append.ts';
 
 /** How many elements of a list are shown. */
 const SHOWN = 4;

@@ -1,7 +1,7 @@
+import type { Subject } from '../engines/engine.ts';
 import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import { callText, keyText, momentText, valueText } from '../history/text.ts';
-import type { Subject } from './engine.ts';
 
 /** Phrases for explanations about one object. */
 export interface Wording {

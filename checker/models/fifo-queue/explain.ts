@@ -1,11 +1,11 @@
+import type { Subject } from '../../engines/engine.ts';
+import type { TooManyLost } from '../../engines/queue/crashed-dequeues.ts';
+import type { NeverEmpty } from '../../engines/queue/empty-moments.ts';
+import type { ImpossibleDequeue, Item } from '../../engines/queue/items.ts';
+import type { LeftOver } from '../../engines/queue/left-over.ts';
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { LeftOver } from '../../models/fifo-queue/left-over.ts';
-import type { Subject } from '../engine.ts';
 import { type Wording, wordingOf } from '../wording.ts';
-import type { TooManyLost } from './crashed-dequeues.ts';
-import type { NeverEmpty } from './empty-moments.ts';
-import type { ImpossibleDequeue, Item } from './items.ts';
 
 const WHAT = 'the queue';
 /** How many items are named in one sentence. */

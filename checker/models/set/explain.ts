@@ -1,12 +1,12 @@
+import type { Subject } from '../../engines/engine.ts';
+import type { ValueOperations } from '../../engines/set/group-by-value.ts';
+import type { GrowthConflict } from '../../engines/set/order-growing.ts';
+import type { ValueConflict } from '../../engines/set/order-one-value.ts';
+import type { IncomparableReads } from '../../engines/set/reads.ts';
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Subject } from '../engine.ts';
 import { type Wording, wordingOf } from '../wording.ts';
-import type { ValueOperations } from './group-by-value.ts';
-import type { GrowthConflict } from './order-growing.ts';
-import type { ValueConflict } from './order-one-value.ts';
-import type { IncomparableReads } from './reads.ts';
 
 const WHAT = 'the set';
 /** How many values of a set are shown. */
