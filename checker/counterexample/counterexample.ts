@@ -8,8 +8,7 @@ import type { Counterexample } from '../result.ts';
 import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
 import { confirm } from './confirm.ts';
-import { explainCulprits } from './explain.ts';
-import { STOPPED_EARLY } from './explain-search.ts';
+import { explainViolation } from './explain.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
 import { historyUntil, keepingAnswers } from './history-until.ts';
 import { LazyCounterexample } from './lazy-counterexample.ts';
@@ -87,13 +86,12 @@ export function buildCounterexample(
 
   const earliest = first.latestAt === undefined && refutation.mayBeLate !== true;
   const explain = () => {
-    const reason = explainCulprits(partition, violation ?? null, culprits, first, {
-      ...firstContext,
-      hasTime,
-    });
-    return earliest || reason.includes(STOPPED_EARLY)
-      ? reason
-      : `${reason} ${STOPPED_EARLY}, so it may be another one.`;
+    const history = { key: subject.key, clock: subject.clock, operations: rows.list };
+    const decision = violation?.decision;
+    return explainViolation(
+      { history, decision, culprits, first, isEarliest: earliest, hasTime },
+      firstContext,
+    );
   };
   const prefix = toRecordedIds(first.prefix, rows);
   return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);

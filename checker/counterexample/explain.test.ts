@@ -1,6 +1,51 @@
 import { expect, test } from 'vitest';
-import { check } from '../check.ts';
+import { beginCheck, check, resultOf } from '../check.ts';
+import { toOperations } from '../history/operations.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
+import { explainSearch } from './explain.ts';
+
+test('names the last operation that was answered, not one that timed out long ago', () => {
+  const text = '0 1 2 write 1 info \n 1 3 4 write 2 \n 2 5 20 write 3 \n 3 6 7 read 9';
+  const { operations, clock } = toOperations(historyOf(text));
+  const violatingOperation = operations.find(({ f }) => f === 'read');
+  if (violatingOperation === undefined) throw new Error('expected a read');
+  const prefix = [2, 4, 0];
+  expect(explainSearch({ operations, clock, violatingOperation }, prefix)).toContain(
+    'the last one answered in the longest of them is write(2) by process 1, called at 0.003 s',
+  );
+});
+
+test('without time to find the first wrong answer, none is blamed', () => {
+  // Thousands of orders have to be tried to find that the first read is right: it is the sum of every other number.
+  const adds = Array.from({ length: 14 }, (_, i) => `${i} ${i + 1} ${100 + i} add ${2 ** i}`);
+  const reads = ['20 50 51 read 5461', '20 202 203 read 16383', '1 300 301 read 5'];
+  const history = historyOf([...adds, ...reads].join('\n'));
+  // The time is over as soon as the history is refuted.
+  let nowMs = 0;
+  const objects = beginCheck(history, 'counter', { engines: [], nowMs: () => nowMs });
+  for (const _ of objects.steps());
+  nowMs = 1e9;
+  const late = resultOf(objects);
+  expect(late.counterexample?.explanation).toBe(
+    'no order explains all answers on x until 0.301 s. The first that none explains is one of the 17 answers since 0.051 s, beginning with that to event 14. The search for the first wrong answer stopped early.',
+  );
+  const unminimized = check(history, 'counter', { engines: [], minimizingMs: 0 });
+  expect(unminimized.counterexample?.explanation).toContain('process 1 read 5 from x');
+});
+
+test('kv: an append that is missing in a list is named', () => {
+  const text = '0 1 2 append 1 \n 1 3 4 append 2 \n 2 5 6 append 3 \n 3 7 8 get [1,3]';
+  expect(check(historyOf(text), 'kv').counterexample?.explanation).toBe(
+    'process 3 read [1,3] from x (called at 0.007 s, answered at 0.008 s) without 2, but append(2) by process 1 had finished at 0.004 s.',
+  );
+});
+
+test('kv: a list that has an appended value twice is explained by that', () => {
+  const text = '0 1 2 append 7 \n 1 3 4 get [7,7]';
+  expect(check(historyOf(text), 'kv').counterexample?.explanation).toBe(
+    'process 1 read [7,7] from x (called at 0.003 s, answered at 0.004 s) with 7 in it twice, but 7 was appended only once.',
+  );
+});
 
 function explain(text: string, model: string): string | undefined {
   return check(historyOf(text), model).counterexample?.explanation;

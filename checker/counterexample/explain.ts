@@ -1,11 +1,20 @@
-import type { EngineViolation } from '../engines/engine.ts';
+import type { ViolationDecision } from '../engines/engine.ts';
 import { askEngines } from '../engines/index.ts';
 import type { Json } from '../history/event.ts';
-import { isList, type JsonKey, jsonKey, sameJson } from '../history/json.ts';
+import { fromJsonKey, isList, type JsonKey, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
-import { callText, momentText, valueText } from '../history/text.ts';
-import type { Partition } from '../partition/partition.ts';
-import { explainSearch, explainUnknown } from './explain-search.ts';
+import { recordedId } from '../history/sub-operations.ts';
+import { callText, isLongValue, valueText } from '../history/text.ts';
+import type { Violation } from '../models/model.ts';
+import {
+  createWording,
+  describeCall,
+  type ObjectHistory,
+  summarizeList,
+  type Wording,
+  wordViolation,
+} from '../models/wording.ts';
+import { hasAnswer } from '../replay.ts';
 import type { FirstViolation } from './first-violation.ts';
 import type { Culprits } from './minimize.ts';
 import { type RefuteContext, runSearch } from './refute.ts';
@@ -14,93 +23,85 @@ import { valuesUsedFor } from './values-used.ts';
 
 /** More operations would make the sentence too long. */
 const MAX_LISTED = 8;
-/** How a reason ends if no operation put a value there. */
-const NEVER = /\bnever (?:written|added|appended|enqueued)(?=\.$)/;
-/** This takes far less than a second. */
+/** The budget of a search for an explanation. It takes far less than a second. */
 const MAX_STEPS = 200_000;
 
-/**
- * Explains why the culprits have no linearization. The explanation comes from the engine that found the
- * violation, from the model if it has a proof, or is a list of the culprits.
- *
- * The engine explains the minimized culprits only if they contain all operations on each of their values.
- * Otherwise it might claim that something never happened which was only removed.
- */
-export function explainCulprits(
-  partition: Partition,
-  decided: EngineViolation | null,
-  culprits: Culprits,
-  first: FirstViolation,
-  { hasTime, ...context }: RefuteContext & { readonly hasTime: boolean },
-): string {
-  const reason = explainReason(partition, decided, culprits, first, context);
-  const other = NEVER.test(reason) ? otherType(partition.operations, culprits.operations) : null;
-  if (other !== null) return reason.replace(NEVER, `$&, only ${other}. Record values in one type`);
-  if (!hasTime) return reason;
+/** What is known about a violation. */
+export interface Findings {
+  readonly history: ObjectHistory;
+  /** Set if an engine found the violation. */
+  readonly decision: ViolationDecision | undefined;
+  readonly culprits: Culprits;
+  readonly first: FirstViolation;
+  /** Whether no earlier answer can be wrong. */
+  readonly isEarliest: boolean;
+  /** Whether there was time left to look for failed operations that would explain the violation. */
+  readonly hasTime: boolean;
+}
+
+/** Why the culprits have no order. */
+interface Reason {
+  /** A sentence without its end. */
+  readonly text: string;
+  /** Default: a period. */
+  readonly end?: string;
+  /** Whether the text says only that one of several answers is wrong. */
+  readonly isRange?: boolean;
+}
+
+/** Explains why the culprits have no linearization: the reason, and what may put it in doubt. */
+export function explainViolation(findings: Findings, context: RefuteContext): string {
+  const { history, culprits, isEarliest, hasTime } = findings;
+  const { text, end = '.', isRange = false } = findReason(findings, context);
   const uncached = { ...context, cache: undefined };
-  const unless = unlessFailed(partition.operations, culprits.operations, uncached);
-  return unless === null ? reason : `${reason.replace(/\.$/, '')}, ${unless}.`;
+  const unless = hasTime ? unlessFailed(history.operations, culprits.operations, uncached) : null;
+  const reason = unless === null ? `${text}${end}` : `${text}, ${unless}.`;
+  if (isEarliest) return reason;
+  const doubt = isRange ? '' : ', so it may be another one';
+  return `${reason} The search for the first wrong answer stopped early${doubt}.`;
 }
 
-/**
- * What was written instead of a value that an answer has with another type. Drivers of databases often return text for
- * numbers.
- */
-function otherType(
-  operations: readonly Operation[],
-  culprits: readonly Operation[],
-): string | null {
-  const written = operations.flatMap(({ input }) => partsOf(input));
-  const known = new Set(written.map(jsonKey));
-  const byText = new Map(written.map((value) => [String(value), value]));
-  for (const value of culprits.flatMap(({ output }) => partsOf(output))) {
-    const other = byText.get(String(value));
-    if (other === undefined || known.has(jsonKey(value)) || typeof value === 'object') continue;
-    return typeof other === 'number' ? `the number ${other}` : `the text ${valueText(other)}`;
-  }
-  return null;
-}
-
-function partsOf(value: Json | undefined): readonly Json[] {
-  return isList(value) ? value : value === undefined ? [] : [value];
-}
-
-function explainReason(
-  { subject, operations }: Partition,
-  decided: EngineViolation | null,
-  culprits: Culprits,
-  first: FirstViolation,
-  context: RefuteContext,
-): string {
-  const { model, engines } = context;
-  const found = decided?.decision ?? null;
-  if (found !== null && found.explanation !== null) {
-    const isComplete = valuesUsedFor(model, culprits.operations) !== null;
-    const few = { ...subject, operations: culprits.operations };
-    const again = isComplete ? askEngines(few, model, engines)?.decision : found;
-    const explanation = again?.verdict === 'violation' ? again.explanation : null;
-    return explanation ?? found.explanation;
-  }
-  const { clock } = subject;
+/** Takes the first of: what an engine found, a proof by the model, a list, how far the search came. */
+function findReason(findings: Findings, context: RefuteContext): Reason {
+  const { history, decision, culprits, first } = findings;
+  const found = chooseEngineExplanation(findings, context);
+  if (typeof found === 'function') return { text: found(history) };
+  // A user's own engine has finished its sentence.
+  if (found !== null)
+    return found.endsWith('.') ? { text: found.slice(0, -1) } : { text: found, end: '' };
+  const { operations, clock } = history;
   // The search may have had simpler values than those that were recorded.
   const recorded = (operation: Operation) =>
     operations.find(({ id }) => id === operation.id) ?? operation;
   const violatingOperation = recorded(findViolatingAmong(culprits, first, context));
-  const proof = model.explain?.({ operations, clock, violatingOperation }) ?? null;
-  if (proof !== null) return `${proof}.`;
+  const proof = context.model.explain?.({ operations, clock, violatingOperation }) ?? null;
+  if (proof !== null) return { text: proof };
   if (culprits.operations.length <= MAX_LISTED) {
-    // The culprits may have changed to `info`, so list the operations as they were recorded.
-    const ids = new Set(culprits.operations.map(({ id }) => id));
-    const listed = operations.filter(({ id }) => ids.has(id));
-    return listText(subject.key, clock, listed, found?.values ?? []);
+    return { text: listCulprits(history, culprits, decision?.values ?? []) };
   }
   if (first.latestAt !== undefined) {
-    return explainUnknown({ operations, clock }, first.violatingOperation, first.latestAt);
+    return { text: explainRange(history, first.violatingOperation, first.latestAt), isRange: true };
   }
-  return explainSearch(
-    { operations, clock, violatingOperation: recorded(first.violatingOperation) },
-    first.prefix,
-  );
+  const stuck = { operations, clock, violatingOperation: recorded(first.violatingOperation) };
+  return { text: explainSearch(stuck, first.prefix) };
+}
+
+/**
+ * The engines are asked about the minimized culprits only if these contain all operations on each
+ * of their values. Otherwise one might claim that something never happened which was only removed.
+ */
+function chooseEngineExplanation(
+  { decision, culprits }: Findings,
+  { model, engines, subject }: RefuteContext,
+): ViolationDecision['explanation'] {
+  if (decision === undefined || decision.explanation === null) return null;
+  if (valuesUsedFor(model, culprits.operations) === null) return decision.explanation;
+  const again = askEngines(
+    { ...subject, operations: culprits.operations },
+    model,
+    engines,
+  )?.decision;
+  return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }
 
 /** The violating operation if the culprits are the whole history. */
@@ -124,53 +125,77 @@ function findViolatingAmong(
 /**
  * `no order explains the answers of these 3 operations on x: write(1) by process 0 (…); …`.
  *
- * @param about the values that matter in long answers
+ * @param relevant the values that matter in long answers
  */
-function listText(
-  key: string | null,
-  clock: Parameters<typeof momentText>[0],
-  operations: readonly Operation[],
-  about: readonly JsonKey[],
+function listCulprits(
+  history: ObjectHistory,
+  culprits: Culprits,
+  relevant: readonly JsonKey[],
 ): string {
-  const moments = operations.flatMap(({ callAt, returnAt }) => [callAt, returnAt]);
-  const at = momentText(clock, moments.filter(Number.isFinite));
-  const list = operations.map((operation) => operationText(operation, at, about)).join('; ');
-  const how = operations.length === 1 ? 'this operation' : `these ${operations.length} operations`;
-  const where = key === null ? '' : ` on ${key}`;
-  return `no order explains the answers of ${how}${where}: ${list}.`;
+  // The culprits may have changed to `info`, so list the operations as they were recorded.
+  const ids = new Set(culprits.operations.map(({ id }) => id));
+  const listed = history.operations.filter(({ id }) => ids.has(id));
+  const say = createWording(history, 'the object', listed);
+  const list = listed.map((one) => describeCulprit(one, say, relevant)).join('; ');
+  const which = listed.length === 1 ? 'this operation' : `these ${listed.length} operations`;
+  const where = history.key === null ? '' : ` on ${history.key}`;
+  return `no order explains the answers of ${which}${where}: ${list}`;
 }
 
-function operationText(
-  operation: Operation,
-  at: (moment: number) => string,
-  about: readonly JsonKey[],
-): string {
-  const { process, input, output, outcome, error, callAt, returnAt } = operation;
+function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
+  const { f, process, input, output, outcome, error } = operation;
+  if (error !== undefined) {
+    // The model may have interpreted an error such as `not-found` as another operation.
+    const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
+    return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
+  }
   // An answer may repeat the argument.
   const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
-  // What failed with an error such as `not-found` or `locked` may have been interpreted as another operation.
-  const isOther = error !== undefined && outcome === 'ok' && operation.f !== 'dequeue';
-  const answer =
-    error !== undefined
-      ? ` fail ${valueText(error)}`
-      : hasValue || outcome !== 'ok'
-        ? ` ${outcome} ${hasValue ? answerText(output, about) : ''}`
-        : '';
-  const end = Number.isFinite(returnAt)
-    ? `answered${answer.trimEnd()} at ${at(returnAt)}`
-    : 'not answered';
-  const name = isOther ? 'an operation' : callText(operation);
-  return `${name} by process ${process} (called at ${at(callAt)}, ${end})`;
+  const bare = outcome === 'ok' ? undefined : outcome;
+  const answer = hasValue ? `${outcome} ${describeOutput(output, relevant)}` : bare;
+  return `${describeCall(operation)} ${say.when(operation, answer)}`;
 }
 
-/** `600 values without 7`, if an answer is too long to be shown. */
-function answerText(output: Json | undefined, about: readonly JsonKey[]): string {
-  const text = valueText(output);
-  if (about.length === 0 || !isList(output) || !text.endsWith('…')) return text;
-  const known = new Set(output.map(jsonKey));
-  const parts = about.map((key) => {
-    const value = typeof key === 'string' && key.startsWith('"') ? key.slice(1) : key;
-    return `${known.has(key) ? 'with' : 'without'} ${valueText(value)}`;
+/** `600 values without 7`, if an answer is too long to show. */
+function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
+  if (relevant.length === 0 || !isList(output) || !isLongValue(output)) return valueText(output);
+  return summarizeList(output, relevant.map(fromJsonKey));
+}
+
+/** Says between which moments the first wrong answer is, if the budget did not suffice to find it. */
+function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
+  const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
+  const possible = history.operations.filter((one) => {
+    return hasAnswer(one) && one.returnAt >= earliest.returnAt && one.returnAt <= latestAt;
   });
-  return `${output.length} values ${parts.join(' and ')}`;
+  const which = `one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to event ${recordedId(earliest)}`;
+  return `no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
+}
+
+/**
+ * Says how far the search came.
+ *
+ * @param prefix ids of a linearization of what had returned before the violating operation
+ */
+export function explainSearch(violation: Violation, prefix: readonly number[]): string {
+  const { operations, violatingOperation } = violation;
+  const hadReturned = (one: Operation) =>
+    hasAnswer(one) && one.returnAt < violatingOperation.returnAt;
+  // An operation that was not answered by then may come last in an order without any reason.
+  const answered = new Map(operations.filter(hadReturned).map((one) => [one.id, one]));
+  const last = answered.get(prefix.findLast((id) => answered.has(id)) ?? Number.NaN);
+  const say = wordViolation(violation, 'the object', (last ?? violatingOperation).callAt);
+  const end =
+    last === undefined
+      ? 'it fails even as the first operation'
+      : `the last one answered in the longest of them is ${describeCall(last)}, called at ${say.at(last.callAt)}`;
+  return `${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
+}
+
+/** `no order explains process 1's read on x, answered 'ok 7' (…)`. */
+export function describeUnexplained(operation: Operation, say: Wording): string {
+  const { process, outcome, output, error } = operation;
+  const value = output === undefined ? '' : ` ${valueText(output)}`;
+  const answer = error === undefined ? `${outcome}${value}` : `fail ${valueText(error)}`;
+  return `no order explains process ${process}'s ${callText(operation)} on ${say.where}, answered '${answer}' ${say.when(operation)}`;
 }

@@ -1,8 +1,9 @@
 import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
 import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
-import { callText, valueText } from '../history/text.ts';
+import { valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
+import { describeCall } from '../models/wording.ts';
 import { historyUntil, unfinished } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
@@ -12,8 +13,8 @@ const MAX_NAMED = 3;
 const MAX_REPEATED = 16;
 /** In a longer history only the culprits count, and repeated operations are not looked for. */
 const MAX_OPERATIONS = 20_000;
-/** How often a try looks whether it may go on. This takes far less than a second. */
-const LOOKS = 25;
+/** The budget of one attempt, in calls of `goOn`. It takes far less than a second. */
+const MAX_SLICES = 25;
 
 /**
  * Recorders often write `fail` after a timeout, though the operation may have happened. The same goes for a cas
@@ -51,7 +52,7 @@ export function unlessFailed(
     attemptAmong(repeated, [], explains) ??
     (lost.length > 0 ? attemptAmong(repeated, lost, explains) : null);
   if (found === null || found.length > MAX_NAMED) return null;
-  return textOf(found.toSorted((a, b) => a.callAt - b.callAt));
+  return describeDoubt(found.toSorted((a, b) => a.callAt - b.callAt));
 }
 
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
@@ -115,8 +116,8 @@ function withAttempt(operations: readonly Operation[], attempt?: Operation): rea
 }
 
 function hasOrder(operations: readonly Operation[], context: RefuteContext): boolean {
-  let looks = LOOKS + operations.length / 100;
-  const goOn = () => looks-- > 0;
+  let slices = MAX_SLICES + operations.length / 100;
+  const goOn = () => slices-- > 0;
   const sorted = operations.toSorted((a, b) => a.callAt - b.callAt || compareRecorded(a, b));
   return isRefuted(sorted, { ...context, goOn }) === false;
 }
@@ -125,12 +126,12 @@ function canChange(model: Model, operation: Operation): boolean {
   return model.objection(operation) === null && !model.isPure(operation);
 }
 
-function textOf(needed: readonly Operation[]): string {
+function describeDoubt(needed: readonly Operation[]): string {
   const errors = needed.map(({ outcome, error }) => {
     const known = outcome === 'mismatch' ? 'mismatch' : error;
     return `recorded as fail${known === undefined ? '' : ` (${valueText(known)})`}`;
   });
-  const names = needed.map((one) => `${callText(one)} by process ${one.process}`);
+  const names = needed.map(describeCall);
   const [is, it] = needed.length === 1 ? ['is', 'it'] : ['are', 'they'];
   const what =
     new Set(errors).size === 1

@@ -3,6 +3,7 @@ import type { JsonKey } from '../history/json.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
+import type { ObjectHistory } from '../models/wording.ts';
 
 /** The history of one object. */
 export interface Subject {
@@ -34,9 +35,15 @@ export interface ViolationDecision {
   readonly values?: readonly JsonKey[];
   /** Reduces a culprit to these values. Default: the model's `restrict`. */
   readonly restrict?: Model['restrict'];
-  /** The reason in one sentence; null if the engine cannot say it. */
-  readonly explanation: string | null;
+  /**
+   * Null leaves the explanation to the model's `explain`. An engine that knows more hands its
+   * findings to the model's explainer. A user's own engine may give a finished sentence.
+   */
+  readonly explanation: Explain | string | null;
 }
+
+/** Words what an engine found. Called only if somebody reads the explanation. */
+export type Explain = (history: ObjectHistory) => string;
 
 /** A violation, and the name of the engine that found it. */
 export interface EngineViolation {

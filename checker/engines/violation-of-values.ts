@@ -1,7 +1,7 @@
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
-import type { Decision } from './engine.ts';
+import type { Decision, Explain } from './engine.ts';
 
 /** So many operations are refuted fast enough with all their values, and then each is really needed. */
 const FEW = 10;
@@ -16,7 +16,7 @@ const FEW = 10;
 export function violationOfValues(
   culprits: readonly Operation[],
   values: readonly JsonKey[],
-  explanation: string,
+  explanation: Explain,
   restrict?: Model['restrict'],
 ): Decision {
   const violation = {

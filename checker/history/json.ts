@@ -12,6 +12,12 @@ export function jsonKey(value: Json): JsonKey {
   return typeof value === 'object' && value !== null ? canonical(value) : value;
 }
 
+/** The inverse of `jsonKey`. */
+export function fromJsonKey(key: JsonKey): Json {
+  if (typeof key !== 'string') return key;
+  return key.startsWith('"') ? key.slice(1) : (JSON.parse(key) as Json);
+}
+
 /** The value as a name: a string as it is, everything else as JSON. */
 export function nameOf(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);

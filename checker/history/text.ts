@@ -14,6 +14,21 @@ export function valueText(value: Json | undefined): string {
   return text.length > MAX_LENGTH ? `${partOf(text, 0, MAX_LENGTH)}…` : text;
 }
 
+/** Whether `valueText` cuts the value. */
+export function isLongValue(value: Json | undefined): boolean {
+  return JSON.stringify(value ?? null).length > MAX_LENGTH;
+}
+
+/** `1 add`, `2 adds`. */
+export function plural(count: number, one: string, many: string = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
+/** `once`, `2 times`. */
+export function timesText(count: number): string {
+  return count === 1 ? 'once' : `${count} times`;
+}
+
 /** The name of an object for a sentence. @param withoutKey its name if the history has no keys */
 export function keyText(key: string | null, withoutKey = 'the register'): string {
   if (key === null) return withoutKey;

@@ -1,13 +1,14 @@
+import { describeUnexplained } from '../counterexample/explain.ts';
 import { historyUntil, keepingAnswers } from '../counterexample/history-until.ts';
 import type { Engine } from '../engines/engine.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
 import { ListRows } from '../history/table/rows.ts';
-import { callText, keyText, momentText, valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
 import { Memory } from '../memory.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
+import { createWording } from '../models/wording.ts';
 import { resultOfObject } from '../partition/object-result.ts';
 import { hasSearch, Partition, selectCandidates } from '../partition/partition.ts';
 import type { Counterexample } from '../result.ts';
@@ -64,7 +65,7 @@ export function confirmViolation(
   const window = untilViolation(engine.window);
   const isRefuted = starts.every((start) => isRefutedFrom(start, window, key, context));
   const explanation = visible(
-    explainViolation(violatingOperation, starts.length, window.length, context.clock),
+    explainSinceCut(violatingOperation, starts.length, window.length, context.clock),
   );
   const refutedBy = isRefuted ? 'search' : null;
   return {
@@ -148,17 +149,14 @@ function contradictionError(operations: readonly Operation[]): Error {
   return new Error(`internal error: operations ${ids} were refuted, but they have an order`);
 }
 
-function explainViolation(
+function explainSinceCut(
   violatingOperation: Operation,
   states: number,
   operations: number,
   clock: ClockKind,
 ): string {
-  const { process, key, output, outcome, callAt, returnAt } = violatingOperation;
-  const at = momentText(clock, [callAt, returnAt]);
-  const answer = output === undefined ? outcome : `${outcome} ${valueText(output)}`;
-  const what = `process ${process}'s ${callText(violatingOperation)} on ${keyText(key, 'the object')}, answered '${answer}'`;
-  const when = `called at ${at(callAt)}, answered at ${at(returnAt)}`;
+  const { key } = violatingOperation;
+  const say = createWording({ key, clock }, 'the object', [violatingOperation]);
   const from = states === 1 ? 'the only state' : `any of the ${states} states`;
-  return `no order explains ${what} (${when}). Everything that returned before it has an order. But no order of the last ${operations} operations leads to this answer, from ${from} that was possible before them. Earlier operations are no longer kept.`;
+  return `${describeUnexplained(violatingOperation, say)}. Everything that returned before it has an order. But no order of the last ${operations} operations leads to this answer, from ${from} that was possible before them. Earlier operations are no longer kept.`;
 }

@@ -1,3 +1,4 @@
+import { DEFAULT_TIME_LIMIT_MS } from '../check.ts';
 import type { CheckResult } from '../result.ts';
 import { runningTask, timeLeftMs, type VitestTask } from './time-left.ts';
 
@@ -18,21 +19,22 @@ interface Limited {
   readonly timeLimitMs?: number;
 }
 
-/** The same options, with a time limit that ends before the test's timeout. */
-export function inTime<T extends Limited>(context: MatcherContext | undefined, options: T): T {
-  const leftMs = timeLeftMs(context?.task ?? runningTask());
-  return leftMs === undefined ? options : { timeLimitMs: leftMs, ...options };
-}
-
-/** @param promise what the history should be: `linearizable` */
-export function matcherResult(
+/**
+ * Runs a check with a time limit that ends before the test's timeout, unless the options have one.
+ *
+ * @param promise what the history should be: `linearizable`
+ */
+export function match<Options extends Limited, Result extends CheckResult>(
   context: MatcherContext | undefined,
-  options: Limited,
-  { verdict, operations, exhausted, counterexample }: CheckResult,
-  promise: string,
+  options: Options,
+  run: (options: Options) => Result,
+  promise: (result: Result) => string,
 ): MatcherResult {
+  const timeLimitMs = timeLeftMs(context?.task ?? runningTask()) ?? DEFAULT_TIME_LIMIT_MS;
+  const result = run({ timeLimitMs, ...options });
+  const { verdict, operations, exhausted, counterexample, durationMs } = result;
   if (verdict === 'inconclusive') {
-    const isLate = exhausted?.startsWith('the time limit') && options.timeLimitMs === undefined;
+    const isLate = options.timeLimitMs === undefined && durationMs >= timeLimitMs;
     const fix = isLate
       ? '. Give the test a longer timeout, which also gives the check more time'
       : '';
@@ -45,7 +47,7 @@ export function matcherResult(
     pass: verdict === 'valid',
     message: () =>
       verdict === 'valid'
-        ? `expected the history not to be ${promise}, but its ${operations} operations are`
-        : `not ${promise}: ${counterexample?.explanation}`,
+        ? `expected the history not to be ${promise(result)}, but its ${operations} operations are`
+        : `not ${promise(result)}: ${counterexample?.explanation}`,
   };
 }

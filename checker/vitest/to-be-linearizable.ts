@@ -4,7 +4,7 @@ import { type CheckOptions, check } from '../check.ts';
 import type { History } from '../history/operations.ts';
 import type { Model } from '../models/model.ts';
 import type { TransactionOptions } from '../transactions/check-transactions.ts';
-import { inTime, type MatcherContext, type MatcherResult, matcherResult } from './matcher.ts';
+import { type MatcherContext, type MatcherResult, match } from './matcher.ts';
 
 export { toBeSerializable } from './to-be-serializable.ts';
 export type { MatcherContext, MatcherResult };
@@ -30,7 +30,12 @@ export function toBeLinearizable(
   model: string | Model = 'cas-register',
   options: CheckOptions = {},
 ): MatcherResult {
-  return matcherResult(this, options, check(history, model, inTime(this, options)), 'linearizable');
+  return match(
+    this,
+    options,
+    (limited) => check(history, model, limited),
+    () => 'linearizable',
+  );
 }
 
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;

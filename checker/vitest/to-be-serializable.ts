@@ -5,7 +5,7 @@ import {
   type TransactionOptions,
 } from '../transactions/check-transactions.ts';
 import { ADJECTIVES } from '../transactions/consistency.ts';
-import { inTime, type MatcherContext, type MatcherResult, matcherResult } from './matcher.ts';
+import { type MatcherContext, type MatcherResult, match } from './matcher.ts';
 
 /**
  * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. For another promise than `serializable`,
@@ -18,6 +18,10 @@ export function toBeSerializable(
 ): MatcherResult {
   expectOptions(options);
   const { consistency = 'serializable' } = options;
-  const result = checkTransactions(history, { ...inTime(this, options), consistency });
-  return matcherResult(this, options, result, ADJECTIVES[result.consistency]);
+  return match(
+    this,
+    options,
+    (limited) => checkTransactions(history, { ...limited, consistency }),
+    (result) => ADJECTIVES[result.consistency],
+  );
 }

@@ -1,4 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
+import { findCommonDivisor } from '../../models/counter/possible-sums.ts';
 
 /** The operations of a counter to which every add adds the same amount. */
 export interface AddsAndReads {
@@ -9,10 +10,9 @@ export interface AddsAndReads {
   readonly counts: readonly number[];
 }
 
-/** A read whose value is not a multiple of `delta`, as the amount of every add is. */
-export interface ImpossibleRead {
+/** A read of a value to which no number of adds can sum. */
+interface ImpossibleRead {
   readonly impossible: Operation;
-  readonly delta: number;
 }
 
 /** Separates adds from reads; null if the adds add different amounts, or 0. */
@@ -23,27 +23,19 @@ export function separate(operations: readonly Operation[]): AddsAndReads | Impos
   const reads = operations.filter(({ f }) => f === 'read');
   const countOf = ({ output }: Operation) => (output === 0 ? 0 : Number(output) / delta);
   const impossible = reads.find((read) => !(Number.isInteger(countOf(read)) && countOf(read) >= 0));
-  if (impossible !== undefined) return { impossible, delta };
+  if (impossible !== undefined) return { impossible };
   reads.sort((a, b) => countOf(a) - countOf(b) || a.callAt - b.callAt);
   return { adds, reads, counts: reads.map(countOf) };
 }
 
-/** The first answer that is not a multiple of the greatest common divisor of all amounts; null if there is none. */
-export function findIndivisible(operations: readonly Operation[]): ImpossibleRead | null {
-  let delta = 0;
-  for (const { f, input } of operations) {
-    if (f === 'add') delta = greatestCommonDivisor(delta, Math.abs(Number(input)));
-    if (delta === 1) return null;
-  }
-  if (delta === 0) return null;
-  let impossible: Operation | null = null;
+/** The first read of a value that is not a multiple of what divides every amount, or null. */
+export function findIndivisible(operations: readonly Operation[]): Operation | null {
+  const divisor = findCommonDivisor(operations);
+  if (divisor <= 1) return null;
+  let first: Operation | null = null;
   for (const one of operations) {
-    if (one.f !== 'read' || Number(one.output) % delta === 0) continue;
-    if (impossible === null || one.returnAt < impossible.returnAt) impossible = one;
+    if (one.f !== 'read' || Number(one.output) % divisor === 0) continue;
+    if (first === null || one.returnAt < first.returnAt) first = one;
   }
-  return impossible === null ? null : { impossible, delta };
-}
-
-function greatestCommonDivisor(a: number, b: number): number {
-  return b === 0 ? a : greatestCommonDivisor(b, a % b);
+  return first;
 }

@@ -51,30 +51,6 @@ function severalAmounts(chance: Chance): string {
   return lines.join('\n');
 }
 
-test('explains a lost add, a read of more than was added, and a read that goes back', () => {
-  const adds = '0 1 2 add 1 \n 0 3 4 add 1';
-  expect(explain(`${adds} \n 1 5 6 read 1`)).toBe(
-    'process 1 read 1 from x (called at 0.005 s, answered at 0.006 s), but 2 adds had finished before.',
-  );
-  expect(explain(`${adds} \n 1 5 6 read 3`)).toBe(
-    'process 1 read 3 from x (called at 0.005 s, answered at 0.006 s), but only 2 adds had been called by then.',
-  );
-  expect(explain('0 1 9 add 1 \n 1 3 4 read 1 \n 1 5 6 read 0')).toContain(
-    ', although the counter was already past that value.',
-  );
-  expect(explain(`2 1 9 add 1 \n 1 1 2 read 1 \n 0 3 4 add 1 \n 1 5 6 read 1`)).toContain(
-    ', although 1 add began and finished between the two.',
-  );
-  expect(explain('0 1 2 add 2 \n 1 5 6 read 3')).toContain(', but every add adds 2.');
-});
-
-test('a sum of even amounts is never odd, whichever of them took effect', () => {
-  const adds = '0 1 2 add 4 \n 1 1 9 add -6 info \n 2 3 4 add 10';
-  expect(explain(`${adds} \n 3 5 6 read 8 \n 3 7 8 read 7 \n 3 9 10 read 5`)).toBe(
-    'process 3 read 7 from x (called at 0.007 s, answered at 0.008 s), but every add adds a multiple of 2.',
-  );
-});
-
 test('sums of amounts with a common divisor agree with brute force', () => {
   let indivisible = 0;
   for (let seed = 0; seed < 3_000; seed++) {
@@ -92,9 +68,3 @@ test('sums of amounts with a common divisor agree with brute force', () => {
   }
   expect(indivisible).toBeGreaterThan(500);
 });
-
-function explain(text: string): string | undefined {
-  const result = check(historyOf(text), 'counter');
-  expect(result.results[0]?.engine).toBe('counter');
-  return result.counterexample?.explanation;
-}

@@ -1,10 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
-import { explainCounter } from '../../models/counter/explain.ts';
 import { isImpossible, possibleSums } from '../../models/counter/possible-sums.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { type AddsAndReads, findIndivisible, separate } from './adds-and-reads.ts';
 import { assignAdds, type WrongCount } from './assign-adds.ts';
-import { explainImpossibleRead, explainIndivisible, explainWrongCount } from './explain.ts';
 import { orderAmounts } from './order-amounts.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
@@ -21,50 +19,40 @@ export const counterEngine: Engine = {
   models: ['counter'],
   decide(subject: Subject): Decision | null {
     const operations = separate(subject.operations);
-    if (operations === null) {
-      const indivisible = findIndivisible(subject.operations);
-      if (indivisible !== null) {
-        const explanation = explainIndivisible(subject, indivisible);
-        return { verdict: 'violation', culprits: [indivisible.impossible.id], explanation };
-      }
-      const order = orderAmounts(subject.operations);
-      return order === null ? refuteRead(subject) : { verdict: 'valid', order };
-    }
-    if ('impossible' in operations) {
-      const explanation = explainImpossibleRead(subject, operations);
-      return { verdict: 'violation', culprits: [operations.impossible.id], explanation };
-    }
+    if (operations === null) return decideDifferentAmounts(subject.operations);
+    if ('impossible' in operations) return violation([operations.impossible]);
     const { reads, counts, adds } = operations;
     const most = counts.at(-1) ?? 0;
     const last = reads.at(-1);
     if (last !== undefined && most > adds.length) {
       // Decided before the windows are made: a wrong value may be as large as 2^53.
-      return violation(subject, operations, { kind: 'too few', first: 1, last: most }, [last]);
+      return violation(withPossibleAdds([last], adds));
     }
     const windows = windowsOf(operations, most);
     const assigned = findEmptyWindow(windows) ?? assignAdds(adds, windows);
     if ('kind' in assigned) {
-      return violation(subject, operations, assigned, readsAround(operations, windows, assigned));
+      return violation(withPossibleAdds(readsAround(operations, windows, assigned), adds));
     }
-    return { verdict: 'valid', order: orderOf(operations, windows, assigned) };
+    return { verdict: 'valid', order: buildOrder(operations, windows, assigned) };
   },
 };
 
+function decideDifferentAmounts(operations: readonly Operation[]): Decision | null {
+  const indivisible = findIndivisible(operations);
+  if (indivisible !== null) return violation([indivisible]);
+  const order = orderAmounts(operations);
+  return order === null ? refuteRead(operations) : { verdict: 'valid', order };
+}
+
 /** Finds the first read of a value to which the adds cannot sum. */
-function refuteRead({ operations, clock }: Subject): Decision | null {
+function refuteRead(operations: readonly Operation[]): Decision | null {
   const ranges = possibleSums(operations);
   const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
   const [read] = wrong.sort((a, b) => a.returnAt - b.returnAt);
   if (read === undefined) return null;
-  const among = operations.filter((one) => {
-    return one === read || (one.f === 'add' && one.callAt <= read.returnAt);
-  });
-  const reason = explainCounter({ operations: among, clock, violatingOperation: read });
-  return {
-    verdict: 'violation',
-    culprits: among.map(({ id }) => id),
-    explanation: reason === null ? null : `${reason}.`,
-  };
+  return violation(
+    operations.filter((one) => one === read || (one.f === 'add' && one.callAt <= read.returnAt)),
+  );
 }
 
 /** Finds a window that ends before it begins: a read saw fewer adds than an earlier one. */
@@ -86,24 +74,18 @@ function readsAround(
   return places.flatMap((place) => reads[place ?? -1] ?? []);
 }
 
-/** The culprits include every add that the reads can have seen: without one, the sums would differ. */
-function violation(
-  subject: Subject,
-  { adds }: AddsAndReads,
-  wrong: WrongCount,
-  around: readonly Operation[],
-): Decision {
-  const end = around.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);
-  const possible = adds.filter(({ callAt }) => callAt <= end);
-  return {
-    verdict: 'violation',
-    culprits: [...around, ...possible].map(({ id }) => id),
-    explanation: explainWrongCount(subject, wrong, around, possible),
-  };
+/** The reads and every add that they can have seen: without one, the sums would differ. */
+function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
+  const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);
+  return [...reads, ...adds.filter(({ callAt }) => callAt <= end)];
+}
+
+function violation(culprits: readonly Operation[]): Decision {
+  return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation: null };
 }
 
 /** Each add happens at the earliest moment that fits, and is followed by the reads that saw it last. */
-function orderOf(
+function buildOrder(
   { adds, reads, counts }: AddsAndReads,
   { from }: Windows,
   assigned: readonly number[],

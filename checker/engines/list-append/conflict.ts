@@ -1,22 +1,16 @@
-import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { type ListConflict, listOperations } from '../../models/list-append/explain.ts';
 import { listSeen } from '../../models/list-append/list-append.ts';
 import { countLeading } from '../count-leading.ts';
-import type { Inversion } from '../inversion.ts';
 import { type AppendsAndReads, isPrefix } from './appends-and-reads.ts';
 
-/** Why a list has no linearization. */
-export type Conflict =
-  | { readonly kind: 'never appended'; readonly read: Operation; readonly value: Json }
-  | { readonly kind: 'duplicate'; readonly read: Operation; readonly value: Json }
-  /** Neither read is a prefix of the other. */
-  | { readonly kind: 'diverging'; readonly one: Operation; readonly other: Operation }
-  /** The reads require an order that contradicts real time. `read` shows the order of two appends. */
-  | ({ readonly kind: 'inverted'; readonly read: Operation | null } & Inversion);
-
 /** Finds a contradiction among the values that were read, whatever the times; null if there is none. */
-export function findConflictInReads({ appends, reads, longest }: AppendsAndReads): Conflict | null {
+export function findConflictInReads({
+  appends,
+  reads,
+  longest,
+}: AppendsAndReads): ListConflict | null {
   let previous: Operation | undefined;
   for (const read of reads) {
     // Comparing each read with the next longer one is enough, and takes linear time.
@@ -28,8 +22,10 @@ export function findConflictInReads({ appends, reads, longest }: AppendsAndReads
   const known = new Set<JsonKey>();
   for (const [place, value] of longest.entries()) {
     const key = jsonKey(value);
-    const kind = !appends.has(key) ? 'never appended' : known.has(key) ? 'duplicate' : null;
-    if (kind !== null) return { kind, read: shortestReadWith(reads, place), value };
+    if (!appends.has(key))
+      return { kind: 'never appended', read: shortestReadWith(reads, place), value };
+    if (known.has(key))
+      return { kind: 'duplicate', read: shortestReadWith(reads, place), value, appends: 1 };
     known.add(key);
   }
   return null;
@@ -43,23 +39,10 @@ export function shortestReadWith(reads: readonly Operation[], place: number): Op
   return read;
 }
 
-export function operationsOf(conflict: Conflict): Operation[] {
-  switch (conflict.kind) {
-    case 'diverging':
-      return [conflict.one, conflict.other];
-    case 'inverted': {
-      const { first, second, read } = conflict;
-      return read === null ? [first, second] : [first, second, read];
-    }
-    default:
-      return [conflict.read];
-  }
-}
-
 /** The conflict's operations, and every append that its reads saw. */
-export function culpritsOf(conflict: Conflict, { appends }: AppendsAndReads): Operation[] {
+export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): Operation[] {
   const culprits = new Set<Operation>();
-  for (const operation of operationsOf(conflict)) {
+  for (const operation of listOperations(conflict)) {
     culprits.add(operation);
     if (operation.f === 'append') continue;
     for (const value of listSeen(operation)) {
@@ -71,7 +54,7 @@ export function culpritsOf(conflict: Conflict, { appends }: AppendsAndReads): Op
 }
 
 /** The values that show the conflict, whatever else is in the list. */
-export function valuesIn(conflict: Conflict, { longest }: AppendsAndReads): JsonKey[] {
+export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
     const [one, other] = [listSeen(conflict.one), listSeen(conflict.other)];

@@ -1,19 +1,13 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { explainConflict } from '../../models/list-append/explain.ts';
+import { explainList, type ListConflict } from '../../models/list-append/explain.ts';
 import { listSeen } from '../../models/list-append/list-append.ts';
 import { restrictToValues } from '../../models/restrict-to-values.ts';
-import type { Decision, Engine, Subject } from '../engine.ts';
+import type { Decision, Engine, Explain, Subject } from '../engine.ts';
 import { findInversion } from '../inversion.ts';
 import { violationOfValues } from '../violation-of-values.ts';
 import { type AppendsAndReads, separate } from './appends-and-reads.ts';
-import {
-  type Conflict,
-  culpritsOf,
-  findConflictInReads,
-  shortestReadWith,
-  valuesIn,
-} from './conflict.ts';
+import { collectCulprits, findConflictInReads, shortestReadWith, valuesIn } from './conflict.ts';
 
 /**
  * Decides lists to which every value is appended once, in O(n log n) plus the total length of all reads.
@@ -28,19 +22,19 @@ export const listAppendEngine: Engine = {
     const operations = separate(subject.operations);
     if (operations === null) return null;
     const conflict = findConflictInReads(operations);
-    if (conflict !== null) return violation(subject, operations, conflict);
+    if (conflict !== null) return violation(operations, conflict);
     const order = onlyOrder(operations, subject.operations);
     const inversion = findInversion(order);
     if (inversion === null) return { verdict: 'valid', order: order.map(({ id }) => id) };
     const read = readThatOrders(operations, inversion.first, inversion.second);
-    return violation(subject, operations, { kind: 'inverted', ...inversion, read });
+    return violation(operations, { kind: 'inverted', ...inversion, read });
   },
 };
 
-function violation(subject: Subject, operations: AppendsAndReads, conflict: Conflict): Decision {
+function violation(operations: AppendsAndReads, conflict: ListConflict): Decision {
   const values = valuesIn(conflict, operations);
-  const explanation = explainConflict(subject, conflict);
-  return violationOfValues(culpritsOf(conflict, operations), values, explanation, restrictList);
+  const explain: Explain = (history) => explainList(history, conflict);
+  return violationOfValues(collectCulprits(conflict, operations), values, explain, restrictList);
 }
 
 /** Without any element, a key of a key-value store has no value. */

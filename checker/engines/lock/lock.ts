@@ -2,7 +2,6 @@ import type { Operation } from '../../history/operation.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { findCriticalSections } from './critical-sections.ts';
 import { culpritsAround, firstNotAlternating, operationsAround } from './culprits.ts';
-import { explainEarlyRelease, explainNotAlternating, explainOverlap } from './explain.ts';
 import { findHolds } from './hold.ts';
 import { linearizationOf } from './linearization.ts';
 import { orderSections } from './order-sections.ts';
@@ -15,13 +14,11 @@ import { RefusedOperations } from './refused.ts';
  */
 export const lockEngine: Engine = { name: 'lock', models: ['lock'], decide };
 
-function decide(subject: Subject): Decision | null {
-  const { operations } = subject;
+function decide({ operations }: Subject): Decision | null {
   const found = findCriticalSections(operations);
   if (found === null) return null;
   if ('notAlternating' in found) {
-    const few = firstNotAlternating(found.notAlternating) ?? found.notAlternating;
-    return violation(few, explainNotAlternating(subject, few));
+    return violation(firstNotAlternating(found.notAlternating) ?? found.notAlternating);
   }
   const early = found.sections.find(
     ({ acquire, release }) => release !== null && release.returnAt < acquire.callAt,
@@ -30,23 +27,23 @@ function decide(subject: Subject): Decision | null {
     // Only all operations of the process show which release belongs to which acquire.
     const { process } = early.acquire;
     const own = operations.filter((one) => one.process === process && one.outcome !== 'mismatch');
-    return violation(own, explainEarlyRelease(subject, early));
+    return violation(own);
   }
   const ordered = orderSections(found.sections);
   if ('conflict' in ordered) {
-    const [one, other] = ordered.conflict;
-    const culprits = [one, other].flatMap(({ section }) => operationsAround(operations, section));
-    return violation(culprits, explainOverlap(subject, one, other));
+    return violation(
+      ordered.conflict.flatMap(({ section }) => operationsAround(operations, section)),
+    );
   }
   const refused = new RefusedOperations(operations);
   const result = findHolds(ordered.order, refused, found.spare);
   if ('unexplained' in result) {
-    return violation(culpritsAround(operations, refused, result), null);
+    return violation(culpritsAround(operations, refused, result));
   }
   const order = linearizationOf(result.holds, refused.all);
   return { verdict: 'valid', order: order.map(({ id }) => id) };
 }
 
-function violation(culprits: readonly Operation[], explanation: string | null): Decision {
-  return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation };
+function violation(culprits: readonly Operation[]): Decision {
+  return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation: null };
 }

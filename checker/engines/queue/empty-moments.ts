@@ -1,17 +1,9 @@
 import type { Operation } from '../../history/operation.ts';
 import { recordedId } from '../../history/sub-operations.ts';
+import type { NeverEmpty } from '../../models/fifo-queue/explain.ts';
 import { countLeading } from '../count-leading.ts';
 import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
-
-/** A dequeue that found the queue empty although there was always something in it. */
-export interface NeverEmpty {
-  readonly dequeue: Operation;
-  /** Items of which at least one was certainly in the queue at each moment of the dequeue. */
-  readonly cover: readonly Item[];
-  /** If the dequeue ended a drain: an item that the drain took first, and that was enqueued after its call. */
-  readonly after: Item | null;
-}
 
 /**
  * Finds the first moment of each empty dequeue at which no item is certainly in the queue. An item
@@ -24,7 +16,7 @@ export interface NeverEmpty {
 export function findEmptyMoments(
   emptyDequeues: readonly Operation[],
   items: readonly Item[],
-): number[] | NeverEmpty {
+): number[] | NeverEmpty<Item> {
   const certain = items.filter(({ enqueueTo, dequeueFrom }) => enqueueTo < dequeueFrom);
   certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
   /** For each place in `certain`, the item up to there that stays longest. */
@@ -49,7 +41,7 @@ export function findEmptyMoments(
       if (one === undefined || one.dequeueFrom <= moment) break;
       cover.push(one);
       moment = one.dequeueFrom;
-      if (moment > dequeue.returnAt) return { dequeue, cover, after };
+      if (moment > dequeue.returnAt) return { kind: 'never empty', dequeue, cover, after };
     }
     moments.push(moment);
   }

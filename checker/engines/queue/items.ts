@@ -1,21 +1,11 @@
-import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { ImpossibleDequeue, QueueItem } from '../../models/fifo-queue/explain.ts';
 import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 import { findSurplusDequeue, itemsOf, type RepeatedValue } from './repeated-value.ts';
 
-/**
- * One item that was in the queue. The four times bound when its enqueue and its dequeue take effect. They
- * are tighter than the operations' own times, because the enqueue must take effect before the dequeue.
- */
-export interface Item {
-  readonly enqueue: Operation;
-  /** Null if the item is never dequeued; its dequeue times are infinite then. */
-  readonly dequeue: Operation | null;
-  readonly enqueueFrom: number;
-  readonly enqueueTo: number;
-  readonly dequeueFrom: number;
-  readonly dequeueTo: number;
+/** An item of the queue, as this engine pairs it. */
+export interface Item extends QueueItem {
   /**
    * All operations on the item's value if it is enqueued more than once, else null. Which two of them
    * belong to this item is guessed by `pairRepeated`.
@@ -29,13 +19,6 @@ export interface Items {
   readonly emptyDequeues: readonly Operation[];
   /** Each of them may have taken an item that no answered dequeue returned. */
   readonly crashedDequeues: readonly Operation[];
-}
-
-/** A dequeue that is impossible whatever happened to other values. */
-export interface ImpossibleDequeue {
-  readonly kind: 'never enqueued' | 'too often' | 'too early';
-  readonly value: Json;
-  readonly culprits: readonly Operation[];
 }
 
 interface Draft {

@@ -39,13 +39,13 @@ test('a crashed dequeue accounts for one lost value', () => {
   const lost = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 3 \n 1 7 8 dequeue 3';
   expect(verdictOf(`${lost} \n 2 1 30 dequeue info \n 3 1 30 dequeue info`)).toBe('valid');
   expect(explain(`${lost} \n 2 1 30 dequeue info`)).toBe(
-    'no dequeue returned 1, 2, which must have left x by the time process 1 dequeued 3 (called at 0.007 s, answered at 0.008 s); only one dequeue without an answer had been called by then.',
+    'no dequeue returned 1, 2, which must have left x by the time process 1 dequeued 3 (called at 0.007 s, answered at 0.008 s); only 1 dequeue without an answer had been called by then.',
   );
   // The second crashed dequeue was called too late to take a value.
   expect(verdictOf(`${lost} \n 2 1 30 dequeue info \n 3 9 30 dequeue info`)).toBe('violation');
   const empty = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue null';
   expect(explain(`${empty} \n 2 5 30 dequeue info`)).toBe(
-    'no dequeue returned 1, 2, which must have left x by the time process 1 found it empty (called at 0.005 s, answered at 0.006 s); only one dequeue without an answer had been called by then.',
+    'no dequeue returned 1, 2, which must have left x by the time process 1 found it empty (called at 0.005 s, answered at 0.006 s); only 1 dequeue without an answer had been called by then.',
   );
 });
 
@@ -69,7 +69,7 @@ test('a dequeue found a queue empty in which a repeated value must have been lef
   const empty = `${twice} \n 1 9 10 dequeue 2 \n 1 11 12 dequeue null`;
   const late = '1 13 14 dequeue 1 \n 1 15 16 dequeue 1';
   const reason =
-    'process 1 found x empty (called at 0.011 s, answered at 0.012 s), but 2 enqueues of 1 had finished before, and only one dequeue that can have taken them had been called by 0.012 s.';
+    'process 1 found x empty (called at 0.011 s, answered at 0.012 s), but 2 enqueues of 1 had finished before, and only 1 dequeue that can have taken them had been called by 0.012 s.';
   expect(explain(empty)).toBe(reason);
   // What is wrong later does not hide it.
   expect(explain(`${empty} \n ${late}`)).toBe(reason);

@@ -1,13 +1,6 @@
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import {
-  explainImpossibleDequeue,
-  explainLeftOver,
-  explainNeverEmpty,
-  explainOvertaking,
-  explainReversed,
-  explainTooManyLost,
-} from '../../models/fifo-queue/explain.ts';
+import { explainQueue, type QueueConflict } from '../../models/fifo-queue/explain.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
 import { delayDrained, findReversed } from './drains.ts';
@@ -33,15 +26,15 @@ import { pairRepeated } from './pair-repeated.ts';
 export const queueEngine: Engine = {
   name: 'fifo-queue',
   models: ['fifo-queue'],
-  decide(subject: Subject): Decision | null {
-    const found = findItems(subject.operations);
-    if ('kind' in found) return violation(found.culprits, explainImpossibleDequeue(subject, found));
+  decide({ operations }: Subject): Decision | null {
+    const found = findItems(operations);
+    if ('kind' in found) return violation(found.culprits, found);
     const { emptyDequeues, crashedDequeues } = found;
-    const hasRepeated = found.items.some(({ repeated }) => repeated !== null);
-    const leftOver = hasRepeated ? findLeftOver(subject.operations) : null;
+    const hasRepeated = !found.items.every(isUnique);
+    const leftOver = hasRepeated ? findLeftOver(operations) : null;
     if (leftOver !== null) {
-      const culprits = culpritsOfLeftOver(leftOver, subject.operations);
-      return violation(culprits, explainLeftOver(subject, leftOver, culprits));
+      const culprits = blameLeftOver(leftOver, operations);
+      return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
     // If the history was cut off at some moment, a dequeue can have an output but no return. It took
@@ -52,13 +45,13 @@ export const queueEngine: Engine = {
       crashedDequeues.length === 0
         ? items
         : items.filter(({ dequeue, repeated }) => dequeue !== null && repeated === null);
-    const result = findProblem(subject, certain, emptyDequeues);
+    const result = findProblem(certain, emptyDequeues);
     if ('verdict' in result) return result;
     const assigned = assignCrashedDequeues({ ...found, items });
     if ('lost' in assigned) {
-      return violation(culpritsOf(assigned), explainTooManyLost(subject, assigned));
+      return violation(blameLost(assigned), toLostConflict(assigned));
     }
-    if (items.every(({ repeated }) => repeated === null)) return findOrder(assigned, emptyDequeues);
+    if (items.every(isUnique)) return findOrder(assigned, emptyDequeues);
     const paired = pairRepeated(items);
     const both = paired && assignCrashedDequeues({ ...found, items: paired });
     return both === null || 'lost' in both ? null : findOrder(both, emptyDequeues);
@@ -76,30 +69,32 @@ function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]):
 
 /** Returns a violation; if there is none, the moment at which each empty dequeue found nothing. */
 function findProblem(
-  subject: Subject,
   items: readonly Item[],
   emptyDequeues: readonly Operation[],
 ): Decision | readonly number[] {
   const reversed = findReversed(items);
   if (reversed !== null) {
-    const culprits = [reversed.first, reversed.second].flatMap(operationsOf);
-    return violation(culprits, explainReversed(subject, reversed.first, reversed.second));
+    const culprits = [reversed.first, reversed.second].flatMap(listOperations);
+    return violation(culprits, { kind: 'reversed in drain', ...reversed });
   }
   const pair = findOvertaking(items);
   if (pair !== null) {
-    const culprits = [pair.first, pair.second].flatMap(operationsOf);
-    return violation(culprits, explainOvertaking(subject, pair.first, pair.second));
+    const both = [pair.first, pair.second];
+    return violation(
+      both.flatMap(listOperations),
+      both.every(isUnique) ? { kind: 'overtaken', ...pair } : null,
+    );
   }
   const moments = findEmptyMoments(emptyDequeues, items);
   if (!('cover' in moments)) return moments;
   const { dequeue, cover, after } = moments;
   const involved = after === null ? cover : [after, ...cover];
-  const culprits = [dequeue, ...involved.flatMap(operationsOf)];
-  return violation(culprits, explainNeverEmpty(subject, moments));
+  const culprits = [dequeue, ...involved.flatMap(listOperations)];
+  return violation(culprits, cover.every(isUnique) ? moments : null);
 }
 
 /** The enqueues of what must be left, and the dequeues that may have taken some of it. */
-function culpritsOfLeftOver(
+function blameLeftOver(
   { dequeue, values }: LeftOver,
   operations: readonly Operation[],
 ): Operation[] {
@@ -112,24 +107,39 @@ function culpritsOfLeftOver(
   return [dequeue, ...others];
 }
 
-function culpritsOf({ lost, crashed }: TooManyLost): Operation[] {
+function blameLost({ lost, crashed }: TooManyLost): Operation[] {
   const others = lost.flatMap(({ item, reason }) => [
-    ...operationsOf(item),
-    ...('enqueue' in reason ? operationsOf(reason) : [reason]),
+    ...listOperations(item),
+    ...('enqueue' in reason ? listOperations(reason) : [reason]),
   ]);
   return [...crashed, ...others];
 }
 
 /** All operations on the value if it is not known which of them belong to the item. */
-function operationsOf({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
+function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
   if (repeated !== null) return [...repeated.enqueues, ...repeated.dequeues];
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
-function violation(culprits: readonly Operation[], explanation: string | null): Decision {
+/** Whether the item's value is enqueued only once. Otherwise its operations are only guessed. */
+function isUnique({ repeated }: Item): boolean {
+  return repeated === null;
+}
+
+/** @returns null if it is not known which operations belong to the items */
+function toLostConflict({ lost, crashed }: TooManyLost): QueueConflict | null {
+  const reason = lost.at(-1)?.reason;
+  if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;
+  if ('enqueue' in reason && !isUnique(reason)) return null;
+  const dequeue = 'enqueue' in reason ? reason.dequeue : reason;
+  if (dequeue === null) return null;
+  return { kind: 'lost', enqueues: lost.map(({ item }) => item.enqueue), dequeue, crashed };
+}
+
+function violation(culprits: readonly Operation[], conflict: QueueConflict | null): Decision {
   return {
     verdict: 'violation',
     culprits: [...new Set(culprits.map(({ id }) => id))],
-    explanation,
+    explanation: conflict === null ? null : (history) => explainQueue(history, conflict),
   };
 }

@@ -1,5 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
-import type { ImpossibleDequeue, Item } from './items.ts';
+import type { ImpossibleDequeue } from '../../models/fifo-queue/explain.ts';
+import type { Item } from './items.ts';
 
 /** The operations on a value that is enqueued more than once, each list in the order of the calls. */
 export interface RepeatedValue {

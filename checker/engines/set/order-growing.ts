@@ -1,8 +1,9 @@
-import type { JsonKey } from '../../history/json.ts';
+import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { NeverAdded, WrongOrder } from '../../models/set/explain.ts';
 import { leastBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
-import type { SortedReads } from './reads.ts';
+import { type SortedReads, valuesOf } from './reads.ts';
 
 /** When a value can have been added: after `from` was called, and before `to` returned. */
 interface Window {
@@ -15,18 +16,7 @@ interface Window {
 }
 
 /** Why no order of the adds explains the reads. */
-export type GrowthConflict =
-  | { readonly kind: 'never added'; readonly seenBy: Operation; readonly value: JsonKey }
-  | {
-      readonly kind: 'wrong order';
-      /** `first` must come before `second`, but was called after `second` had returned. */
-      readonly first: Operation;
-      readonly second: Operation;
-      readonly firstAdd: Operation;
-      readonly secondAdd: Operation;
-      /** A read that saw the first value without the second; null if both values are the same. */
-      readonly between: Operation | null;
-    };
+export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
  * Orders the operations of a set from which nothing is removed. Values that were first seen by the same
@@ -40,7 +30,9 @@ export function orderGrowing(
   for (const [value, { first }] of seen) {
     const seenBy = reads[first];
     const add = byValue.get(value)?.add ?? null;
-    if (add === null && seenBy !== undefined) return { kind: 'never added', seenBy, value };
+    if (add !== null || seenBy === undefined) continue;
+    const unknown = valuesOf(seenBy).find((one) => jsonKey(one) === value) ?? null;
+    return { kind: 'never added', seenBy, value: unknown };
   }
   const points: LinearizationPoint[] = [];
   const windows: Window[] = [];
@@ -51,7 +43,9 @@ export function orderGrowing(
     const place = seen.get(value)?.first ?? reads.length;
     const isSeen = place < reads.length || found.length > 0;
     const [seenBy] = found;
-    if (add === null && seenBy !== undefined) return { kind: 'never added', seenBy, value };
+    if (add === null && seenBy !== undefined) {
+      return { kind: 'never added', seenBy, value: seenBy.input ?? null };
+    }
     if (add === null || (add.outcome === 'info' && !isSeen)) continue;
     windows.push(windowOf(operations, add, place, bounds));
   }
@@ -100,7 +94,10 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
   const between = first === second ? null : (reads[first.place] ?? null);
   return {
     kind: 'wrong order',
-    ...{ first: first.from, second: second.to, firstAdd: first.add, secondAdd: second.add },
+    first: first.from,
+    second: second.to,
+    firstAdd: first.add,
+    secondAdd: second.add,
     between,
   };
 }

@@ -9,7 +9,7 @@ export interface LinearizationPoint {
 }
 
 /** Operations on one value that have no linearization. */
-export interface ValueConflict {
+interface ValueConflict {
   readonly culprits: readonly Operation[];
 }
 

@@ -1,19 +1,12 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Duplicate, IncomparableReads } from '../../models/set/explain.ts';
 
 /** The reads that saw a value, as places among the sorted reads. */
 export interface Seen {
   readonly first: number;
   last: number;
-}
-
-/** Two reads that each lack a value which the other saw. */
-export interface IncomparableReads {
-  readonly one: Operation;
-  readonly other: Operation;
-  readonly onlyInOne: Json;
-  readonly onlyInOther: Json;
 }
 
 /** What the reads of the whole set say. */
@@ -22,7 +15,7 @@ export interface SortedReads {
   readonly reads: readonly Operation[];
   readonly seen: ReadonlyMap<JsonKey, Seen>;
   /** The first read that returned a value more than once, and that value. */
-  readonly duplicate: { readonly read: Operation; readonly value: Json } | null;
+  readonly duplicate: Duplicate | null;
   /** Proves that the set did not only grow. */
   readonly incomparable: IncomparableReads | null;
 }
@@ -68,14 +61,20 @@ function compare(one: Operation, other: Operation): IncomparableReads {
     const known = new Set(valuesOf(second).map(jsonKey));
     return valuesOf(first).find((value) => !known.has(jsonKey(value))) ?? null;
   };
-  return { one, other, onlyInOne: onlyIn(one, other), onlyInOther: onlyIn(other, one) };
+  return {
+    kind: 'incomparable',
+    one,
+    other,
+    onlyInOne: onlyIn(one, other),
+    onlyInOther: onlyIn(other, one),
+  };
 }
 
-function findDuplicate(reads: readonly Operation[]): SortedReads['duplicate'] {
+function findDuplicate(reads: readonly Operation[]): Duplicate | null {
   for (const read of reads) {
     const known = new Set<JsonKey>();
     for (const value of valuesOf(read)) {
-      if (known.has(jsonKey(value))) return { read, value };
+      if (known.has(jsonKey(value))) return { kind: 'duplicate', read, value };
       known.add(jsonKey(value));
     }
   }

@@ -1,14 +1,9 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import {
-  explainDuplicate,
-  explainGrowthConflict,
-  explainIncomparable,
-  explainValueConflict,
-} from '../../models/set/explain.ts';
+import { explainSet, type SetConflict } from '../../models/set/explain.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { violationOfValues } from '../violation-of-values.ts';
-import { groupByValue, type SetOperations } from './group-by-value.ts';
+import { groupByValue, type SetOperations, type ValueOperations } from './group-by-value.ts';
 import { type GrowthConflict, orderGrowing } from './order-growing.ts';
 import { type LinearizationPoint, orderOneValue } from './order-one-value.ts';
 import { type SortedReads, sortReads, valuesOf } from './reads.ts';
@@ -25,47 +20,43 @@ export const setEngine: Engine = {
     const sorted = sortReads(subject.operations.filter(({ f }) => f === 'read'));
     if (sorted.duplicate !== null) {
       const { read, value } = sorted.duplicate;
-      return violationOfValues([read], [jsonKey(value)], explainDuplicate(subject, read, value));
+      return violation([read], [jsonKey(value)], sorted.duplicate);
     }
     const operations = groupByValue(subject.operations);
     if (operations === null) return null;
-    if (sorted.reads.length === 0) return decideValues(subject, operations);
-    return operations.hasRemoves ? null : decideGrowing(subject, operations, sorted);
+    if (sorted.reads.length === 0) return decideValues(operations);
+    return operations.hasRemoves ? null : decideGrowing(operations, sorted);
   },
 };
 
-function decideValues(subject: Subject, { byValue }: SetOperations): Decision {
+function decideValues({ byValue }: SetOperations): Decision {
   const points: LinearizationPoint[] = [];
   for (const [value, operations] of byValue) {
     const result = orderOneValue(operations);
     if ('culprits' in result) {
-      return violationOfValues(
-        result.culprits,
-        [value],
-        explainValueConflict(subject, result, operations),
-      );
+      return violation(result.culprits, [value], toValueConflict(result.culprits, operations));
     }
     for (const point of result) points.push(point);
   }
   return valid(points);
 }
 
-function decideGrowing(subject: Subject, operations: SetOperations, sorted: SortedReads): Decision {
+function decideGrowing(operations: SetOperations, sorted: SortedReads): Decision {
   if (sorted.incomparable !== null) {
     const { one, other, onlyInOne, onlyInOther } = sorted.incomparable;
     const culprits = withAdds([one, other], operations);
     const values = [jsonKey(onlyInOne), jsonKey(onlyInOther)];
-    return violationOfValues(culprits, values, explainIncomparable(subject, sorted.incomparable));
+    return violation(culprits, values, sorted.incomparable);
   }
   const result = orderGrowing(sorted, operations.byValue);
   if ('kind' in result) {
-    const culprits = withAdds(operationsOf(result), operations);
-    return violationOfValues(culprits, valuesIn(result), explainGrowthConflict(subject, result));
+    const culprits = withAdds(listOperations(result), operations);
+    return violation(culprits, valuesIn(result), result);
   }
   return valid(result);
 }
 
-function operationsOf(conflict: GrowthConflict): Operation[] {
+function listOperations(conflict: GrowthConflict): Operation[] {
   if (conflict.kind === 'never added') return [conflict.seenBy];
   const { first, second, firstAdd, secondAdd, between } = conflict;
   const all = [first, second, firstAdd, secondAdd];
@@ -73,7 +64,7 @@ function operationsOf(conflict: GrowthConflict): Operation[] {
 }
 
 function valuesIn(conflict: GrowthConflict): JsonKey[] {
-  if (conflict.kind === 'never added') return [conflict.value];
+  if (conflict.kind === 'never added') return [jsonKey(conflict.value)];
   return [conflict.firstAdd, conflict.secondAdd].map(({ input }) => jsonKey(input ?? null));
 }
 
@@ -90,6 +81,24 @@ function withAdds(operations: readonly Operation[], { byValue }: SetOperations):
     else includeAddOf(jsonKey(operation.input ?? null));
   }
   return [...all];
+}
+
+function toValueConflict(
+  culprits: readonly Operation[],
+  { add, remove }: ValueOperations,
+): SetConflict {
+  const first = culprits[0] as Operation;
+  const value = (add ?? first).input ?? null;
+  if (culprits.length === 1) return { kind: 'never added', seenBy: first, value };
+  return { kind: 'one value', value, culprits, isRemoved: remove !== null };
+}
+
+function violation(
+  culprits: readonly Operation[],
+  values: readonly JsonKey[],
+  conflict: SetConflict,
+): Decision {
+  return violationOfValues(culprits, values, (history) => explainSet(history, conflict));
 }
 
 function valid(points: LinearizationPoint[]): Decision {

@@ -10,7 +10,13 @@ const CASES = randomCases(5_000, 20_261_221);
 
 test(`no read of a linearizable history is explained as impossible (${CASES.title})`, () => {
   const moment = fc.integer({ min: 0, max: 20 });
-  const line = fc.tuple(moment, moment, fc.constantFrom('add', 'read'), fc.nat(4), fc.boolean());
+  const line = fc.tuple(
+    moment,
+    moment,
+    fc.constantFrom('add', 'read'),
+    fc.integer({ min: -1, max: 4 }),
+    fc.boolean(),
+  );
   let seen = 0;
   fc.assert(
     fc.property(fc.array(line, { minLength: 1, maxLength: 5 }), (lines) => {

@@ -1,48 +1,96 @@
 import type { Operation } from '../../history/operation.ts';
-import { keyText, momentText, readText } from '../../history/text.ts';
+import { plural, readText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
-import { isImpossible, possibleSums } from './possible-sums.ts';
+import { type Wording, wordViolation } from '../wording.ts';
+import { findCommonDivisor, possibleSums } from './possible-sums.ts';
+
+const NOUN = 'the counter';
 
 /**
- * Explains why a read of a counter is impossible. Each explanation is a proof from the
- * operations' intervals alone.
+ * Explains why a read of a counter is impossible. Each explanation is a proof from the operations'
+ * intervals alone.
  *
  * @returns null if the intervals alone prove nothing
  */
-export function explainCounter({
-  operations,
-  clock,
-  violatingOperation,
-  initialValue = 0,
-}: Violation): string | null {
-  const { f, process, key, callAt, returnAt, output } = violatingOperation;
-  const adds = operations.filter((each) => each.f === 'add' && each.outcome !== 'fail');
-  if (f !== 'read') return null;
-  // What all adds up to some moment sum to.
-  const sum = Number(output) - Number(initialValue);
-  const higherRead = operations.find(
-    (each) => each.f === 'read' && each.returnAt < callAt && Number(each.output) > Number(output),
+export function explainCounter(violation: Violation): string | null {
+  const { operations, violatingOperation: read, initialValue = 0 } = violation;
+  if (read.f !== 'read' || read.outcome !== 'ok') return null;
+  const sum = Number(read.output) - Number(initialValue);
+  const adds = operations.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
+  const called = adds.filter(({ callAt }) => callAt <= read.returnAt);
+  const why =
+    explainAmounts(sum, adds, 'every add') ??
+    explainRange(read, sum, adds) ??
+    explainAmounts(sum, called, 'every add called by then');
+  if (why !== null) return `${describeRead(read, wordViolation(violation, NOUN))}, but ${why}`;
+  return (
+    explainEarlierRead(violation, adds, 'no add') ??
+    explainEarlierRead(violation, called, 'no add called by then')
   );
-  const at = momentText(clock, [callAt, returnAt, higherRead?.returnAt ?? callAt]);
-  const read = `process ${process} ${readText(violatingOperation)} from ${keyText(key, 'the counter')} (called at ${at(callAt)}, answered at ${at(returnAt)})`;
-  if (adds.some(({ input }) => Number(input) < 0)) {
-    const counting = operations.filter(({ outcome }) => outcome !== 'fail');
-    const possible = possibleSums(counting).get(violatingOperation.id);
-    if (possible === undefined || !isImpossible({ ...violatingOperation, output: sum }, possible))
-      return null;
-    const [least, most] = possible;
-    const range = least === most ? `to ${least}` : `to between ${least} and ${most}`;
-    return `${read}, but the adds that can have happened by then sum ${range}`;
-  }
-
-  const finished = sumOf(adds.filter((add) => add.outcome === 'ok' && add.returnAt < callAt));
-  if (finished > sum) return `${read}, but the adds that had finished before sum to ${finished}`;
-  const called = sumOf(adds.filter((add) => add.callAt <= returnAt));
-  if (called < sum) return `${read}, but all adds that had been called by then sum to ${called}`;
-  if (higherRead === undefined) return null;
-  return `${read}, but process ${higherRead.process} had already ${readText(higherRead)} at ${at(higherRead.returnAt)}, and no add is negative`;
 }
 
-function sumOf(adds: readonly Operation[]): number {
-  return adds.reduce((sum, { input }) => sum + Number(input), 0);
+/** No choice of these adds has the sum, because of their amounts. */
+function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: string): string | null {
+  const divisor = findCommonDivisor(adds);
+  if (divisor === 0) return null;
+  const amount = Number(adds[0]?.input);
+  const isMultiple = sum % divisor === 0;
+  if (adds.every(({ input }) => input === amount)) {
+    return isMultiple && sum / amount >= 0 ? null : `${everyAdd} adds ${amount}`;
+  }
+  return isMultiple ? null : `${everyAdd} adds a multiple of ${divisor}`;
+}
+
+/** The sum is smaller or larger than the adds allow at the time of the read. */
+function explainRange(read: Operation, sum: number, adds: readonly Operation[]): string | null {
+  const inCallOrder = [...adds, read].sort((a, b) => a.callAt - b.callAt);
+  const [least, most] = possibleSums(inCallOrder).get(read.id) ?? [sum, sum];
+  if (least <= sum && sum <= most) return null;
+  if (adds.some(({ input }) => Number(input) < 0)) {
+    const range = least === most ? least : `between ${least} and ${most}`;
+    return `the adds that can have happened by then sum to ${range}`;
+  }
+  return sum < least
+    ? `the adds that had finished before sum to ${least}`
+    : `all adds that had been called by then sum to ${most}`;
+}
+
+/** If all adds have one sign, the counter cannot go back, and must show the adds between two reads. */
+function explainEarlierRead(
+  violation: Violation,
+  adds: readonly Operation[],
+  noAdd: string,
+): string | null {
+  const { operations, violatingOperation: read } = violation;
+  const sign = adds.some(({ input }) => Number(input) < 0) ? -1 : 1;
+  if (adds.some(({ input }) => Number(input) * sign < 0)) return null;
+  const isBefore = ({ outcome, returnAt }: Operation) => outcome === 'ok' && returnAt < read.callAt;
+  const earlier = operations.filter((one) => one.f === 'read' && isBefore(one));
+  const progressSince = ({ output }: Operation) => (Number(read.output) - Number(output)) * sign;
+
+  const further = earlier.find((one) => progressSince(one) < 0);
+  if (further !== undefined) {
+    const say = wordViolation(violation, NOUN, further.returnAt);
+    const had = `process ${further.process} had already ${readText(further)} at ${say.at(further.returnAt)}`;
+    return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
+  }
+
+  // Goes back from read to read, and counts the adds that began after each.
+  const finished = adds.filter(isBefore);
+  let [count, added] = [0, 0];
+  for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {
+    while ((finished.at(-1)?.callAt ?? Number.NEGATIVE_INFINITY) > one.returnAt) {
+      added += Number(finished.pop()?.input);
+      count += 1;
+    }
+    if (progressSince(one) >= added * sign) continue;
+    const say = wordViolation(violation, NOUN, one);
+    const between = `${plural(count, 'add')} began and finished between the two, and added ${added}`;
+    return `${describeRead(one, say)}, then ${describeRead(read, say)}, although ${between}`;
+  }
+  return null;
+}
+
+function describeRead(read: Operation, say: Wording): string {
+  return `process ${read.process} ${readText(read)} from ${say.where} ${say.when(read)}`;
 }

@@ -51,6 +51,20 @@ export function isImpossible({ output }: Operation, range: Range | undefined, st
   return sum < range[0] || sum > range[1];
 }
 
+/** The greatest common divisor of the amounts of all adds; 0 if they add nothing. */
+export function findCommonDivisor(operations: readonly Operation[]): number {
+  let divisor = 0;
+  for (const { f, input } of operations) {
+    if (f === 'add') divisor = greatestCommonDivisor(divisor, Math.abs(Number(input)));
+    if (divisor === 1) break;
+  }
+  return divisor;
+}
+
+function greatestCommonDivisor(a: number, b: number): number {
+  return b === 0 ? a : greatestCommonDivisor(b, a % b);
+}
+
 /** For a single read: refuses every order if no order leads to what the read saw. */
 export class SingleReadOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;

@@ -1,11 +1,10 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { momentText } from '../../history/text.ts';
-import { explainHolding } from '../lock/explain.ts';
 import { interpretLock, objectionToLock } from '../lock/interpret.ts';
 import { withoutLastCrashes } from '../lock/lock.ts';
-import { type Model, REFUSED, type Violation } from '../model.ts';
+import { type Model, REFUSED } from '../model.ts';
+import { explainFencedLock } from './explain.ts';
 import { firstWrongOnFencedLock } from './reference.ts';
 import { tokenOf } from './token.ts';
 
@@ -29,7 +28,7 @@ export const fencedLock: Model<Json> = {
   objection: objectionToFencedLock,
   relevant: withoutLastCrashes,
   firstWrong: firstWrongOnFencedLock,
-  explain: (violation) => explainToken(violation) ?? explainHolding(violation),
+  explain: explainFencedLock,
 };
 
 /** The state is the holder or null, and the last token that is known. */
@@ -51,17 +50,4 @@ function objectionToFencedLock(operation: Operation): string | null {
   if (objection !== null || f !== 'acquire' || outcome !== 'ok') return objection;
   if (tokenOf(operation) !== null) return null;
   return `expected the ok of acquire to carry its fencing token as a number, or as {"fence":7}, got ${JSON.stringify(output)}`;
-}
-
-/** Another process had got a token that is not smaller, before this acquire was called. */
-function explainToken({ operations, violatingOperation, clock }: Violation): string | null {
-  const token = tokenOf(violatingOperation);
-  if (token === null) return null;
-  const { process, callAt, returnAt } = violatingOperation;
-  const earlier = operations.find(
-    (one) => one.outcome === 'ok' && one.returnAt < callAt && (tokenOf(one) ?? token - 1) >= token,
-  );
-  if (earlier === undefined) return null;
-  const at = momentText(clock, [callAt, returnAt, earlier.returnAt]);
-  return `process ${process} got the fencing token ${token} (called at ${at(callAt)}, answered at ${at(returnAt)}), but process ${earlier.process} had already got ${tokenOf(earlier)} at ${at(earlier.returnAt)}, and tokens must grow`;
 }

@@ -1,189 +1,223 @@
-import type { Subject } from '../../engines/engine.ts';
-import type { TooManyLost } from '../../engines/queue/crashed-dequeues.ts';
-import type { NeverEmpty } from '../../engines/queue/empty-moments.ts';
-import type { ImpossibleDequeue, Item } from '../../engines/queue/items.ts';
-import type { LeftOver } from '../../engines/queue/left-over.ts';
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import { type Wording, wordingOf } from '../wording.ts';
+import { plural, timesText, valueText } from '../../history/text.ts';
+import {
+  createWording,
+  describeCall,
+  describeUnwritten,
+  type ObjectHistory,
+  type Wording,
+} from '../wording.ts';
+import { foundEmpty } from './facts.ts';
 
-const WHAT = 'the queue';
-/** How many items are named in one sentence. */
-const SHOWN = 5;
+const NOUN = 'the queue';
+/** How many items one sentence names. */
+const MAX_NAMED = 5;
 
-/** Explains a dequeue that is impossible whatever happened to other values. */
-export function explainImpossibleDequeue(
-  subject: Subject,
+/**
+ * One item that was in the queue. The times bound when its enqueue and its dequeue take effect.
+ * They are tighter than the operations' own times, because the enqueue takes effect first.
+ */
+export interface QueueItem {
+  readonly enqueue: Operation;
+  /** Null if the item is never dequeued; its dequeue times are infinite then. */
+  readonly dequeue: Operation | null;
+  readonly enqueueFrom: number;
+  readonly enqueueTo: number;
+  readonly dequeueFrom: number;
+  readonly dequeueTo: number;
+}
+
+/** Why a queue has no linearization, as its engine finds it. */
+export type QueueConflict = ImpossibleDequeue | WrongOrder | NeverEmpty | LeftOver | Lost;
+
+/** A dequeue that is impossible whatever happened to other values. */
+export interface ImpossibleDequeue {
+  readonly kind: 'never enqueued' | 'too often' | 'too early';
+  readonly value: Json;
+  readonly culprits: readonly Operation[];
+}
+
+/** `first` was enqueued first, but left after `second`: by another dequeue, or in the same drain. */
+interface WrongOrder {
+  readonly kind: 'overtaken' | 'reversed in drain';
+  readonly first: QueueItem;
+  readonly second: QueueItem;
+}
+
+/** A dequeue found the queue empty although there was always something in it. */
+export interface NeverEmpty<Item = QueueItem> {
+  readonly kind: 'never empty';
+  readonly dequeue: Operation;
+  /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
+  readonly cover: readonly Item[];
+  /** If the dequeue ended a drain: an item that it took, and that was enqueued after its call. */
+  readonly after: Item | null;
+}
+
+/** A dequeue found the queue empty although too few others can have taken what was in it. */
+interface LeftOver {
+  readonly kind: 'left over';
+  readonly dequeue: Operation;
+  readonly values: readonly Json[];
+  /** The dequeue, and the operations that enqueued these values or may have taken them. */
+  readonly culprits: readonly Operation[];
+}
+
+/** More items left the queue than unanswered dequeues can have taken. */
+interface Lost {
+  readonly kind: 'lost';
+  readonly enqueues: readonly Operation[];
+  /** Shows that they were gone: it took a later item, or found the queue empty. */
+  readonly dequeue: Operation;
+  /** The unanswered dequeues that had been called by then. */
+  readonly crashed: readonly Operation[];
+}
+
+/** Explains why a queue has no linearization. */
+export function explainQueue(history: ObjectHistory, conflict: QueueConflict): string {
+  switch (conflict.kind) {
+    case 'never enqueued':
+    case 'too often':
+    case 'too early':
+      return explainImpossibleDequeue(history, conflict);
+    case 'overtaken':
+      return explainOvertaken(history, conflict);
+    case 'reversed in drain':
+      return explainReversed(history, conflict);
+    case 'never empty':
+      return explainNeverEmpty(history, conflict);
+    case 'left over':
+      return explainLeftOver(history, conflict);
+    case 'lost':
+      return explainLost(history, conflict);
+  }
+}
+
+function explainImpossibleDequeue(
+  history: ObjectHistory,
   { kind, value, culprits }: ImpossibleDequeue,
 ): string {
-  const say = wordingOf(subject, WHAT, culprits);
+  const say = createWording(history, NOUN, culprits);
   const enqueues = culprits.filter(({ f }) => f === 'enqueue');
   const dequeues = culprits.filter(({ f }) => f === 'dequeue');
-  const what = say.value(value);
+  const what = valueText(value);
   const all = describeDequeues(dequeues, what, say);
   if (kind === 'never enqueued') {
-    const fix = isNothing(value) ? '; if this is how an empty queue answers, record null' : '';
-    return `${all}, but ${what} was never enqueued${fix}.`;
+    return mayMeanEmpty(value)
+      ? `${all}, but ${what} was never enqueued; if this is how an empty queue answers, record null`
+      : `${all}, but ${describeUnwritten(value, 'enqueued', history.operations)}`;
   }
-  if (kind === 'too often') {
-    return `${all}, but ${what} was enqueued only ${times(enqueues.length)}.`;
-  }
+  if (kind === 'too often')
+    return `${all}, but ${what} was enqueued only ${timesText(enqueues.length)}`;
   const late = enqueues.at(-1);
   if (late === undefined) throw new Error('internal error: no enqueue came too late');
   const others =
     enqueues.length > 1
-      ? `, and ${what} was enqueued only ${times(enqueues.length - 1)} before`
+      ? `, and ${what} was enqueued only ${timesText(enqueues.length - 1)} before`
       : '';
-  return `${all}, but ${say.by(late)} was called only at ${say.at(late.callAt)}${others}.`;
+  return `${all}, but ${describeCall(late)} was called only at ${say.at(late.callAt)}${others}`;
 }
 
 /** How people and programs write that a queue was empty. */
 const EMPTY =
   /^(?:\W*|empty|(?:the )?queue (?:is |was )?empty|none|null|nil|nothing|undefined|n\/?a|nan|leer|nichts|vide|vac[ií]o|vuoto)$/i;
 
-/** Whether programs return this if there is no value, as Go does, or whether it says so. */
-function isNothing(value: Json): boolean {
+/** Whether the value is a word for nothing, or a zero value as Go returns it. */
+function mayMeanEmpty(value: Json): boolean {
   if (typeof value === 'string') return EMPTY.test(value.replaceAll('_', ' '));
   return value === 0 || value === -1 || value === false;
 }
 
-/**
- * Explains an item that was enqueued first and dequeued last, or never.
- *
- * @returns null if it is not known which operations belong to the items
- */
-export function explainOvertaking(subject: Subject, first: Item, second: Item): string | null {
-  if (first.repeated !== null || second.repeated !== null) return null;
-  const operations = [first, second].flatMap(({ enqueue, dequeue }) =>
-    dequeue === null ? [enqueue] : [enqueue, dequeue],
-  );
-  const say = wordingOf(subject, WHAT, operations);
-  const one = say.value(first.enqueue.input);
+function explainOvertaken(history: ObjectHistory, { first, second }: WrongOrder): string {
+  const say = createWording(history, NOUN, [first, second].flatMap(listOperations));
+  const one = valueText(first.enqueue.input);
   const dequeued = second.dequeue === null ? '' : describeDequeue(second.dequeue, say);
   const contradiction =
     first.dequeue === null
       ? `while ${one} was never dequeued`
       : `before the dequeue of ${one} by process ${first.dequeue.process} was called at ${say.at(first.dequeue.callAt)}`;
-  return `${describeOrder(first, second, say)}; but ${dequeued}, ${contradiction}.`;
+  return `${describeOrder(first, second, say)}; but ${dequeued}, ${contradiction}`;
 }
 
-/** Explains an item that was enqueued first, and that a drain took last. */
-export function explainReversed(subject: Subject, first: Item, second: Item): string {
+function explainReversed(history: ObjectHistory, { first, second }: WrongOrder): string {
   const { dequeue } = first;
   if (dequeue === null) throw new Error('internal error: a drain took an item without a dequeue');
-  const say = wordingOf(subject, WHAT, [first.enqueue, second.enqueue, dequeue]);
-  const [one, other] = [first, second].map(({ enqueue }) => say.value(enqueue.input));
-  return `${describeOrder(first, second, say)}; but the drain by process ${dequeue.process} returned ${other} before ${one} ${say.when(dequeue)}.`;
+  const say = createWording(history, NOUN, [first.enqueue, second.enqueue, dequeue]);
+  const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
+  return `${describeOrder(first, second, say)}; but the drain by process ${dequeue.process} returned ${other} before ${one} ${say.when(dequeue)}`;
 }
 
-/**
- * Explains a dequeue that found the queue empty although there was always something in it.
- *
- * @returns null if it is not known which operations belong to the items
- */
-export function explainNeverEmpty(
-  subject: Subject,
-  { dequeue, cover, after }: NeverEmpty,
-): string | null {
-  if (cover.some(({ repeated }) => repeated !== null)) return null;
-  const operations = cover.flatMap((one) =>
-    one.dequeue === null ? [one.enqueue] : [one.enqueue, one.dequeue],
-  );
-  const others = after === null ? operations : [after.enqueue, ...operations];
-  const say = wordingOf(subject, WHAT, [dequeue, ...others]);
-  const stays = cover.slice(0, SHOWN).map((one) => {
+function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: NeverEmpty): string {
+  const taken = after === null ? [] : [after.enqueue];
+  const say = createWording(history, NOUN, [dequeue, ...taken, ...cover.flatMap(listOperations)]);
+  const stays = cover.slice(0, MAX_NAMED).map((one) => {
     const until =
       one.dequeue === null
         ? 'never dequeued'
         : `dequeued no earlier than ${say.at(one.dequeueFrom)}`;
-    return `${say.value(one.enqueue.input)} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
+    return `${valueText(one.enqueue.input)} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
   });
-  const more = cover.length > SHOWN ? `; and ${cover.length - SHOWN} more after that` : '';
+  const more = cover.length > MAX_NAMED ? `; and ${cover.length - MAX_NAMED} more after that` : '';
   const since =
     after === null
       ? 'during that time'
-      : `after the drain had taken ${say.value(after.enqueue.input)}, which was enqueued no earlier than ${say.at(after.enqueueFrom)}`;
-  return `process ${dequeue.process} found ${say.where} empty ${say.when(dequeue)}, but it was never empty ${since}: ${stays.join('; ')}${more}.`;
+      : `after the drain had taken ${valueText(after.enqueue.input)}, which was enqueued no earlier than ${say.at(after.enqueueFrom)}`;
+  return `process ${dequeue.process} found ${say.where} empty ${say.when(dequeue)}, but it was never empty ${since}: ${stays.join('; ')}${more}`;
 }
 
-/** Explains a dequeue that found the queue empty although too few others can have taken what was in it. */
-export function explainLeftOver(
-  subject: Subject,
-  { dequeue, values }: LeftOver,
-  culprits: readonly Operation[],
-): string {
-  const say = wordingOf(subject, WHAT, culprits);
+function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: LeftOver): string {
+  const say = createWording(history, NOUN, culprits);
   const enqueues = culprits.filter(({ f, outcome, returnAt }) => {
     return f === 'enqueue' && outcome === 'ok' && returnAt < dequeue.callAt;
   });
   const takers = culprits.filter((one) => {
     return one.f === 'dequeue' && one !== dequeue && one.callAt <= dequeue.returnAt;
   });
-  const shown = values.slice(0, SHOWN).map(say.value);
-  const more = values.length > SHOWN ? ` and ${values.length - SHOWN} more` : '';
-  const others = takers.length === 0 ? 'no other dequeue' : `only ${countDequeues(takers.length)}`;
-  const count = enqueues.length === 1 ? 'one enqueue' : `${enqueues.length} enqueues`;
-  const taken = enqueues.length === 1 ? 'it' : 'them';
-  return `process ${dequeue.process} found ${say.where} empty ${say.when(dequeue)}, but ${count} of ${shown.join(', ')}${more} had finished before, and ${others} that can have taken ${taken} had been called by ${say.at(dequeue.returnAt)}.`;
+  const others =
+    takers.length === 0 ? 'no other dequeue' : `only ${plural(takers.length, 'dequeue')}`;
+  const enqueued = `${plural(enqueues.length, 'enqueue')} of ${describeValues(values)}`;
+  const them = enqueues.length === 1 ? 'it' : 'them';
+  return `process ${dequeue.process} found ${say.where} empty ${say.when(dequeue)}, but ${enqueued} had finished before, and ${others} that can have taken ${them} had been called by ${say.at(dequeue.returnAt)}`;
 }
 
-/**
- * Explains items that left the queue although too few dequeues can have taken them.
- *
- * @returns null if it is not known which operations belong to the items
- */
-export function explainTooManyLost(
-  subject: Subject,
-  { lost, crashed }: TooManyLost,
-): string | null {
-  const last = lost.at(-1);
-  if (last === undefined || lost.some(({ item }) => item.repeated !== null)) return null;
-  const { reason } = last;
-  const dequeue = 'enqueue' in reason ? reason.dequeue : reason;
-  if (dequeue === null || ('enqueue' in reason && reason.repeated !== null)) return null;
-  const enqueues = lost.map(({ item }) => item.enqueue);
-  const say = wordingOf(subject, WHAT, [...enqueues, dequeue, ...crashed]);
-  const shown = enqueues.slice(0, SHOWN).map(({ input }) => say.value(input));
-  const more = enqueues.length > SHOWN ? ` and ${enqueues.length - SHOWN} more` : '';
-  const when =
-    'enqueue' in reason ? describeDequeue(dequeue, say) : describeEmptyDequeue(dequeue, say);
-  const takers = crashed.length === 0 ? 'no dequeue' : `only ${countDequeues(crashed.length)}`;
-  return `no dequeue returned ${shown.join(', ')}${more}, which must have left ${say.where} by the time ${when}; ${takers} without an answer had been called by then.`;
+function explainLost(history: ObjectHistory, { enqueues, dequeue, crashed }: Lost): string {
+  const say = createWording(history, NOUN, [...enqueues, dequeue, ...crashed]);
+  const values = describeValues(enqueues.map(({ input = null }) => input));
+  const gone = foundEmpty(dequeue)
+    ? `process ${dequeue.process} found it empty ${say.when(dequeue)}`
+    : describeDequeue(dequeue, say);
+  const takers = crashed.length === 0 ? 'no dequeue' : `only ${plural(crashed.length, 'dequeue')}`;
+  return `no dequeue returned ${values}, which must have left ${say.where} by the time ${gone}; ${takers} without an answer had been called by then`;
+}
+
+function listOperations({ enqueue, dequeue }: QueueItem): Operation[] {
+  return dequeue === null ? [enqueue] : [enqueue, dequeue];
+}
+
+/** `1, 2, 3, 4, 5 and 7 more`. */
+function describeValues(values: readonly Json[]): string {
+  const named = values.slice(0, MAX_NAMED).map(valueText).join(', ');
+  return values.length > MAX_NAMED ? `${named} and ${values.length - MAX_NAMED} more` : named;
 }
 
 /** Why the first item was in the queue before the second. */
-function describeOrder(first: Item, second: Item, say: Wording): string {
-  const [one, other] = [first, second].map(({ enqueue }) => say.value(enqueue.input));
-  return `${one} was in ${say.where} before ${other}: ${describeEnqueue(first, say)}, and ${say.by(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
-}
-
-function describeEnqueue({ enqueue, enqueueTo }: Item, say: Wording): string {
+function describeOrder(first: QueueItem, second: QueueItem, say: Wording): string {
+  const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
   const how =
-    enqueueTo < enqueue.returnAt
+    first.enqueueTo < first.enqueue.returnAt
       ? 'had taken effect, because its value was dequeued,'
       : 'had finished';
-  return `${say.by(enqueue)} ${how} at ${say.at(enqueueTo)}`;
+  return `${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
 }
 
 /** `process 1 dequeued 5 (…) and process 2 dequeued 5 (…)`, or just how many there were. */
 function describeDequeues(all: readonly Operation[], what: string, say: Wording): string {
   if (all.length <= 2) return all.map((one) => describeDequeue(one, say)).join(' and ');
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);
-  return `${countDequeues(all.length)} returned ${what} by ${say.at(last)}`;
-}
-
-function times(count: number): string {
-  return count === 1 ? 'once' : `${count} times`;
-}
-
-function countDequeues(count: number): string {
-  return count === 1 ? 'one dequeue' : `${count} dequeues`;
-}
-
-function describeEmptyDequeue(dequeue: Operation, say: Wording): string {
-  return `process ${dequeue.process} found it empty ${say.when(dequeue)}`;
+  return `${plural(all.length, 'dequeue')} returned ${what} by ${say.at(last)}`;
 }
 
 function describeDequeue(dequeue: Operation, say: Wording): string {
-  return `process ${dequeue.process} dequeued ${say.value(dequeue.output)} ${say.when(dequeue)}`;
+  return `process ${dequeue.process} dequeued ${valueText(dequeue.output)} ${say.when(dequeue)}`;
 }

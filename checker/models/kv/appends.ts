@@ -177,3 +177,8 @@ export function relevantOnKey(operations: readonly Operation[]): readonly Operat
 
 /** For operations from `withoutAppends`. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
+
+/** Whether an append may have happened. */
+export function hasAppend(operations: readonly Operation[]): boolean {
+  return operations.some(({ f, outcome }) => f === 'append' && outcome !== 'fail');
+}

@@ -1,36 +1,48 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { momentText, valueText } from '../../history/text.ts';
+import { explainList } from '../list-append/explain.ts';
 import type { Violation } from '../model.ts';
-import { answerText } from '../register/facts.ts';
+import { explainRegister } from '../register/explain.ts';
+import { registerHolding } from '../register/holding.ts';
+import { hasAppend } from './appends.ts';
 
-/**
- * Explains a list that has an element more often than it was appended, or written in another way.
- *
- * @returns null if there is none
- */
-export function explainRepeated({
+/** Explains a key as a register or as a list. @returns null if the intervals alone prove nothing */
+export function explainKv(violation: Violation): string | null {
+  const { operations, violatingOperation } = violation;
+  if (!hasAppend(operations)) return explainRegister(violation);
+  const { f, output = null } = violatingOperation;
+  // An append always leads to a list, so only the other operations can explain any other value.
+  if (f === 'get' && output !== null && !isList(output)) {
+    const others = operations.filter((one) => one.f !== 'append');
+    const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
+    if (wasPut) return explainRegister({ ...violation, operations: others });
+  }
+  // The elements of a list that was there from the start were never appended.
+  return isList(violation.initialValue) ? null : explainRepeated(violation);
+}
+
+/** A list has an element more often than it was appended, and nothing else wrote that element. */
+function explainRepeated({
   operations,
   clock,
-  violatingOperation,
+  violatingOperation: read,
 }: Violation): string | null {
-  const { f, outcome, output = null, callAt, returnAt } = violatingOperation;
+  const { f, key, outcome, output = null } = read;
   if (f !== 'get' || outcome !== 'ok' || !isList(output)) return null;
   const happened = operations.filter((one) => one.outcome !== 'fail');
-  const isWritten = ({ f, input }: Operation) =>
+  const writesList = ({ f, input }: Operation) =>
     (f === 'put' || f === 'cas') && isList(input) && input.length > 0;
   const elements = new Map(output.map((element) => [jsonKey(element), element]));
-  for (const element of elements.values()) {
-    const times = output.filter((one) => sameJson(one, element)).length;
-    const appends = happened.filter((one) => {
-      return one.f === 'append' && sameJson(one.input ?? null, element);
-    });
-    if (times <= appends.length || times === 1) continue;
-    if (happened.some((one) => isWritten(one) && mentions(one.input, element))) continue;
-    const at = momentText(clock, [callAt, returnAt]);
-    const often = appends.length === 1 ? 'only once' : `only ${appends.length} times`;
-    return `${answerText(violatingOperation, at)}, but ${valueText(element)} was appended ${often}`;
+  for (const value of elements.values()) {
+    const count = output.filter((one) => sameJson(one, value)).length;
+    const appends = happened.filter(
+      (one) => one.f === 'append' && sameJson(one.input ?? null, value),
+    ).length;
+    if (count <= appends || count === 1) continue;
+    if (happened.some((one) => writesList(one) && mentions(one.input, value))) continue;
+    const kind = appends === 0 ? 'never appended' : 'duplicate';
+    return explainList({ key, clock, operations }, { kind, read, value, appends });
   }
   return null;
 }

@@ -13,13 +13,12 @@ import {
   unknownOperation,
   wrongType,
 } from '../objections.ts';
-import { explainRegister } from '../register/explain.ts';
 import { neverChangesRegister } from '../register/facts.ts';
 import { interpretFailures } from '../register/failures.ts';
 import { registerHolding } from '../register/holding.ts';
 import { singleValue } from '../state-operations.ts';
-import { listHolding, relevantOnKey, UNREAD_APPEND, withoutAppends } from './appends.ts';
-import { explainRepeated } from './explain.ts';
+import { hasAppend, listHolding, relevantOnKey, UNREAD_APPEND, withoutAppends } from './appends.ts';
+import { explainKv } from './explain.ts';
 import { firstWrongOnKv } from './reference.ts';
 
 /**
@@ -66,20 +65,7 @@ export const kv: Model<Json> = {
     },
     startsFor: valuesBefore,
   },
-  // After an append the value depends on the one before, so the intervals alone explain little.
-  explain: (violation) => {
-    const { operations, violatingOperation } = violation;
-    if (!hasAppend(operations)) return explainRegister(violation);
-    const { output = null } = violatingOperation;
-    const others = operations.filter(({ f }) => f !== 'append');
-    // An append never leads to a value that is no list, so the puts explain it.
-    if (violatingOperation.f === 'get' && output !== null && !isList(output)) {
-      const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
-      if (wasPut) return explainRegister({ ...violation, operations: others });
-    }
-    // The elements of a list that was there from the start were never appended.
-    return isList(violation.initialValue) ? null : explainRepeated(violation);
-  },
+  explain: explainKv,
 };
 
 function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | typeof REFUSED {
@@ -116,8 +102,4 @@ function objectionToKv(operation: Operation): string | null {
     return wrongType('the value of a cas', '[from, to]', input);
   }
   return severalAtOnce(operation) ?? differentAnswer(operation);
-}
-
-function hasAppend(operations: readonly Operation[]): boolean {
-  return operations.some(({ f, outcome }) => f === 'append' && outcome !== 'fail');
 }

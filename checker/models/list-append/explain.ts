@@ -1,55 +1,85 @@
-import type { Subject } from '../../engines/engine.ts';
-import { type Conflict, operationsOf } from '../../engines/list-append/conflict.ts';
-import { jsonKey } from '../../history/json.ts';
+import type { Json } from '../../history/event.ts';
+import { jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { readText } from '../../history/text.ts';
-import { type Wording, wordingOf } from '../wording.ts';
+import { readText, timesText, valueText } from '../../history/text.ts';
+import {
+  createWording,
+  describeCall,
+  describeUnwritten,
+  type ObjectHistory,
+  type Wording,
+} from '../wording.ts';
 import { listSeen } from './list-append.ts';
 
 /** How many elements of a list are shown. */
-const SHOWN = 4;
+const MAX_SHOWN = 4;
 
-/** Explains in one sentence why the list has no linearization. */
-export function explainConflict(subject: Subject, conflict: Conflict): string {
-  const say = wordingOf(subject, 'the list', operationsOf(conflict));
-  return `${describeConflict(conflict, say)}.`;
+/** Why a list has no linearization. */
+export type ListConflict =
+  | { readonly kind: 'never appended'; readonly read: Operation; readonly value: Json }
+  /** The read has the value more often than it was appended. */
+  | {
+      readonly kind: 'duplicate';
+      readonly read: Operation;
+      readonly value: Json;
+      readonly appends: number;
+    }
+  /** Neither read is a prefix of the other. */
+  | { readonly kind: 'diverging'; readonly one: Operation; readonly other: Operation }
+  | Inversion;
+
+/** The reads require an order that contradicts real time. */
+export interface Inversion {
+  readonly kind: 'inverted';
+  /** Must come first, but was called after `second` had returned. */
+  readonly first: Operation;
+  readonly second: Operation;
+  /** If both are appends: the read that shows their order. */
+  readonly read: Operation | null;
 }
 
-function describeConflict(conflict: Conflict, say: Wording): string {
+/** Explains why a list has no linearization. */
+export function explainList(history: ObjectHistory, conflict: ListConflict): string {
+  const say = createWording(history, 'the list', listOperations(conflict));
   switch (conflict.kind) {
     case 'never appended':
-      return `${describeRead(conflict.read, say)}, but ${say.value(conflict.value)} was never appended`;
+      return `${describeRead(conflict.read, say)}, but ${describeUnwritten(conflict.value, 'appended', history.operations)}`;
     case 'duplicate': {
-      const value = say.value(conflict.value);
-      return `${describeRead(conflict.read, say)} with ${value} in it twice, but ${value} was appended only once`;
+      const { read, value, appends } = conflict;
+      const count = listSeen(read).filter((one) => sameJson(one, value)).length;
+      const [what, often] = [valueText(value), count === 2 ? 'twice' : timesText(count)];
+      return `${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
     }
     case 'diverging':
       return `${describeRead(conflict.one, say)}, and ${describeRead(conflict.other, say)}, but neither list is a prefix of the other`;
     case 'inverted':
-      return describeInversion(conflict.first, conflict.second, conflict.read, say);
+      return describeInversion(conflict, say);
   }
 }
 
-function describeInversion(
-  first: Operation,
-  second: Operation,
-  read: Operation | null,
-  say: Wording,
-): string {
+/** The operations that contradict each other. */
+export function listOperations(conflict: ListConflict): Operation[] {
+  if (conflict.kind === 'diverging') return [conflict.one, conflict.other];
+  if (conflict.kind !== 'inverted') return [conflict.read];
+  const { first, second, read } = conflict;
+  return read === null ? [first, second] : [first, second, read];
+}
+
+function describeInversion({ first, second, read }: Inversion, say: Wording): string {
   const [returned, called] = [say.at(second.returnAt), say.at(first.callAt)];
   if (first.f === 'append' && second.f === 'append') {
     const how = read !== null && sees(read, second) ? 'before' : 'without';
     const shown =
       read === null
         ? ''
-        : `${describeRead(read, say)}, with ${say.value(first.input)} ${how} ${say.value(second.input)}, but `;
-    return `${shown}${say.by(second)} had finished at ${returned}, before ${say.by(first)} was called at ${called}`;
+        : `${describeRead(read, say)}, with ${valueText(first.input)} ${how} ${valueText(second.input)}, but `;
+    return `${shown}${describeCall(second)} had finished at ${returned}, before ${describeCall(first)} was called at ${called}`;
   }
   if (first.f === 'append') {
-    return `${describeRead(second, say)}, but ${say.by(first)} was called only at ${called}`;
+    return `${describeRead(second, say)}, but ${describeCall(first)} was called only at ${called}`;
   }
   if (second.f === 'append') {
-    return `${describeRead(first, say)} without ${say.value(second.input)}, but ${say.by(second)} had finished at ${returned}`;
+    return `${describeRead(first, say)} without ${valueText(second.input)}, but ${describeCall(second)} had finished at ${returned}`;
   }
   return `${describeRead(first, say)}, but ${describeRead(second, say)} before that, and a list never gets shorter`;
 }
@@ -61,8 +91,8 @@ function sees(read: Operation, append: Operation): boolean {
 
 function describeRead(read: Operation, say: Wording): string {
   const list = listSeen(read);
-  const end = list.slice(-SHOWN).map(say.value).join(',');
+  const end = list.slice(-MAX_SHOWN).map(valueText).join(',');
   const short = read.output === null ? 'null' : `[${end}]`;
-  const text = list.length <= SHOWN ? short : `${list.length} elements, […,${end}],`;
+  const text = list.length <= MAX_SHOWN ? short : `${list.length} elements, […,${end}],`;
   return `process ${read.process} ${readText(read, text)} from ${say.where} ${say.when(read)}`;
 }

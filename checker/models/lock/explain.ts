@@ -1,10 +1,16 @@
 import type { Operation } from '../../history/operation.ts';
-import { keyText, momentText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { wordViolation } from '../wording.ts';
+
+/** Like `explainHolding`, but shows both critical sections if a plain lock was held twice. */
+export function explainLock(violation: Violation): string | null {
+  return explainOverlap(violation) ?? explainHolding(violation);
+}
 
 /**
- * Explains why a process could not acquire or release a lock, or a permit of a semaphore. Each explanation is a
- * proof from the operations' intervals alone: what processes certainly held, or may have held.
+ * Explains why a process could not acquire or release a lock, or a permit of a semaphore. Each
+ * explanation is a proof from the operations' intervals alone: what processes certainly held, or
+ * may have held.
  *
  * @param permits how many can be held at once
  * @returns null if the intervals alone prove nothing
@@ -14,7 +20,8 @@ export function explainHolding(
   permits = 1,
   isReentrant = false,
 ): string | null {
-  const { f, outcome } = violation.violatingOperation;
+  const { violatingOperation } = violation;
+  const { process, f, outcome } = violatingOperation;
   const isRefused = outcome === 'mismatch';
   const why =
     f === 'release'
@@ -22,7 +29,41 @@ export function explainHolding(
       : isRefused
         ? explainRefusal(violation, permits, isReentrant)
         : explainAcquire(violation, permits, isReentrant);
-  return why === null ? null : `${describe(violation, permits)}, but ${why}`;
+  if (why === null) return null;
+  const say = wordViolation(violation, permits === 1 ? 'the lock' : 'the semaphore');
+  const what = permits === 1 ? say.where : `a permit of ${say.where}`;
+  const did = isRefused ? `could not ${f}` : `${f}d`;
+  return `process ${process} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
+}
+
+/** When the acquire was answered, an earlier acquire had certainly not been released. */
+function explainOverlap(violation: Violation): string | null {
+  const { operations, violatingOperation: second } = violation;
+  const { f, outcome, process, returnAt } = second;
+  if (f !== 'acquire' || outcome !== 'ok') return null;
+  const held = countHeld(operations, (one) => one.returnAt <= returnAt, calledBy(returnAt));
+  if ((held.get(process) ?? 0) < 1) return null;
+  const first = operations.findLast((one) => {
+    const isHeld = (held.get(one.process) ?? 0) > (one.process === process ? 1 : 0);
+    const isAcquired = one.f === 'acquire' && one.outcome === 'ok' && one.returnAt <= returnAt;
+    return isHeld && isAcquired && one.id !== second.id;
+  });
+  if (first === undefined) return null;
+  const releases = operations.filter(
+    (one) => one.f === 'release' && mayHaveHappened(one) && one.callAt > returnAt,
+  );
+  const firstRelease = releases.find((one) => one.process === first.process);
+  const secondRelease = releases.find((one) => one.process === process && one !== firstRelease);
+  const others = [first, firstRelease, secondRelease].filter((one) => one !== undefined);
+  const say = wordViolation(violation, 'the lock', ...others);
+  const describe = (acquire: Operation, release: Operation | undefined) => {
+    const end = release === undefined ? 'never released it' : `released it ${say.when(release)}`;
+    return `process ${acquire.process} acquired it ${say.when(acquire)} and ${end}`;
+  };
+  const both = `${describe(first, firstRelease)}; ${describe(second, secondRelease)}`;
+  return first.process === process
+    ? `process ${process} acquired ${say.where} twice before it released it: ${both}. If a process may do that, the model is reentrant-lock`
+    : `processes ${first.process} and ${process} both held ${say.where}: ${both}; neither can have come before the other`;
 }
 
 function explainRelease(
@@ -78,7 +119,7 @@ function countHeld(
 ): Map<Operation['process'], number> {
   const held = new Map<Operation['process'], number>();
   for (const one of operations) {
-    if (one.outcome !== 'ok' && one.outcome !== 'info') continue;
+    if (!mayHaveHappened(one)) continue;
     const change = one.f === 'acquire' ? Number(countsAcquire(one)) : -Number(countsRelease(one));
     held.set(one.process, (held.get(one.process) ?? 0) + change);
   }
@@ -89,12 +130,6 @@ function calledBy(moment: number): (operation: Operation) => boolean {
   return ({ callAt }) => callAt <= moment;
 }
 
-/** `process 6 acquired the lock (called at 15 ms, answered at 18 ms)`. */
-function describe({ violatingOperation, clock }: Violation, permits: number): string {
-  const { process, f, key, outcome, callAt, returnAt } = violatingOperation;
-  const at = momentText(clock, [callAt, returnAt]);
-  const name = keyText(key, permits === 1 ? 'the lock' : 'the semaphore');
-  const what = permits === 1 ? name : `a permit of ${name}`;
-  const did = outcome === 'mismatch' ? `could not ${f}` : `${f}d`;
-  return `process ${process} ${did} ${what} (called at ${at(callAt)}, answered at ${at(returnAt)})`;
+function mayHaveHappened({ outcome }: Operation): boolean {
+  return outcome === 'ok' || outcome === 'info';
 }

@@ -3,7 +3,7 @@ import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { operation } from '../state-operations.ts';
-import { explainHolding } from './explain.ts';
+import { explainLock } from './explain.ts';
 import { interpretLock, objectionToLock } from './interpret.ts';
 import { firstWrongOnLock } from './reference.ts';
 
@@ -28,7 +28,7 @@ export const lock: Model<Json> = {
   interpret: interpretLock,
   objection: objectionToLock,
   relevant: withoutLastCrashes,
-  explain: (violation) => explainHolding(violation),
+  explain: explainLock,
   firstWrong: firstWrongOnLock,
   states: {
     reach: (holder) => (holder === null ? [] : [operationBy(holder, 'acquire')]),

@@ -1,16 +1,16 @@
-import { momentText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
-import { answerText, operationText } from '../register/facts.ts';
+import { describeAnswer } from '../register/explain.ts';
+import { describeCall, wordViolation } from '../wording.ts';
 
 /**
- * Explains a text without something that had been appended before. This is a proof only if the text was never written in
- * another way.
+ * Explains a text that lacks something that was appended earlier. This is a proof only if no put
+ * ever replaced the text.
  *
  * @returns null if nothing is missing
  */
 export function explainLostText(violation: Violation): string | null {
-  const { operations, clock, violatingOperation } = violation;
-  const { f, outcome, output, callAt, returnAt } = violatingOperation;
+  const { operations, violatingOperation } = violation;
+  const { f, outcome, output, callAt } = violatingOperation;
   if (f !== 'get' || outcome !== 'ok' || typeof output !== 'string') return null;
   if (operations.some((one) => one.f === 'put' && one.outcome !== 'fail')) return null;
   const lost = operations.find((one) => {
@@ -18,6 +18,6 @@ export function explainLostText(violation: Violation): string | null {
     return isBefore && !output.includes(String(one.input));
   });
   if (lost === undefined) return null;
-  const at = momentText(clock, [callAt, returnAt, lost.returnAt]);
-  return `${answerText(violatingOperation, at)}, but ${operationText(lost)} had finished at ${at(lost.returnAt)}, and nothing replaced the text`;
+  const say = wordViolation(violation, 'the register', lost.returnAt);
+  return `${describeAnswer(violatingOperation, say)}, but ${describeCall(lost)} had finished at ${say.at(lost.returnAt)}, and nothing replaced the text`;
 }

@@ -1,25 +1,30 @@
 import type { Json } from '../../history/event.ts';
-import { sameJson } from '../../history/json.ts';
+import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { momentText, readText, valueText } from '../../history/text.ts';
+import { callText, readText, timesText, valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
-import { explainExcessCas, explainMismatch } from './explain-cas.ts';
 import {
-  answerText,
-  type Change,
-  changesOf,
-  comparedValue,
-  earliest,
-  findOtherValues,
-  isRead,
-  lastReturn,
-  observedValue,
-  operationText,
-} from './facts.ts';
+  createWording,
+  describeCall,
+  describeUnwritten,
+  type Wording,
+  wordViolation,
+} from '../wording.ts';
+import { comparedValue, isRead, neverChangesRegister } from './facts.ts';
+
+const NOUN = 'the register';
+/** How many cas one sentence names. */
+const MAX_NAMED = 3;
+
+/** A write or cas, with the value that it sets if it happens. */
+interface Change {
+  readonly operation: Operation;
+  readonly to: Json;
+}
 
 /**
- * Explains why a register could not give the violating operation's answer. Each explanation is a proof from
- * the operations' intervals alone: an operation of a linearizable history never gets one.
+ * Explains why a register could not give the violating operation's answer. Each explanation is a
+ * proof from the operations' intervals alone: an operation of a linearizable history never gets one.
  *
  * @returns null if the intervals alone prove nothing
  */
@@ -28,43 +33,53 @@ export function explainRegister(violation: Violation): string | null {
   if (violatingOperation.outcome === 'mismatch') return explainMismatch(violation);
   const value = observedValue(violatingOperation);
   if (value === undefined) return null;
-  const writers = changesOf(violation.operations).filter(
+  const writers = listChanges(violation.operations).filter(
     ({ operation, to }) => operation !== violatingOperation && sameJson(to, value),
   );
-  const inTime = ({ operation }: Change) => operation.callAt <= violatingOperation.returnAt;
-  const sources = writers.filter(inTime).map(({ operation }) => operation);
-  const later = writers.find((writer) => !inTime(writer))?.operation;
-  if (sources.length === 0 && !sameJson(value, initialValue))
-    return neverWritten(violation, value, later);
-  return replaced(violation, value, sources, later) ?? explainExcessCas(violation, value, sources);
+  const isInTime = ({ operation }: Change) => operation.callAt <= violatingOperation.returnAt;
+  const sources = writers.filter(isInTime).map(({ operation }) => operation);
+  const later = writers.find((writer) => !isInTime(writer))?.operation;
+  if (sources.length === 0 && !sameJson(value, initialValue)) {
+    return explainUnwritten(violation, value, later);
+  }
+  return (
+    explainReplaced(violation, value, sources, later) ?? explainExcessCas(violation, value, sources)
+  );
+}
+
+/** `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)` and the like. */
+export function describeAnswer(operation: Operation, say: Wording): string {
+  const { process, f, outcome } = operation;
+  const when = say.when(operation);
+  if (isRead(f)) return `process ${process} ${readText(operation)} from ${say.where} ${when}`;
+  const how = outcome === 'mismatch' ? 'was answered with a mismatch' : 'succeeded';
+  return `process ${process}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
 }
 
 /** The value had not been written when the violating operation was answered. */
-function neverWritten(violation: Violation, value: Json, later: Operation | undefined): string {
-  const { clock, violatingOperation } = violation;
-  const what = valueText(value);
-  const at = momentText(clock, [
-    violatingOperation.callAt,
-    violatingOperation.returnAt,
-    later?.callAt ?? violatingOperation.callAt,
-  ]);
-  const saw = answerText(violatingOperation, at);
-  if (later !== undefined) {
-    return `${saw}, but ${what} was written only later: ${operationText(later)} was called at ${at(later.callAt)}`;
-  }
-  return `${saw}, but ${what} was never written`;
+function explainUnwritten(violation: Violation, value: Json, later: Operation | undefined): string {
+  const { operations, violatingOperation } = violation;
+  const say = wordViolation(violation, NOUN, (later ?? violatingOperation).callAt);
+  const why =
+    later === undefined
+      ? describeUnwritten(value, 'written', operations)
+      : `${valueText(value)} was written only later: ${describeCall(later)} was called at ${say.at(later.callAt)}`;
+  return `${describeAnswer(violatingOperation, say)}, but ${why}`;
 }
 
 /**
- * The value had been replaced before the violating operation: by an operation that was called after all writes
- * of it, or by a cas that found the only one.
+ * The value had been replaced before the violating operation: by an operation that was called after
+ * all writes of it, or by a cas that found the only one.
+ *
+ * @param sources the operations that may have set the value before the answer
  */
-function replaced(
-  { operations, clock, violatingOperation, initialValue = null }: Violation,
+function explainReplaced(
+  violation: Violation,
   value: Json,
   sources: readonly Operation[],
   later: Operation | undefined,
 ): string | null {
+  const { operations, violatingOperation, initialValue = null } = violation;
   const lastSourceAt = lastReturn(sources);
   const isOnlySource = sources.length === 1 && !sameJson(value, initialValue);
   const hadFound = (operation: Operation) => {
@@ -75,21 +90,113 @@ function replaced(
     if (operation.returnAt >= violatingOperation.callAt) return false;
     return lastSourceAt < operation.callAt || hadFound(operation);
   });
-  const proof = earliest(proofs.filter(({ f }) => !isRead(f))) ?? earliest(proofs);
+  const proof =
+    findFirstReturned(proofs.filter(({ f }) => !isRead(f))) ?? findFirstReturned(proofs);
   if (proof === undefined) return null;
-  const at = momentText(clock, [
-    violatingOperation.callAt,
-    violatingOperation.returnAt,
-    proof.returnAt,
-  ]);
+  const say = wordViolation(violation, NOUN, proof.returnAt);
   const what = valueText(value);
-  const saw = answerText(violatingOperation, at);
   const again = sources.length === 0 ? `set the value back to ${what}` : `wrote ${what} again`;
   const until = later === undefined ? '' : ' before the answer';
   const change =
     sources.length === 0
-      ? `${operationText(proof)} had finished`
-      : `${what} had already been overwritten: ${operationText(proof)} finished`;
+      ? `${describeCall(proof)} had finished`
+      : `${what} had already been overwritten: ${describeCall(proof)} finished`;
   const gone = isRead(proof.f) ? `process ${proof.process} had already ${readText(proof)}` : change;
-  return `${saw}, but ${gone} at ${at(proof.returnAt)}, and nothing ${again}${until}`;
+  return `${describeAnswer(violatingOperation, say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing ${again}${until}`;
+}
+
+/** More cas replaced the value than there were operations that set it. */
+function explainExcessCas(
+  { operations, clock, violatingOperation, initialValue = null }: Violation,
+  value: Json,
+  sources: readonly Operation[],
+): string | null {
+  const takers = listChanges(operations)
+    .filter(({ operation, to }) => {
+      const compared = comparedValue(operation);
+      const isTaker = compared !== undefined && sameJson(compared, value) && !sameJson(to, value);
+      return (
+        isTaker && operation.outcome === 'ok' && operation.returnAt <= violatingOperation.returnAt
+      );
+    })
+    .map(({ operation }) => operation);
+  const timesSet = sources.length + (sameJson(value, initialValue) ? 1 : 0);
+  if (violatingOperation.f !== 'cas' || takers.length <= timesSet) return null;
+  const named = takers.slice(-MAX_NAMED);
+  const moments = named.map(({ returnAt }) => returnAt);
+  const { where, at } = createWording({ key: violatingOperation.key, clock }, NOUN, moments);
+  const list = named.map((one) => `${describeCall(one)}, answered at ${at(one.returnAt)}`);
+  const only = takers.length > MAX_NAMED ? `, the last ${MAX_NAMED}` : '';
+  const what = valueText(value);
+  return `${takers.length} cas from ${what} on ${where} succeeded (${list.join('; ')}${only}), but ${where} was set to ${what} at most ${timesText(timesSet)}`;
+}
+
+/** A cas failed, but the register held the compared value during the whole operation. */
+function explainMismatch(violation: Violation): string | null {
+  const { operations, violatingOperation: cas, initialValue = null } = violation;
+  const value = comparedValue(cas);
+  if (value === undefined) return null;
+  const others = listChanges(operations)
+    .filter(({ operation, to }) => operation.callAt <= cas.returnAt && !sameJson(to, value))
+    .map(({ operation }) => operation);
+  const what = valueText(value);
+  if (sameJson(value, initialValue) && others.length === 0) {
+    const say = wordViolation(violation, NOUN);
+    return `${describeAnswer(cas, say)}, but nothing had been written: ${say.where} still held ${what}`;
+  }
+  const lastOtherAt = lastReturn(others);
+  const proof = operations.findLast((operation) => {
+    const held = valueAfter(operation);
+    if (held === undefined || !sameJson(held, value)) return false;
+    return lastOtherAt < operation.callAt && operation.returnAt < cas.callAt;
+  });
+  if (proof === undefined) return null;
+  const say = wordViolation(violation, NOUN, proof.returnAt);
+  const held = isRead(proof.f) ? `process ${proof.process}'s read of ${what}` : describeCall(proof);
+  return `${describeAnswer(cas, say)}, but ${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
+}
+
+/** The writes and cas that may have happened. */
+function listChanges(operations: readonly Operation[]): Change[] {
+  return operations.flatMap((operation): Change[] => {
+    const { f, input } = operation;
+    if (operation.outcome === 'fail' || neverChangesRegister(operation)) return [];
+    if (f === 'write' || f === 'put') return [{ operation, to: input ?? null }];
+    if (f === 'delete') return [{ operation, to: null }];
+    return f === 'cas' && isList(input) ? [{ operation, to: input[1] ?? null }] : [];
+  });
+}
+
+/** The value that an `ok` read or cas found in the register; undefined for other operations. */
+function observedValue(operation: Operation): Json | undefined {
+  if (operation.outcome !== 'ok') return undefined;
+  return isRead(operation.f) ? (operation.output ?? null) : comparedValue(operation);
+}
+
+/** The register's value right after an `ok` operation; undefined for other outcomes. */
+function valueAfter(operation: Operation): Json | undefined {
+  if (operation.outcome !== 'ok') return undefined;
+  const [change] = listChanges([operation]);
+  return change === undefined ? observedValue(operation) : change.to;
+}
+
+/** The operations right after which the register certainly held a different value. */
+function findOtherValues(operations: readonly Operation[], value: Json): Operation[] {
+  return operations.filter((operation) => {
+    const held = valueAfter(operation);
+    return held !== undefined && !sameJson(held, value);
+  });
+}
+
+/** The operation that returned first. */
+function findFirstReturned(operations: readonly Operation[]): Operation | undefined {
+  return operations.toSorted((a, b) => a.returnAt - b.returnAt)[0];
+}
+
+/** The time of the last return; -Infinity if there are no operations. */
+function lastReturn(operations: readonly Operation[]): number {
+  return operations.reduce(
+    (last, { returnAt }) => Math.max(last, returnAt),
+    Number.NEGATIVE_INFINITY,
+  );
 }

@@ -1,8 +1,9 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { keyText, momentText, valueText } from '../../history/text.ts';
+import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { wordViolation } from '../wording.ts';
 
 /**
  * Explains a revision that is older than one that was known before, or that belongs to another value. Each
@@ -10,36 +11,36 @@ import type { Violation } from '../model.ts';
  *
  * @returns null if the intervals alone prove nothing
  */
-export function explainRevision({
-  operations,
-  clock,
-  violatingOperation,
-}: Violation): string | null {
-  const { f, process, key, callAt, returnAt } = violatingOperation;
-  const known = revisionOf(violatingOperation);
+export function explainRevision(violation: Violation): string | null {
+  const { operations, violatingOperation } = violation;
+  const known = readRevision(violatingOperation);
   if (known === null) return null;
   const { value, revision } = known;
   // A key without a value has revision 0.
   if (revision === 0 && operations.some((one) => one.f === 'delete')) return null;
-  const describe = (at: (moment: number) => string) =>
-    `process ${process} ${f === 'get' ? 'read' : 'put'} ${valueText(value)} with revision ${revision} ${f === 'get' ? 'from' : 'into'} ${keyText(key, 'the key')} (called at ${at(callAt)}, answered at ${at(returnAt)})`;
   for (const one of operations) {
-    const other = one === violatingOperation ? null : revisionOf(one);
+    const other = one === violatingOperation ? null : readRevision(one);
     if (other === null) continue;
-    const at = momentText(clock, [callAt, returnAt, one.returnAt]);
-    const who = `process ${one.process} ${one.f === 'get' ? 'read' : 'put'} ${valueText(other.value)} with`;
-    if (other.revision === revision && !sameJson(other.value, value)) {
-      return `${describe(at)}, but ${who} the same revision`;
-    }
-    if (other.revision > revision && one.returnAt < callAt) {
-      return `${describe(at)}, but ${who} revision ${other.revision} before, at ${at(one.returnAt)}`;
-    }
+    const isSame = other.revision === revision && !sameJson(other.value, value);
+    const isNewer = other.revision > revision && one.returnAt < violatingOperation.callAt;
+    if (!isSame && !isNewer) continue;
+    const say = wordViolation(violation, 'the key', one.returnAt);
+    const where = `${violatingOperation.f === 'get' ? 'from' : 'into'} ${say.where}`;
+    const what = `${describe(violatingOperation, value)} with revision ${revision} ${where} ${say.when(violatingOperation)}`;
+    const which = isSame
+      ? 'the same revision'
+      : `revision ${other.revision} before, at ${say.at(one.returnAt)}`;
+    return `${what}, but ${describe(one, other.value)} with ${which}`;
   }
   return null;
 }
 
+function describe({ process, f }: Operation, value: Json): string {
+  return `process ${process} ${f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
+}
+
 /** The value that the key had, and its revision, if the operation shows them. */
-function revisionOf({ f, input, output, outcome }: Operation): Known | null {
+function readRevision({ f, input, output, outcome }: Operation): Revision | null {
   if (outcome !== 'ok') return null;
   const [value = null, revision] = isList(f === 'get' ? output : input)
     ? ((f === 'get' ? output : input) as readonly Json[])
@@ -48,7 +49,7 @@ function revisionOf({ f, input, output, outcome }: Operation): Known | null {
   return typeof shown === 'number' ? { value, revision: shown } : null;
 }
 
-interface Known {
+interface Revision {
   readonly value: Json;
   readonly revision: number;
 }

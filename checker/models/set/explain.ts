@@ -1,61 +1,109 @@
-import type { Subject } from '../../engines/engine.ts';
-import type { ValueOperations } from '../../engines/set/group-by-value.ts';
-import type { GrowthConflict } from '../../engines/set/order-growing.ts';
-import type { ValueConflict } from '../../engines/set/order-one-value.ts';
-import type { IncomparableReads } from '../../engines/set/reads.ts';
 import type { Json } from '../../history/event.ts';
-import { isList, jsonKey } from '../../history/json.ts';
+import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { type Wording, wordingOf } from '../wording.ts';
+import { valueText } from '../../history/text.ts';
+import {
+  createWording,
+  describeUnwritten,
+  type ObjectHistory,
+  summarizeList,
+  type Wording,
+} from '../wording.ts';
 
-const WHAT = 'the set';
-/** How many values of a set are shown. */
-const SHOWN = 4;
+const NOUN = 'the set';
+/** A read of more values is summarized. */
+const MAX_SHOWN = 4;
 
-/** Explains why the operations on one value have no linearization. */
-export function explainValueConflict(
-  subject: Subject,
-  { culprits }: ValueConflict,
-  { add, remove }: ValueOperations,
-): string {
-  const say = wordingOf(subject, WHAT, culprits);
-  const [first] = culprits;
-  const value = say.value((add ?? first)?.input);
-  if (culprits.length === 1 && first !== undefined) {
-    return `${describe(first, say)}, but ${value} was never added.`;
-  }
-  const all = culprits.toSorted((a, b) => a.callAt - b.callAt).map((one) => describe(one, say));
-  const once = remove === null ? 'added once and never removed' : 'added and removed once';
-  return `${value} was ${once}, and no order explains these operations: ${all.join('; ')}.`;
+/** Why a set has no linearization, as its engine finds it. */
+export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongOrder;
+
+/** A read or a `contains` saw a value that nothing added. */
+export interface NeverAdded {
+  readonly kind: 'never added';
+  readonly seenBy: Operation;
+  readonly value: Json;
 }
 
-/** Explains a read that returned a value more than once. */
-export function explainDuplicate(subject: Subject, read: Operation, value: Json): string {
-  const say = wordingOf(subject, WHAT, [read]);
+/** A read returned a value more than once. */
+export interface Duplicate {
+  readonly kind: 'duplicate';
+  readonly read: Operation;
+  readonly value: Json;
+}
+
+/** The operations on a value that was added once have no order. */
+interface OneValue {
+  readonly kind: 'one value';
+  readonly value: Json;
+  readonly culprits: readonly Operation[];
+  readonly isRemoved: boolean;
+}
+
+/** Two reads each lack a value that the other saw, and nothing was removed. */
+export interface IncomparableReads {
+  readonly kind: 'incomparable';
+  readonly one: Operation;
+  readonly other: Operation;
+  readonly onlyInOne: Json;
+  readonly onlyInOther: Json;
+}
+
+/** `first` must come before `second`, but was called after `second` had returned. */
+export interface WrongOrder {
+  readonly kind: 'wrong order';
+  readonly first: Operation;
+  readonly second: Operation;
+  readonly firstAdd: Operation;
+  readonly secondAdd: Operation;
+  /** A read that saw the first value without the second; null if both values are the same. */
+  readonly between: Operation | null;
+}
+
+/** Explains why a set has no linearization. */
+export function explainSet(history: ObjectHistory, conflict: SetConflict): string {
+  switch (conflict.kind) {
+    case 'never added':
+      return explainNeverAdded(history, conflict);
+    case 'duplicate':
+      return explainDuplicate(history, conflict);
+    case 'one value':
+      return explainOneValue(history, conflict);
+    case 'incomparable':
+      return explainIncomparable(history, conflict);
+    case 'wrong order':
+      return explainWrongOrder(history, conflict);
+  }
+}
+
+function explainNeverAdded(history: ObjectHistory, { seenBy, value }: NeverAdded): string {
+  const saw = describe(seenBy, createWording(history, NOUN, [seenBy]));
+  return `${saw}, but ${describeUnwritten(value, 'added', history.operations)}`;
+}
+
+function explainDuplicate(history: ObjectHistory, { read, value }: Duplicate): string {
+  const say = createWording(history, NOUN, [read]);
   const what = `process ${read.process}'s read of ${say.where} ${say.when(read)}`;
-  return `${what} returned ${say.value(value)} twice, but a set holds a value only once.`;
+  return `${what} returned ${valueText(value)} twice, but a set holds a value only once`;
 }
 
-/** Explains two reads that each lack a value which the other saw. */
-export function explainIncomparable(subject: Subject, reads: IncomparableReads): string {
+function explainOneValue(history: ObjectHistory, { value, culprits, isRemoved }: OneValue): string {
+  const say = createWording(history, NOUN, culprits);
+  const all = culprits.toSorted((a, b) => a.callAt - b.callAt).map((one) => describe(one, say));
+  const once = isRemoved ? 'added and removed once' : 'added once and never removed';
+  return `${valueText(value)} was ${once}, and no order explains these operations: ${all.join('; ')}`;
+}
+
+function explainIncomparable(history: ObjectHistory, reads: IncomparableReads): string {
   const { one, other, onlyInOne, onlyInOther } = reads;
-  const say = wordingOf(subject, WHAT, [one, other]);
-  const about = [onlyInOne, onlyInOther];
-  return `${describe(one, say, about)}, and ${describe(other, say, about)}: each lacks a value that the other has, but nothing was ever removed.`;
+  const say = createWording(history, NOUN, [one, other]);
+  const relevant = [onlyInOne, onlyInOther];
+  return `${describe(one, say, relevant)}, and ${describe(other, say, relevant)}: each lacks a value that the other has, but nothing was ever removed`;
 }
 
-/** Explains why no order of the adds fits what was read. */
-export function explainGrowthConflict(subject: Subject, conflict: GrowthConflict): string {
-  if (conflict.kind === 'never added') {
-    const say = wordingOf(subject, WHAT, [conflict.seenBy]);
-    const { input = null, output } = conflict.seenBy;
-    const seen = isList(output) ? output : [input];
-    const value = seen.find((one) => jsonKey(one) === conflict.value);
-    return `${describe(conflict.seenBy, say)}, but ${say.value(value)} was never added.`;
-  }
+function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string {
   const { first, second, firstAdd, secondAdd, between } = conflict;
-  const say = wordingOf(subject, WHAT, [first, second, ...(between === null ? [] : [between])]);
-  const [value, otherValue] = [firstAdd, secondAdd].map(({ input }) => say.value(input));
+  const say = createWording(history, NOUN, [first, second, ...(between === null ? [] : [between])]);
+  const [value, otherValue] = [firstAdd, secondAdd].map(({ input }) => valueText(input));
   const why =
     between === null
       ? `${value} was added only once and never removed`
@@ -63,33 +111,24 @@ export function explainGrowthConflict(subject: Subject, conflict: GrowthConflict
   const [before, after] = [second, first].map((one) =>
     describe(one, say, [firstAdd.input ?? null]),
   );
-  return `${before}, and after that ${after}, but ${why}.`;
+  return `${before}, and after that ${after}, but ${why}`;
 }
 
-/** @param about the values that matter in a read that is too long to be shown */
-function describe(operation: Operation, say: Wording, about: readonly Json[] = []): string {
+/** @param relevant the values that matter in a read that is too long to show */
+function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
   const { process, f, input, output } = operation;
-  const when = say.when(operation);
-  const value = say.value(input);
+  const [value, where] = [valueText(input), `${say.where} ${say.when(operation)}`];
   switch (f) {
     case 'add':
-      return `process ${process} added ${value} to ${say.where} ${when}`;
+      return `process ${process} added ${value} to ${where}`;
     case 'remove':
-      return `process ${process} removed ${value} from ${say.where} ${when}`;
+      return `process ${process} removed ${value} from ${where}`;
     case 'contains':
-      return `process ${process} ${output === true ? 'found' : 'did not find'} ${value} in ${say.where} ${when}`;
+      return `process ${process} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
     default: {
-      const isLong = isList(output) && output.length > SHOWN;
-      const text = isLong ? shorten(output, say, about) : say.value(output);
-      return `process ${process} read ${text} from ${say.where} ${when}`;
+      const isLong = isList(output) && output.length > MAX_SHOWN;
+      const text = isLong ? summarizeList(output, relevant) : valueText(output);
+      return `process ${process} read ${text} from ${where}`;
     }
   }
-}
-
-function shorten(values: readonly Json[], say: Wording, about: readonly Json[]): string {
-  const known = new Set(values.map(jsonKey));
-  const parts = about.map(
-    (one) => `${known.has(jsonKey(one)) ? 'with' : 'without'} ${say.value(one)}`,
-  );
-  return [`${values.length} values`, parts.join(' and ')].filter((part) => part !== '').join(' ');
 }

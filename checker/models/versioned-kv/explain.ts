@@ -1,7 +1,8 @@
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { keyText, momentText, valueText } from '../../history/text.ts';
+import { valueText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
+import { type Wording, wordViolation } from '../wording.ts';
 
 /**
  * Explains why a key could not have a version, or a value with this version. Each explanation is a proof from the
@@ -9,24 +10,21 @@ import type { Violation } from '../model.ts';
  *
  * @returns null if the intervals alone prove nothing
  */
-export function explainVersion({
-  operations,
-  clock,
-  violatingOperation,
-}: Violation): string | null {
-  const { f, process, key, callAt, returnAt, input, output, outcome } = violatingOperation;
-  const [value = null, version] = versioned(f === 'get' ? output : input);
+export function explainVersion(violation: Violation): string | null {
+  const { operations, violatingOperation } = violation;
+  const { f, process, callAt, returnAt, input, output, outcome } = violatingOperation;
+  const [value = null, version] = splitVersion(f === 'get' ? output : input);
   if (outcome !== 'ok' || version === null) return null;
-  const where = keyText(key, 'the key');
-  const did =
-    f === 'get'
-      ? `read ${valueText(value)} with version ${version} from ${where}`
-      : `put ${valueText(value)} into ${where} as the successor of version ${version}`;
-  const describe = (at: (moment: number) => string) =>
-    `process ${process} ${did} (called at ${at(callAt)}, answered at ${at(returnAt)})`;
+  const describe = (say: Wording) => {
+    const did =
+      f === 'get'
+        ? `read ${valueText(value)} with version ${version} from ${say.where}`
+        : `put ${valueText(value)} into ${say.where} as the successor of version ${version}`;
+    return `process ${process} ${did} ${say.when(violatingOperation)}`;
+  };
   const happened = operations.filter((one) => one.outcome === 'ok' || one.outcome === 'info');
   const isSource = (one: Operation) => {
-    const [other = null, expected] = versioned(one.input);
+    const [other = null, expected] = splitVersion(one.input);
     return (
       one.f === 'put' &&
       one.callAt <= returnAt &&
@@ -35,7 +33,7 @@ export function explainVersion({
     );
   };
   if (f === 'get' && version > 0 && !happened.some(isSource)) {
-    const text = describe(momentText(clock, [callAt, returnAt]));
+    const text = describe(wordViolation(violation, 'the key'));
     return `${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
   }
   // Versions start again after a delete.
@@ -44,17 +42,17 @@ export function explainVersion({
     (one) => one.returnAt < callAt && one.outcome === 'ok' && versionAfter(one) > version,
   );
   if (newer === undefined) return null;
-  const at = momentText(clock, [callAt, returnAt, newer.returnAt]);
+  const say = wordViolation(violation, 'the key', newer.returnAt);
   const how = newer.f === 'get' ? 'had already read' : 'had already put';
-  return `${describe(at)}, but process ${newer.process} ${how} version ${versionAfter(newer)} at ${at(newer.returnAt)}`;
+  return `${describe(say)}, but process ${newer.process} ${how} version ${versionAfter(newer)} at ${say.at(newer.returnAt)}`;
 }
 
 /** The version that the key certainly had right after an operation with the outcome `ok`. */
 function versionAfter({ f, input, output }: Operation): number {
-  const [, version] = versioned(f === 'get' ? output : input);
+  const [, version] = splitVersion(f === 'get' ? output : input);
   return (version ?? 0) + (f === 'put' ? 1 : 0);
 }
 
-function versioned(value: Operation['input']): readonly [Operation['input'], number | null] {
+function splitVersion(value: Operation['input']): readonly [Operation['input'], number | null] {
   return isList(value) ? [value[0], Number(value[1])] : [null, null];
 }
