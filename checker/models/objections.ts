@@ -9,11 +9,6 @@ export function unknownOperation({ f }: Operation, known: readonly string[]): st
   return known.includes(f) ? null : `expected f to be one of ${known.join(', ')}, got '${f}'`;
 }
 
-/** Whether the objection is that of `unknownOperation`. */
-export function isUnknown(objection: string): boolean {
-  return objection.startsWith('expected f to be one of ');
-}
-
 /** An `ok` without the value that it saw. */
 export function missingAnswer({ f, outcome, output }: Operation): string | null {
   if (outcome !== 'ok' || output !== undefined) return null;

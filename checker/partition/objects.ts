@@ -7,7 +7,7 @@ import type { OperationTable } from '../history/table/table.ts';
 import { isBuiltIn } from '../models/index.ts';
 import { interpret } from '../models/interpret.ts';
 import type { Model } from '../models/model.ts';
-import { refusalOf } from '../models/refusal.ts';
+import { describeRefusal } from '../models/refusal.ts';
 
 /** The operations on one object, in the order of their calls. */
 export interface ObjectRows {
@@ -96,7 +96,7 @@ function classify(table: OperationTable, model: Model): Classified {
     const problem = model.objection(operation);
     if (problem !== null) {
       const [recorded] = table.pick(Int32Array.of(position)).list;
-      const text = refusalOf(model, recorded as Operation, problem);
+      const text = describeRefusal(model, recorded as Operation, problem);
       throw new HistoryError(table.lineOf(position), operation.id, text);
     }
     const key = model.perKey ? operation.key : null;

@@ -1,5 +1,5 @@
 import type { Operation } from '../history/operation.ts';
-import type { Growth } from '../models/model.ts';
+import type { Growth } from '../models/hints.ts';
 import type { Configuration } from './configuration.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';

@@ -11,7 +11,7 @@ import { Memory } from '../memory.ts';
 import { modelOf } from '../models/index.ts';
 import { interpret } from '../models/interpret.ts';
 import type { Model } from '../models/model.ts';
-import { refusalOf } from '../models/refusal.ts';
+import { describeRefusal } from '../models/refusal.ts';
 import { Allowance } from './frontier/allowance.ts';
 import { type Invocation, Invocations } from './invocations.ts';
 import { Partitions } from './partitions.ts';
@@ -185,7 +185,7 @@ export class Checker {
     const problem = this.#model.objection(invocation.operation);
     if (problem === null) return;
     const { id } = invocation.operation;
-    throw new HistoryError(line, id, refusalOf(this.#model, recorded, problem));
+    throw new HistoryError(line, id, describeRefusal(this.#model, recorded, problem));
   }
 
   /** Confirms the violation if an object was refuted. */

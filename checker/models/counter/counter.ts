@@ -14,6 +14,8 @@ import { explainCounter } from './explain.ts';
 import { counterOutlook } from './outlook.ts';
 import { firstWrongOnCounter } from './reference.ts';
 
+const OPERATIONS = ['add', 'read'];
+
 const LARGEST_AMOUNT = 2 ** 32;
 
 /**
@@ -43,6 +45,7 @@ export const counter: Model<Json> = {
       ? { outcome: 'ok', output: 0 }
       : operation,
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToCounter,
   relevant: withoutLateCrashes,
   firstWrong: firstWrongOnCounter,
@@ -75,7 +78,7 @@ function possibleFirstSums(operations: readonly Operation[], max: number): numbe
 
 function objectionToCounter(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, ['add', 'read']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (outcome !== 'ok' || Number.isSafeInteger(output)) return null;

@@ -1,6 +1,6 @@
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Outlook } from '../model.ts';
+import type { Outlook } from '../hints.ts';
 
 export type Range = readonly [least: number, most: number];
 

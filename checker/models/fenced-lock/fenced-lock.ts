@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { interpretLock, objectionToLock } from '../lock/interpret.ts';
+import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
 import { withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainFencedLock } from './explain.ts';
@@ -25,6 +25,7 @@ export const fencedLock: Model<Json> = {
   keyOf: jsonKey,
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
+  operationNames: LOCK_OPERATIONS,
   objection: objectionToFencedLock,
   relevant: withoutLastCrashes,
   firstWrong: firstWrongOnFencedLock,

@@ -16,6 +16,8 @@ import { foundEmpty } from './facts.ts';
 import { queueOutlook } from './outlook.ts';
 import { firstWrongOnQueue } from './reference.ts';
 
+const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
+
 /**
  * A first-in-first-out queue per key, initially empty. The `ok` of a dequeue carries the value that
  * it took, or `null` if the queue was empty; so null cannot be enqueued. A `fail` with the error
@@ -44,6 +46,7 @@ export const fifoQueue: Model<Json> = {
       : operation,
   interpretsOnlyErrors: true,
   expand: expandDrain,
+  operationNames: OPERATIONS,
   objection: objectionToQueue,
   relevant: withoutUnseenEnqueues,
   firstWrong: firstWrongOnQueue,
@@ -70,7 +73,7 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
 }
 
 function objectionToQueue(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, ['enqueue', 'dequeue', 'drain']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (operation.f === 'drain') return objectionToDrain(operation);
   if (operation.f === 'dequeue') return unexpectedValue(operation) ?? missingAnswer(operation);

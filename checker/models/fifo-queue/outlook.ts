@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Outlook } from '../model.ts';
+import type { Outlook } from '../hints.ts';
 import { Deadlines } from './deadlines.ts';
 import { foundEmpty } from './facts.ts';
 import { type QueueValue, valuesOf } from './values.ts';

@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Holding, Simplified } from '../model.ts';
+import type { Holding, Simplified } from '../hints.ts';
 import { comparedValue, isRead } from '../register/facts.ts';
 import { registerHolding } from '../register/holding.ts';
 import { relevantOnRegister } from '../register/relevance.ts';

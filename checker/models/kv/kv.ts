@@ -21,6 +21,8 @@ import { hasAppend, listHolding, relevantOnKey, UNREAD_APPEND, withoutAppends } 
 import { explainKv } from './explain.ts';
 import { firstWrongOnKv } from './reference.ts';
 
+const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append'];
+
 /**
  * A key of a key-value store with get, put, cas, delete and append. A key without a value is
  * `null`: a get returns null, and a put of null is a delete. An append to null creates a list of
@@ -47,6 +49,7 @@ export const kv: Model<Json> = {
   isPure: neverChangesRegister,
   interpret: interpretFailures('get', true),
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToKv,
   relevant: relevantOnKey,
   simplify: withoutAppends,
@@ -91,7 +94,7 @@ function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | t
 }
 
 function objectionToKv(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, ['get', 'put', 'cas', 'delete', 'append']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input } = operation;
   if (f === 'get') return missingAnswer(operation) ?? unexpectedArgument(operation);

@@ -16,6 +16,8 @@ import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { firstWrongOnList } from './reference.ts';
 
+const OPERATIONS = ['append', 'read'];
+
 /**
  * A list per key, initially empty, with append and read of the whole list. A read that returns
  * `null`, or failed with the error `not-found`, saw the empty list.
@@ -39,6 +41,7 @@ export const listAppend: Model<Json> = {
       ? { outcome: 'ok', output: null }
       : operation,
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToList,
   relevant: withoutUnseenCrashes,
   restrict: restrictToValues,
@@ -79,7 +82,7 @@ function stepList(state: Json, operation: Operation): Json | typeof REFUSED {
 
 function objectionToList(operation: Operation): string | null {
   const { f, output } = operation;
-  const unknown = unknownOperation(operation, ['append', 'read']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'append') return missingValue(operation) ?? differentAnswer(operation);
   if (output === undefined || output === null || isList(output)) {

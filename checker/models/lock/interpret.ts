@@ -4,14 +4,16 @@ import type { Meaning, Operation } from '../../history/operation.ts';
 import { findingOf } from '../failures.ts';
 import { isZero, unknownOperation } from '../objections.ts';
 
-const NAMES: ReadonlyMap<string, string> = new Map([
+export const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release'];
+
+const ALIASES: ReadonlyMap<string, string> = new Map([
   ['lock', 'acquire'],
   ['unlock', 'release'],
 ]);
 
 /** `lock` and `unlock` are other names for `acquire` and `release`. */
 export function nameLockOperation(operation: Operation): Meaning {
-  const f = NAMES.get(operation.f);
+  const f = ALIASES.get(operation.f);
   return f === undefined ? operation : { f, outcome: operation.outcome, output: operation.output };
 }
 
@@ -32,7 +34,7 @@ export function interpretLock(operation: Operation): Meaning {
  */
 export function objectionToLock(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, ['acquire', 'release']);
+  const unknown = unknownOperation(operation, LOCK_OPERATIONS);
   if (unknown !== null || outcome !== 'ok') return unknown;
   if (output === false) {
     return `expected the ok of ${f} to mean that it succeeded, got false; write fail if it did not`;

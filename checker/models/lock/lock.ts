@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
-import { interpretLock, objectionToLock } from './interpret.ts';
+import { interpretLock, LOCK_OPERATIONS, objectionToLock } from './interpret.ts';
 import { firstWrongOnLock } from './reference.ts';
 
 /**
@@ -26,6 +26,7 @@ export const lock: Model<Json> = {
   keyOf: jsonKey,
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
+  operationNames: LOCK_OPERATIONS,
   objection: objectionToLock,
   relevant: withoutLastCrashes,
   explain: explainLock,

@@ -1,5 +1,5 @@
 import { jsonKey } from '../../history/json.ts';
-import { nameLockOperation, objectionToLock } from '../lock/interpret.ts';
+import { LOCK_OPERATIONS, nameLockOperation, objectionToLock } from '../lock/interpret.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
 import { firstWrongOnRegister } from '../register/reference.ts';
@@ -42,6 +42,7 @@ export const knossosMutex: Model = {
     reach: (isHeld) => (isHeld === true ? [operation('acquire')] : []),
     confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
   },
+  operationNames: LOCK_OPERATIONS,
   objection: objectionToLock,
   firstWrong: (order) => {
     let expected = 'acquire';

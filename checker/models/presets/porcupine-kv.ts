@@ -2,13 +2,16 @@ import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { textsBefore, untilValueIsKnown } from '../growing-states.ts';
+import type { Growth } from '../hints.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
-import { type Growth, type Model, REFUSED } from '../model.ts';
+import { type Model, REFUSED } from '../model.ts';
 import { differentAnswer, missingAnswer, unknownOperation, wrongType } from '../objections.ts';
 import { registerHolding } from '../register/holding.ts';
 import { singleValue } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
 import { keyOfText, withoutTexts } from './texts.ts';
+
+const OPERATIONS = ['get', 'put', 'append'];
 
 /** Between puts a text only grows, so it must be a prefix of what the next get returns. */
 const growth: Growth = {
@@ -41,6 +44,7 @@ export const porcupineKv: Model = {
   step: stepText,
   keyOf: keyOfText,
   isPure: ({ f }) => f === 'get',
+  operationNames: OPERATIONS,
   objection: objectionToTexts,
   growth,
   simplify: withoutTexts,
@@ -69,7 +73,7 @@ function stepText(state: Json, { f, input = '', output }: Operation): Json | typ
 }
 
 function objectionToTexts(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, ['get', 'put', 'append']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input, output, outcome } = operation;
   if (f !== 'get') {

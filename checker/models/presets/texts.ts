@@ -1,8 +1,8 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import type { Simplified } from '../hints.ts';
 import { withoutAppends } from '../kv/appends.ts';
-import type { Simplified } from '../model.ts';
 
 /** In characters, for all answers together. */
 const MAX_TEXT = 50_000_000;

@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
-import { interpretLock, objectionToLock } from '../lock/interpret.ts';
+import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
 import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { firstWrongOnReentrantLock } from './reference.ts';
@@ -20,6 +20,7 @@ export const reentrantLock: Model<Json> = {
   keyOf: jsonKey,
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
+  operationNames: LOCK_OPERATIONS,
   objection: objectionToLock,
   relevant: withoutLastCrashes,
   firstWrong: firstWrongOnReentrantLock,

@@ -1,5 +1,5 @@
 import { isList } from '../../history/json.ts';
-import type { Holding } from '../model.ts';
+import type { Holding } from '../hints.ts';
 import { comparedValue, isRead } from './facts.ts';
 
 /** For registers, and for keys of `kv` without appends. */

@@ -9,6 +9,7 @@ import {
   otherAnswer,
   severalAtOnce,
   unexpectedArgument,
+  unknownOperation,
 } from '../objections.ts';
 import { singleValue } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
@@ -17,6 +18,9 @@ import { interpretFailures } from './failures.ts';
 import { registerHolding } from './holding.ts';
 import { firstWrongOnRegister } from './reference.ts';
 import { relevantOnRegister } from './relevance.ts';
+
+const WITHOUT_CAS = ['read', 'write'];
+const WITH_CAS = [...WITHOUT_CAS, 'cas'];
 
 /** The parts that both registers share; they differ in the operations that they accept. */
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
@@ -42,7 +46,8 @@ export const register: Model<Json> = {
   name: 'register',
   describe: 'a register per key with read and write, initially null',
   interpret: interpretFailures('read', false),
-  objection: (operation) => objectionTo(operation, ['read', 'write']),
+  operationNames: WITHOUT_CAS,
+  objection: (operation) => objectionTo(operation, WITHOUT_CAS),
 };
 
 /** A register with read, write and compare-and-set; initially null. */
@@ -51,7 +56,8 @@ export const casRegister: Model<Json> = {
   name: 'cas-register',
   describe: 'a register per key with read, write and cas, initially null',
   interpret: interpretFailures('read', true),
-  objection: (operation) => objectionTo(operation, ['read', 'write', 'cas']),
+  operationNames: WITH_CAS,
+  objection: (operation) => objectionTo(operation, WITH_CAS),
 };
 
 function stepRegister(
@@ -70,7 +76,7 @@ function objectionTo(operation: Operation, known: readonly string[]): string | n
   const { f, input, output, outcome } = operation;
   // A fast path, because this is called for every operation of a history.
   const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known.length > 2);
-  if (!isKnown) return `expected f to be one of ${known.join(', ')}, got '${f}'`;
+  if (!isKnown) return unknownOperation(operation, known);
   if (f === 'read') {
     if (outcome === 'ok' && output === undefined) return missingAnswer(operation);
     return input === undefined || input === null ? null : unexpectedArgument(operation);

@@ -7,6 +7,8 @@ import { interpretVersions, objectionToVersions } from '../versioned-kv/versione
 import { explainRevision } from './explain.ts';
 import { firstWrongOnRevisions } from './reference.ts';
 
+const OPERATIONS = ['get', 'put', 'delete'];
+
 /**
  * A key of a store such as etcd, in which every change of any key gets the next revision. A get returns `[value,
  * revision]`, or null if there is no value. A put carries `[value, revision]` and succeeds only if the key has this
@@ -30,6 +32,7 @@ export const revisionKv: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToRevisions,
   relevant: withoutUnseenCrashes,
   firstWrong: firstWrongOnRevisions,
@@ -86,8 +89,7 @@ function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operat
 
 function objectionToRevisions(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  if (f !== 'put')
-    return unknownOperation(operation, ['get', 'put', 'delete']) ?? objectionToVersions(operation);
+  if (f !== 'put') return unknownOperation(operation, OPERATIONS) ?? objectionToVersions(operation);
   const expected = isList(input) && input.length === 2 ? input[1] : undefined;
   if (expected !== null && !Number.isSafeInteger(expected)) {
     return wrongType('the value of a put', '[value, revision], or [value, null]', input);

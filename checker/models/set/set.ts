@@ -15,6 +15,8 @@ import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
 import { firstWrongOnSet } from './reference.ts';
 
+const OPERATIONS = ['add', 'remove', 'contains', 'read'];
+
 /**
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
  * contained the value; `contains` returns true or false; `read` returns the whole set as a list in
@@ -39,6 +41,7 @@ export const set: Model<Json> = {
   isPure: ({ f }) => f === 'read' || f === 'contains',
   interpret: interpretSet,
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToSet,
   relevant: withoutUnseenAdds,
   restrict: restrictToValues,
@@ -93,7 +96,7 @@ function valuesOf(state: Json): Json[] {
 
 function objectionToSet(operation: Operation): string | null {
   const { f, output, outcome } = operation;
-  const unknown = unknownOperation(operation, ['add', 'remove', 'contains', 'read']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (output === undefined || output === null || isList(output)) {

@@ -14,6 +14,8 @@ import {
 import { explainVersion } from './explain.ts';
 import { firstWrongOnVersions } from './reference.ts';
 
+const OPERATIONS = ['get', 'put', 'delete'];
+
 /**
  * A key of a key-value store that counts the puts of each key. A get returns `[value, version]`, or null if there
  * is no value. A put carries `[value, version]` and succeeds only if the key has this version, which then grows
@@ -37,6 +39,7 @@ export const versionedKv: Model<Json> = {
   isPure: ({ f, outcome }) => f === 'get' || outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
+  operationNames: OPERATIONS,
   objection: objectionToVersions,
   firstWrong: firstWrongOnVersions,
   explain: explainVersion,
@@ -72,7 +75,7 @@ function isAbsent(answer: Json | undefined): boolean {
 
 export function objectionToVersions(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, ['get', 'put', 'delete']);
+  const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'delete') return unexpectedValue(operation) ?? differentAnswer(operation, true);
   if (f === 'put') {

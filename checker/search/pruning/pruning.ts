@@ -1,4 +1,5 @@
-import type { Model, Outlook } from '../../models/model.ts';
+import type { Outlook } from '../../models/hints.ts';
+import type { Model } from '../../models/model.ts';
 import type { Configuration } from '../configuration.ts';
 import type { States } from '../states.ts';
 import type { Timeline } from '../timeline.ts';

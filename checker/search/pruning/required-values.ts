@@ -1,5 +1,5 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
-import type { Holding } from '../../models/model.ts';
+import type { Holding } from '../../models/hints.ts';
 import type { Configuration } from '../configuration.ts';
 import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
