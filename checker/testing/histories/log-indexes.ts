@@ -9,7 +9,7 @@ export function withLogIndexes(
   return history.map((event) => {
     if (event.type === 'invoke') open.set(event.process, event.index);
     const logIndex = indexOf(open.get(event.process) ?? -1);
-    const answers = event.type === 'ok' || event.error === 'mismatch';
+    const answers = event.type === 'ok' || event.error !== undefined;
     return answers && logIndex !== undefined ? { ...event, logIndex } : event;
   });
 }

@@ -1,4 +1,5 @@
 // Vitest's `expect` would take as long as checking a small history.
+
 import assert from 'node:assert/strict';
 import { check } from '../../check.ts';
 import type { Decision, Engine } from '../../engines/engine.ts';
@@ -9,6 +10,7 @@ import type { Counterexample } from '../../result.ts';
 import { bruteForce, type Span, spansByKey } from '../brute-force/brute-force.ts';
 import { eventsOf, subjectsOf } from '../brute-force/subjects.ts';
 import { registersPlan } from '../histories/random-run.ts';
+import type { TestCase } from './test-case.ts';
 import { type Seeds, type Tally, type Trial, tryTogether } from './try-many.ts';
 
 /**
@@ -30,12 +32,13 @@ function selectKey(history: readonly HistoryEvent[], wanted: string | null): His
  * Compares the search with brute force: the verdict, and for a violation the first violating operation and the
  * linearized prefix.
  */
-export const searchRegisters: Trial = ({ history }) => {
+export const searchRegisters: Trial = (testCase) => {
+  const { history } = testCase;
   const { verdict, counterexample } = check(history, 'cas-register', { engines: [] });
   const isAnswered = history.some(({ type, error }) => type === 'ok' || error !== undefined);
   const expected = bruteForce(history) ? 'valid' : 'violation';
   assert.equal(verdict, isAnswered ? expected : 'inconclusive');
-  if (counterexample !== null) compareViolation(history, counterexample);
+  if (counterexample !== null) compareViolation(testCase, counterexample);
   return verdict === 'inconclusive' ? 'unknown' : verdict;
 };
 
@@ -43,15 +46,17 @@ export const searchRegisters: Trial = ({ history }) => {
  * Checks that the operations returned before the violating operation have an order, and have none together
  * with it.
  */
-function compareViolation(history: readonly HistoryEvent[], counterexample: Counterexample): void {
+function compareViolation({ history, operations }: TestCase, counterexample: Counterexample): void {
   const { key, violatingOperation, linearizedPrefix } = counterexample;
   const ofKey = selectKey(history, key);
   const spans = spansByKey(ofKey).get(key ?? '') ?? [];
   const violatingSpan = spans.find(({ id }) => id === violatingOperation);
   if (violatingSpan === undefined)
     throw new Error(`operation ${violatingOperation} is not of key ${key}`);
-  const isBefore = (span: Span) =>
-    span.end < violatingSpan.end || (span.end === violatingSpan.end && span.id < violatingSpan.id);
+  // Of operations that return at the same time, the one that was called first counts as the first.
+  const byReturn = operations.toSorted((a, b) => a.returnAt - b.returnAt || a.id - b.id);
+  const ids = byReturn.map(({ id }) => id);
+  const isBefore = ({ id }: Span) => ids.indexOf(id) < ids.indexOf(violatingSpan.id);
   assert(bruteForce(ofKey, isBefore));
   assert(!bruteForce(ofKey, (span) => isBefore(span) || span.id === violatingOperation));
   const needed = spans.filter((s) => isBefore(s) && s.outcome !== 'info' && s.outcome !== 'fail');
