@@ -120,7 +120,14 @@ function otherCases(): Case[] {
       (model): Case => ({
         ...{ name: `${model}, 100k operations, 10 clients`, model, porcupine: model },
         ...{ targetMs: 300, when: 'always' },
-        histories: () => [structureHistory(model, { operations: 100_000, clients: 10, seed: 11 })],
+        histories: () => [
+          structureHistory(model, {
+            operations: 100_000,
+            clients: 10,
+            crashedPerMille: 0,
+            seed: 11,
+          }),
+        ],
       }),
     ),
     ...[3, 100].map((values): Case => {

@@ -10,6 +10,26 @@ export interface Synthetic {
   readonly seed: number;
 }
 
+/** The circumstances of the next operation. */
+export interface Turn {
+  /** Draws an integer from 0 to below the limit. */
+  readonly int: (limit: number) => number;
+  /** New for each operation, to be used as a value. */
+  readonly number: number;
+  readonly client: number;
+  readonly key: string;
+  readonly hasCrashed: boolean;
+  /** Draws whether the operation takes effect. Half of the crashed ones do not. */
+  readonly takesEffect: () => boolean;
+}
+
+/** A store that chooses each operation and performs it at once. */
+export interface SyntheticStore {
+  /** The client that must do the next operation; null if any may. */
+  nextClient?(): number | null;
+  perform(turn: Turn): { f: string; input?: Json; output?: Json; key?: string };
+}
+
 type Moment = Pick<HistoryEvent, 'process' | 'f' | 'type'> & {
   readonly key: string;
   readonly time: number;
@@ -18,40 +38,57 @@ type Moment = Pick<HistoryEvent, 'process' | 'f' | 'type'> & {
 
 /**
  * Generates a history that is linearizable by construction: each operation takes effect at one
- * point within its interval. 50 % are reads, 40 % writes and 10 % cas; every written value is new.
- * A client whose operation crashed continues as a new process.
+ * point within its interval. A client whose operation crashed continues as a new process.
+ *
+ * Use this for long histories. `randomRun` has more variety, but its specifications copy the whole
+ * state in each step.
  */
-export function syntheticHistory(plan: Synthetic): HistoryEvent[] {
-  const next = integers(plan.seed);
-  const registers = new Map<number, Json>();
-  const clients = Array.from({ length: plan.clients }, (_, process) => ({ process, freeAt: 0 }));
+export function syntheticHistory(
+  plan: Synthetic,
+  store: SyntheticStore = createRegisters(),
+): HistoryEvent[] {
+  const int = integers(plan.seed);
+  const freeAt = Array<number>(plan.clients).fill(0);
+  const processOfClient = freeAt.map((_, client) => client);
   let processes = plan.clients;
   let now = 0;
   const moments: Moment[] = [];
-  for (let value = 1; value <= plan.operations; value++) {
-    const client = clients.reduce((first, one) => (one.freeAt < first.freeAt ? one : first));
-    now = Math.max(now + 1 + next(200), client.freeAt + 1);
-    const callAt = Math.max(client.freeAt + 1, now - next(100 * plan.clients));
-    client.freeAt = now + next(100 * plan.clients);
-    const [key, crashed] = [next(plan.keys), next(1000) < plan.crashedPerMille];
-    const held = registers.get(key) ?? null;
-    const kind = next(10);
-    const f = kind < 5 ? 'read' : kind < 9 ? 'write' : 'cas';
-    const sent: Json = f === 'read' ? null : f === 'write' ? value : [held, value];
-    if (f !== 'read' && !(crashed && next(2) === 0)) registers.set(key, value);
-    const answer = f === 'read' && !crashed ? held : sent;
-    const type = crashed ? 'info' : 'ok';
-    const about = { process: client.process, f, key: `k${key}` };
+  for (let number = 1; number <= plan.operations; number++) {
+    const client = store.nextClient?.() ?? freeAt.indexOf(Math.min(...freeAt));
+    const earliest = (freeAt[client] as number) + 1;
+    now = Math.max(now + 1 + int(200), earliest);
+    const callAt = Math.max(earliest, now - int(100 * plan.clients));
+    const returnAt = now + int(100 * plan.clients);
+    freeAt[client] = returnAt;
+    const [drawnKey, hasCrashed] = [`k${int(plan.keys)}`, int(1000) < plan.crashedPerMille];
+    const takesEffect = () => !(hasCrashed && int(2) === 0);
+    const turn = { int, number, client, key: drawnKey, hasCrashed, takesEffect };
+    const { f, input = null, output = input, key = drawnKey } = store.perform(turn);
+    const about = { process: processOfClient[client] as number, f, key };
     moments.push(
-      momentOf(about, callAt, 'invoke', sent),
-      momentOf(about, client.freeAt, type, answer),
+      momentOf(about, callAt, 'invoke', input),
+      momentOf(about, returnAt, hasCrashed ? 'info' : 'ok', hasCrashed ? input : output),
     );
-    if (crashed) client.process = processes++;
+    if (hasCrashed) processOfClient[client] = processes++;
   }
   moments.sort((a, b) => a.time - b.time);
   return moments.map(({ process, f, key, time, type, value }, index) => {
     return { index, process, f, key, time, type, value };
   });
+}
+
+/** 50 % of the operations are reads, 40 % writes and 10 % cas. Every written value is new. */
+function createRegisters(): SyntheticStore {
+  const registers = new Map<string, Json>();
+  return {
+    perform: ({ int, number, key, takesEffect }) => {
+      const held = registers.get(key) ?? null;
+      const kind = int(10);
+      if (kind < 5) return { f: 'read', output: held };
+      if (takesEffect()) registers.set(key, number);
+      return kind < 9 ? { f: 'write', input: number } : { f: 'cas', input: [held, number] };
+    },
+  };
 }
 
 /**
