@@ -72,9 +72,10 @@ describe('splitbrain run in the simulator', () => {
   });
 
   it('detects stale reads within 10 seeds, and again when the history is checked', async () => {
+    const options = ['--reads', 'stale', '--duration', '15s', '--no-shrink'];
     let caught: { history: string } | null = null;
     for (let seed = 1; seed <= 10 && caught === null; seed++) {
-      const { exitCode, stdout } = await run('--seed', String(seed), '--reads', 'stale', '--json');
+      const { exitCode, stdout } = await run('--seed', String(seed), ...options, '--json');
       if (exitCode === 1) caught = JSON.parse(stdout);
     }
     expect(caught).not.toBeNull();

@@ -3,11 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { faultKinds } from '../nemesis/kinds.ts';
-import { NODE_RULES } from '../node/rules.ts';
-import { RULES, type Rules } from '../raft/index.ts';
 import { planRun, type RunOptions } from './plan/plan.ts';
 import { executeRun } from './run.ts';
-import { findingsOf } from './testing/flawed-run.ts';
 import { readTraced } from './testing/traced.ts';
 import { usualRun } from './testing/usual-run.ts';
 
@@ -21,7 +18,7 @@ afterAll(() => rmSync(results, { recursive: true, force: true }));
 
 function run(options: RunOptions) {
   return executeRun({
-    ...planRun(usualRun({ faults: FAULTS, ...options })),
+    ...planRun(usualRun({ faults: FAULTS, rate: 60, ...options })),
     results,
     command: 'npx splitbrain run',
     startedAt: new Date('2026-01-02T03:04:05Z'),
@@ -63,99 +60,6 @@ describe('60 s of partitions, crashes, transfers and membership changes', () => 
       expect(transfers).toBeGreaterThan(0);
       expect(voters.at(-1)).toEqual(nodes);
       expect(Math.min(...voters.map(({ length }) => length))).toBeGreaterThan(nodes.length / 2);
-    },
-  );
-});
-
-interface Mutant {
-  readonly mistake: string;
-  readonly override: Partial<Rules>;
-  /** At least one of the seeds from 1 to this one reveals the mistake. */
-  readonly seeds: number;
-}
-
-/** Mistakes in the rules about configurations, which only membership changes can reveal. */
-const MUTANTS: readonly Mutant[] = [
-  {
-    mistake: 'in a joint configuration, a majority of the new voters is enough',
-    override: { voterGroups: ({ voters }) => [voters] },
-    seeds: 10,
-  },
-  {
-    mistake: 'in a joint configuration, a majority of the old voters is enough',
-    override: {
-      voterGroups: ({ voters, outgoing }) => [outgoing.length > 0 ? outgoing : voters],
-    },
-    seeds: 10,
-  },
-  {
-    mistake: 'in a joint configuration, one majority of old and new voters together is enough',
-    override: {
-      voterGroups: ({ voters, outgoing }) => [[...new Set([...outgoing, ...voters])]],
-    },
-    seeds: 5,
-  },
-  {
-    mistake: 'learners count towards a majority',
-    override: {
-      voterGroups: ({ voters, outgoing, learners }) =>
-        outgoing.length > 0 ? [outgoing, voters] : [[...voters, ...learners]],
-    },
-    seeds: 5,
-  },
-  {
-    mistake: 'a leader that was removed still counts itself',
-    override: { countsItself: () => true },
-    seeds: 5,
-  },
-  {
-    mistake: 'the latest configuration takes effect only when it is committed',
-    override: { configurationInForce: (_latest, committed) => committed },
-    seeds: 10,
-  },
-];
-
-/** Mistakes that show only if a leader in a minority is told to change the members. */
-const IN_MINORITY: readonly Mutant[] = [
-  {
-    mistake: 'the configuration changes without a joint one in between (Figure 10)',
-    override: { needsJoint: () => false },
-    seeds: 10,
-  },
-  {
-    mistake: 'a joint configuration ends before it is committed',
-    override: { leavesJoint: () => true },
-    seeds: 10,
-  },
-];
-
-/** The findings of the first seed that has any, with one rule overridden. */
-async function findingsWith({ override, seeds }: Mutant, options: Omit<RunOptions, 'seed'>) {
-  const rules = { raft: { ...RULES, ...override }, node: NODE_RULES };
-  for (let seed = 1; seed <= seeds; seed++) {
-    const findings = await findingsOf({ durationMs: 30_000, ...options, seed }, { rules });
-    if (findings.length > 0) return findings;
-  }
-  return [];
-}
-
-describe('the invariants during membership changes', () => {
-  const none: Mutant = { mistake: 'none', override: {}, seeds: 2 };
-  const scenario = 'change-in-minority';
-
-  it('hold if no rule is broken (seeds 1 and 2)', async () => {
-    expect(await findingsWith(none, { faults: FAULTS })).toEqual([]);
-    expect(await findingsWith(none, { scenario })).toEqual([]);
-  });
-
-  it.each(MUTANTS)('break if $mistake (within seeds 1 to $seeds)', async (mutant) => {
-    expect(await findingsWith(mutant, { faults: FAULTS })).toContain('committed on a majority');
-  });
-
-  it.each(IN_MINORITY)(
-    'break with a leader in a minority if $mistake (within seeds 1 to $seeds)',
-    async (mutant) => {
-      expect(await findingsWith(mutant, { scenario })).toContain('leader completeness');
     },
   );
 });

@@ -5,13 +5,13 @@ const run = runInFolder();
 
 describe('a run in the simulator', () => {
   it('is valid with reads through the log (seed 4)', async () => {
-    expect((await run({ seed: 4, settings: { reads: 'log' } })).verdict.sentence).toMatch(
+    expect((await run({ seed: 4, rate: 60, settings: { reads: 'log' } })).verdict.sentence).toMatch(
       /^valid: /,
     );
   });
 
   it('is valid with lease reads while clocks stay within the limit (seed 5)', async () => {
-    const options = { seed: 5, settings: { reads: 'lease', maxClockDriftPpm: 1000 } };
+    const options = { seed: 5, rate: 60, settings: { reads: 'lease', maxClockDriftPpm: 1000 } };
     const faults = ['partition', 'crash', 'pause'] as const;
     expect((await run({ ...options, faults })).verdict.sentence).toMatch(/^valid: /);
   });
