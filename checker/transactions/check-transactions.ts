@@ -8,7 +8,7 @@ import { type Decision, decide } from './decide.ts';
 import { type Explained, Explainer } from './explain.ts';
 import type { TransactionResult } from './result.ts';
 import { Transactions } from './transactions.ts';
-import { findWitnesses } from './versions/witnesses.ts';
+import { findWitnesses } from './versions/reads.ts';
 
 /** The time limit is for the search that registers and snapshot isolation can need. All else takes linear time. */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {

@@ -3,7 +3,6 @@ import { OK } from '../history/table/outcomes.ts';
 import { valueText } from '../history/text.ts';
 import type { Finding } from './anomalies.ts';
 import { type Consistency, isAtLeast } from './consistency.ts';
-import { findComponents } from './graph/components.ts';
 import {
   addKeyEdges,
   addProcessEdges,
@@ -12,7 +11,7 @@ import {
 } from './graph/dependencies.ts';
 import { Graph } from './graph/graph.ts';
 import { NodeOrder } from './graph/node-order.ts';
-import { shortestCycle } from './graph/paths.ts';
+import { findComponents, shortestCycle } from './graph/paths.ts';
 import { rowsWhere, select, sortRows } from './graph/rows.ts';
 import { WriteOrders } from './graph/write-orders.ts';
 import { replay } from './replay.ts';

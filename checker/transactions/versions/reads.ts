@@ -1,11 +1,12 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import { READ } from '../../history/steps.ts';
+import { INFO } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
-import type { Key } from '../transactions.ts';
+import type { Key, Transactions } from '../transactions.ts';
 import { ListReads, listText } from './list-reads.ts';
-import { Version, type Writes } from './writes.ts';
+import { Version, Writes } from './writes.ts';
 
 const NOTHING: readonly Json[] = [];
 
@@ -111,4 +112,28 @@ function addUpdates(writes: Writes): Cycle | null {
     }
   }
   return null;
+}
+
+/**
+ * A transaction with an unknown outcome has committed if somebody read one of its writes. Otherwise the history is
+ * easiest to explain without it.
+ *
+ * @returns such a reader, by the row of the writer
+ */
+export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
+  const { table, firstSteps, keyNumbers } = history;
+  const keys = new Set<number>();
+  for (let row = 0; row < table.length; row++) {
+    if (table.outcomes[row] !== INFO) continue;
+    for (const key of keyNumbers.subarray(firstSteps[row], firstSteps[row + 1])) keys.add(key);
+  }
+  const witnesses = new Map<number, number>();
+  for (const key of keys) {
+    const writes = new Writes(history, key);
+    if (writes.repeated === undefined) addReads(writes, false);
+    for (const { row, seenBy } of writes.versions) {
+      if (seenBy >= 0 && table.outcomes[row] === INFO) witnesses.set(row, seenBy);
+    }
+  }
+  return witnesses;
 }
