@@ -19,7 +19,7 @@ import { Cells } from './records/log/cell.ts';
 import { MAX_LINES_BEFORE } from './records/log/log-records.ts';
 import { isBeforeTable } from './records/log/table.ts';
 import type { Records } from './records/records.ts';
-import { unreadForm } from './records/unread-forms.ts';
+import { unreadForm } from './records/unsupported-forms.ts';
 import type { ClockStart, EventTimes } from './values/event-times.ts';
 
 /** In characters. */

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
 import { createConversionError, FileFormatError } from '../file-format-error.ts';
+import { CutOff, Damaged, unpackerFor } from './decompress.ts';
 import { pipedThrough, STANDARD_INPUT, unpackedWith, withFile } from './standard-input.ts';
-import { CutOff, Damaged, unpackerFor } from './unpack.ts';
 
 const CHUNK_BYTES = 1 << 16;
 /** So many bytes show how a file is packed. To wait for more would hold back the events of a live history. */

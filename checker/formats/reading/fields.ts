@@ -1,8 +1,8 @@
 import { objectIn } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
-import { type AssumedUnit, findDate, timeFinder } from './moment.ts';
 import type { Members, Reading } from './reading.ts';
 import { FIELD_NAMES, findPlace, isObject, lastName, splitPlace } from './reading.ts';
+import { type AssumedUnit, findDate, timeFinder } from './time-fields.ts';
 import {
   classifyField,
   classifyFlag,

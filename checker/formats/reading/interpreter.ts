@@ -12,10 +12,10 @@ import type { Doubt } from './doubts.ts';
 import { classifyStatus, type Ending, readEnding, tellEnding, toText } from './ending.ts';
 import type { EventList } from './event-list.ts';
 import { type Draft, FieldFinder, type Found, type Others, type Statement } from './fields.ts';
-import { Leftovers } from './leftovers.ts';
-import { unitInName } from './moment.ts';
 import { countWord, type ReadingNotes } from './notes.ts';
 import { isObject, NO_READING, type Reading } from './reading.ts';
+import { unitInName } from './time-fields.ts';
+import { Leftovers } from './unused-fields.ts';
 import { Values } from './values.ts';
 import { classifyWord } from './vocabulary.ts';
 

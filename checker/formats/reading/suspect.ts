@@ -4,7 +4,7 @@ import { findingIn } from '../../models/failures.ts';
 import { unitSince1970 } from '../values/time-units.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import { asTime } from './moment.ts';
+import { asTime } from './time-fields.ts';
 import { ERRORS, isNoError, LOCKS, READS, toTruth, WRITES } from './vocabulary.ts';
 
 /** What an unused field has in the whole file. */

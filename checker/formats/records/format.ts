@@ -8,7 +8,7 @@ import { LogRecords, listedIn } from './log/log-records.ts';
 import { headerIn } from './log/table.ts';
 import { hasTypedValues } from './log/typed-values.ts';
 import type { Records } from './records.ts';
-import { END_OF_OBJECT } from './unread-forms.ts';
+import { END_OF_OBJECT } from './unsupported-forms.ts';
 
 /**
  * The formats of history files:

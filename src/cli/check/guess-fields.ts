@@ -1,7 +1,7 @@
 import { linesOf, readLines } from '../../../checker/formats/bytes/lines.ts';
 import { spellField } from '../../../checker/formats/reading/fields.ts';
-import { findDate, unitInName } from '../../../checker/formats/reading/moment.ts';
 import { isObject } from '../../../checker/formats/reading/reading.ts';
+import { findDate, unitInName } from '../../../checker/formats/reading/time-fields.ts';
 import * as vocabulary from '../../../checker/formats/reading/vocabulary.ts';
 import { objectIn } from '../../../checker/formats/records/log/json-in-text.ts';
 import { LogRecords, listedIn } from '../../../checker/formats/records/log/log-records.ts';

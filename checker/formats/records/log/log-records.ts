@@ -1,11 +1,11 @@
 import type { Line } from '../../bytes/lines.ts';
-import { findDate } from '../../reading/moment.ts';
 import { lastName } from '../../reading/reading.ts';
+import { findDate } from '../../reading/time-fields.ts';
 import { JsonObjects } from '../json/json-objects.ts';
 import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
 import { Cells } from './cell.ts';
 import { findJson, type ObjectInText } from './json-in-text.ts';
-import { pairsIn } from './pairs.ts';
+import { pairsIn } from './logfmt.ts';
 import { beginningOfPrinted, findPrinted, isPrintedWith } from './printed-object.ts';
 import { type Header, headerIn, isBeforeTable, Table } from './table.ts';
 import { withoutTag } from './typed-values.ts';

@@ -2,9 +2,9 @@ import type { HistoryEvent } from '../../history/event.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
 import type { Others } from './fields.ts';
-import { asTime } from './moment.ts';
 import type { Reading } from './reading.ts';
 import { Column, type HistoryFacts, MAX_WORDS, suspect } from './suspect.ts';
+import { asTime } from './time-fields.ts';
 import { findErrorWord, isNoError, READS, WRITES } from './vocabulary.ts';
 
 /** An operation, with the unused fields of its call and its completion. */
