@@ -17,13 +17,13 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-async function fileOf(content: string | Uint8Array): Promise<string> {
+async function writeTestFile(content: string | Uint8Array): Promise<string> {
   const file = join(folder, 'history');
   await writeFile(file, content);
   return file;
 }
 
-async function allOf(stream: EventStream): Promise<HistoryEvent[]> {
+async function readAll(stream: EventStream): Promise<HistoryEvent[]> {
   const events: HistoryEvent[] = [];
   for await (const batch of stream.batches()) events.push(...batch);
   return events;
@@ -36,10 +36,10 @@ test.each([
   ['a gzip file', gzipSync(JSONL)],
   ['a file of many chunks', CALL.concat('\n').repeat(50_000)],
 ])('%s: streaming gives the same events and lines as reading at once', async (_, content) => {
-  const file = await fileOf(content);
+  const file = await writeTestFile(content);
   const whole = await readHistoryFile(file);
   const stream = new EventStream(file);
-  expect(await allOf(stream)).toEqual(whole.events);
+  expect(await readAll(stream)).toEqual(whole.events);
   expect(stream.facts).toMatchObject({ format: whole.format, truncated: false });
   const some = [0, 1, 2, whole.events.length - 1];
   expect(some.map((event) => stream.lineOf(event))).toEqual(some.map(whole.lineOf));
@@ -51,15 +51,15 @@ test.each([
   ['an empty file', ''],
   ['an empty list', '[]'],
 ])('%s: streaming gives the same error as reading at once', async (_, content) => {
-  const file = await fileOf(content);
+  const file = await writeTestFile(content);
   const message = await readHistoryFile(file).catch((error: Error) => error.message);
-  await expect(allOf(new EventStream(file))).rejects.toThrow(message as string);
+  await expect(readAll(new EventStream(file))).rejects.toThrow(message as string);
 });
 
 test('an incomplete last line can be dropped, and the reader can stop early', async () => {
-  const file = await fileOf(`${JSONL}{"ind`);
+  const file = await writeTestFile(`${JSONL}{"ind`);
   const stream = new EventStream(file, { allowTruncated: true });
-  expect(await allOf(stream)).toHaveLength(1);
+  expect(await readAll(stream)).toHaveLength(1);
   expect(stream.facts.truncated).toBe(true);
   for await (const batch of new EventStream(file, { format: 'jsonl' }).batches()) {
     expect(batch).toHaveLength(1);
@@ -68,7 +68,7 @@ test('an incomplete last line can be dropped, and the reader can stop early', as
 });
 
 test('the events before a bad line are yielded before the error', async () => {
-  const stream = new EventStream(await fileOf(`${JSONL}nonsense\n`));
+  const stream = new EventStream(await writeTestFile(`${JSONL}nonsense\n`));
   const seen: unknown[] = [];
   const walk = async () => {
     for await (const batch of stream.batches()) seen.push(...batch);

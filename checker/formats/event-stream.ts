@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../history/event.ts';
 import type { PipeCopy } from './bytes/chunks.ts';
-import { type Line, linesOf, readPieces, textOf } from './bytes/lines.ts';
+import { decodePiece, type Line, readPieces, splitLines } from './bytes/lines.ts';
 import {
   FileFormatError,
   type FileLocation,
@@ -13,32 +13,34 @@ import { EventList } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
 import { Interpreter } from './reading/interpreter.ts';
 import type { ReadingNotes } from './reading/notes.ts';
-import { NO_READING, parseFields, type Reading } from './reading/reading.ts';
-import { createRecords, detectFormat, type FormatName, isOfJepsen } from './records/format.ts';
-import { Cells } from './records/log/cell.ts';
-import { MAX_LINES_BEFORE } from './records/log/log-records.ts';
+import { DEFAULT_READING, parseFields, type Reading } from './reading/reading.ts';
+import { createRecords, detectFormat, type FormatName, isJepsenFormat } from './records/format.ts';
+import { CellParser } from './records/log/cell.ts';
+import { MAX_PREAMBLE_LINES } from './records/log/log-records.ts';
 import { isBeforeTable } from './records/log/table.ts';
-import type { Records } from './records/records.ts';
-import { unreadForm } from './records/unsupported-forms.ts';
+import type { RecordReader } from './records/records.ts';
+import { describeUnsupportedForm } from './records/unsupported-forms.ts';
 import type { ClockStart, EventTimes } from './values/event-times.ts';
 
-/** In characters. */
-const BEGINNING = 64_000;
-/** So many other records for one event show that the events are elsewhere. */
-const MAX_SKIPPED = 1_000;
+/** How many characters from the start of the file are kept for error messages. */
+const MAX_BEGINNING_LENGTH = 64_000;
+/**
+ * Refuse the file if more records than this are skipped per event: its events were probably missed.
+ */
+const MAX_SKIPPED_PER_EVENT = 1_000;
 
 /** Options for reading a history file. */
 export interface HistoryFileOptions {
   /** Default: detected from the beginning of the file. */
   readonly format?: FormatName;
   /**
-   * Where the records of a file have the fields of events, as `f=op,value=args.new`; and what their words mean, as
-   * `write=SET`. Other records are skipped.
+   * Maps event fields to paths in the file's records (`f=op,value=args.new`), and gives the file's
+   * words a meaning (`write=SET`). Records without these fields are skipped.
    */
   readonly fields?: string;
   /**
-   * The name of the model that will check the history. It decides whether an unused field matters. In a table for a
-   * `counter`, `5.0` is the number 5.
+   * The name of the model that will check the history. The reader needs it to find out whether an
+   * unused field could change the verdict, and whether `5.0` in a table is the number 5.
    */
   readonly model?: string;
   /** Whether values are `[key value]` tuples of `jepsen.independent`. Default: detected. */
@@ -47,61 +49,64 @@ export interface HistoryFileOptions {
   readonly allowTruncated?: boolean;
 }
 
-/** Options for a file that may belong to a history with others, or that is read again. */
+/** Internal options, for a file that is one of several or that is read a second time. */
 export interface EventStreamOptions extends HistoryFileOptions {
-  /** Files that may belong to the same history. They help to tell the unit of times. */
-  readonly others?: readonly ClockStart[];
-  /** Files that continue this one, as after a log was rotated. They are read as if they were joined. */
+  /** The start times of related files. They help to detect the time unit of a short file. */
+  readonly clockStarts?: readonly ClockStart[];
+  /**
+   * Files to read after this one as if they were concatenated, such as the rest of a rotated log.
+   */
   readonly continuedBy?: readonly string[];
-  /** Whether some columns of a table have the number 5 as `5.0`, as the stream said after reading it once. */
+  /** Whether to read `5.0` in a table as 5. Set this if a first pass reported `hasFloats`. */
   readonly hasFloats?: boolean;
-  /** Keeps the bytes of a pipe, or has them already. */
+  /** For a pipe: the first pass fills this copy, and later passes read from it. */
   readonly copy?: PipeCopy;
-  /** Is called before each piece of the file is parsed, and may throw. */
+  /** Called before each piece of the file is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
 }
 
-/** What is known of a file when all of it was read. */
+/** What is known about a file after it has been read to the end. */
 export interface FileFacts {
   readonly file: string;
   readonly format: FormatName;
   /** Whether an incomplete last event was dropped. */
   readonly truncated: boolean;
-  /** Whether values were `[key value]` tuples of `jepsen.independent`, which were split. */
+  /** Whether values were `[key value]` tuples of `jepsen.independent` and have been split. */
   readonly independent: boolean;
-  /** How many records of a log are no events. */
+  /** The number of log records that were skipped because they are not events. */
   readonly skipped: number;
-  /** The fields that were named, but that no record has. */
+  /** The fields that the `fields` option names, but that no record contains. */
   readonly missing: readonly string[];
-  /** Whether one column of a table has the number 5 as `5.0`, and another as `5`. Then read it again and say so. */
+  /** Whether one table column writes 5 and another 5.0. If so, reread the file with `hasFloats`. */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
   readonly doubts: readonly Doubt[];
 }
 
 /**
- * Reads a history from a file or standard input without keeping it in memory. Its bytes become lines, its format makes
- * records of these, and one reading makes events of the records.
+ * Reads a history from a file or standard input without keeping it in memory. Bytes are split into
+ * lines, a `RecordReader` parses lines into records, and an `Interpreter` turns records into
+ * events.
  */
 export class EventStream {
-  /** Null until it is detected. */
+  /** Null until the format is detected. */
   format: FormatName | null = null;
   #truncated = false;
   readonly #file: string;
   readonly #files: readonly string[];
   readonly #options: EventStreamOptions;
   readonly #reading: Reading;
-  readonly #cells: Cells;
+  readonly #cells: CellParser;
   readonly #list: EventList;
   readonly #independent: IndependentKeys;
-  /** These two are those of JSON Lines until the format is known. */
-  #records: Records;
+  /** The reader and the interpreter assume JSON Lines until the format is detected. */
+  #records: RecordReader;
   #interpreter: Interpreter;
-  /** How many lines come before each file. */
+  /** For each file, the total number of lines in the files before it. */
   readonly #linesBefore: number[] = [];
-  /** The lines at the beginning, until the format is known. */
+  /** The first lines, buffered until the format is detected. */
   readonly #firstLines: Line[] = [];
-  /** The first lines, which show what the file is if it has no events. */
+  /** The start of the file, kept to explain what kind of file it is if it has no events. */
   #beginning = '';
   #linesRead = 0;
 
@@ -110,62 +115,67 @@ export class EventStream {
     this.#file = file;
     this.#files = [file, ...(options.continuedBy ?? [])];
     this.#options = options;
-    this.#reading = fields === undefined ? NO_READING : parseFields(fields);
-    this.#cells = new Cells(this.#reading, options.model, options.hasFloats);
-    this.#list = new EventList(file, options.others);
+    this.#reading = fields === undefined ? DEFAULT_READING : parseFields(fields);
+    this.#cells = new CellParser(this.#reading, options.model, options.hasFloats);
+    this.#list = new EventList(file, options.clockStarts);
     this.#independent = new IndependentKeys(options.independent);
     this.#records = createRecords('jsonl', file, this.#reading);
     this.#interpreter = new Interpreter(this.#list, this.#reading, 'jsonl');
     if (format !== undefined)
-      this.#begin(fields === undefined || isOfJepsen(format) ? format : 'log');
+      this.#begin(fields === undefined || isJepsenFormat(format) ? format : 'log');
   }
 
-  /** In which unit and from which moment the times of the file count; known with the first events. */
+  /** The unit and origin of the file's times. Available once the first events have been yielded. */
   get times(): EventTimes {
     return this.#list.times;
   }
 
-  /** Whether its operations name no client. */
+  /** Whether the file's operations have no process names. */
   get isUnnamed(): boolean {
     return this.#interpreter.isUnnamed === true;
   }
 
-  /** Ask for them at the end. */
+  /** Complete only after the whole file has been read. */
   get facts(): FileFacts {
     const interpreter = this.#interpreter;
     return {
-      ...{ file: this.#file, format: this.format ?? 'jsonl', truncated: this.#truncated },
+      file: this.#file,
+      format: this.format ?? 'jsonl',
+      truncated: this.#truncated,
       independent: this.#independent.isOn === true,
       skipped: interpreter.skipped,
       missing: [...interpreter.finder.missing],
       hasFloats: this.#cells.hasFloats,
       notes: interpreter.notes(this.#cells.remarks),
-      // Tuples have the keys already.
+      // If the keys come from `[key value]` tuples, no unused field can be the key.
       doubts: interpreter
-        .doubts(this.#options.others !== undefined)
+        .doubts(this.#options.clockStarts !== undefined)
         .filter(({ role }) => role !== 'key' || this.#independent.isOn !== true),
     };
   }
 
-  /** The line on which an event begins, from 1. Events count from 0. If there are several files, it is that of all. */
+  /**
+   * Returns the line (from 1) of the event at a position (from 0). If several files are joined,
+   * lines are counted across all of them.
+   */
   lineOf(event: number): number {
     return this.#list.lineOf(event);
   }
 
-  placeOf(event: number): FileLocation {
-    return this.#placeOfLine(this.lineOf(event));
+  locate(event: number): FileLocation {
+    return this.#locateLine(this.lineOf(event));
   }
 
-  #placeOfLine(line: number): FileLocation {
+  #locateLine(line: number): FileLocation {
     const at = this.#linesBefore.findLastIndex((before) => before < line);
     return { file: this.#files[at] ?? this.#file, line: line - (this.#linesBefore[at] ?? 0) };
   }
 
   /**
-   * Reads the file, and yields the events as they are read. Call it only once.
+   * Reads the file and yields its events in batches. Call this only once.
    *
-   * @throws FileFormatError if the file cannot be read or holds no events, if something in it is
-   *   not an event, or if its last event is incomplete
+   * @throws FileFormatError if the file cannot be read, has no events, has a malformed record, or
+   *   ends with an incomplete event
    */
   async *batches(): AsyncGenerator<HistoryEvent[]> {
     try {
@@ -173,13 +183,13 @@ export class EventStream {
     } catch (error) {
       if (!(error instanceof FileFormatError)) throw error;
       error.beginning = this.#beginning;
-      // If the caller has chosen the format, a file of another form is refused in its words.
+      // Guess what kind of file this is only if the caller did not choose a format.
       const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
       const isOther = this.#list.count === 0 && !isChosen && !hasKind(error, 'over limit');
-      const form = isOther ? unreadForm(this.#beginning) : null;
+      const form = isOther ? describeUnsupportedForm(this.#beginning) : null;
       if (form !== null) throw new FileFormatError(this.#file, 1, form, { cause: error });
       if (this.#files.length === 1 || error.line === null) throw error;
-      const { file, line } = this.#placeOfLine(error.line);
+      const { file, line } = this.#locateLine(error.line);
       throw new FileFormatError(file, line, error.problem, { cause: error, facts: error.facts });
     }
   }
@@ -201,7 +211,7 @@ export class EventStream {
     this.#truncated ||= cut !== null;
     this.#list.end();
     const [{ count }, { skipped }] = [this.#list, this.#interpreter];
-    if (count === 0 || skipped > MAX_SKIPPED * count) {
+    if (count === 0 || skipped > MAX_SKIPPED_PER_EVENT * count) {
       const what =
         count === 0 ? 'no events' : `only ${count} events among ${skipped} other records`;
       throw new FileFormatError(
@@ -218,8 +228,8 @@ export class EventStream {
     const begin = () => void this.#linesBefore.push(this.#linesRead);
     for await (const piece of readPieces(this.#files, begin, this.#options.copy)) {
       this.#options.beforeParse?.(this.#file, piece.bytes.length);
-      const text = textOf(piece, this.#file, this.#linesRead);
-      this.#beginning ||= text.slice(0, BEGINNING).trimStart();
+      const text = decodePiece(piece, this.#file, this.#linesRead);
+      this.#beginning ||= text.slice(0, MAX_BEGINNING_LENGTH).trimStart();
       try {
         this.#read(text, piece.ended);
       } catch (error) {
@@ -241,12 +251,12 @@ export class EventStream {
       }
       return;
     }
-    for (const line of linesOf(text, ended, this.#linesRead)) {
+    for (const line of splitLines(text, ended, this.#linesRead)) {
       this.#linesRead += 1;
       if (this.format !== null) this.#addLine(line);
       else if (line.text.trim() !== '' && !isBeforeTable(line.text)) {
         this.#firstLines.push(line);
-        this.#detect(this.#firstLines.length > MAX_LINES_BEFORE);
+        this.#detect(this.#firstLines.length > MAX_PREAMBLE_LINES);
       }
     }
   }
@@ -267,7 +277,7 @@ export class EventStream {
     return error instanceof SyntaxError ? locateSyntaxError(error, this.#file, line) : error;
   }
 
-  /** @param isLast whether to decide now */
+  /** @param isLast whether the format must be decided now, without waiting for more lines */
   #detect(isLast: boolean): void {
     const lines = this.#firstLines.map(({ text }) => text);
     const format = detectFormat(lines, isLast, this.#options.fields !== undefined);
@@ -291,12 +301,12 @@ export class EventStream {
 }
 
 /**
- * Refuses a history if a field was named that none of its files has: its name is probably misspelled, and without its
- * values the verdict would be wrong.
+ * Refuses a history if `--fields` names a path that none of its files contains. The path is
+ * probably misspelled, and the verdict would be wrong without its values.
  *
- * @throws FileFormatError if there is such a field
+ * @throws FileFormatError if there is such a path
  */
-export function refuseMissing([first, ...others]: readonly FileFacts[]): void {
+export function refuseMissingFields([first, ...others]: readonly FileFacts[]): void {
   const name = first?.missing.find((one) => others.every(({ missing }) => missing.includes(one)));
   if (first === undefined || name === undefined) return;
   throw new FileFormatError(

@@ -5,46 +5,49 @@ import { EventStream, type EventStreamOptions, type FileFacts } from './event-st
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import type { EventTimes } from './values/event-times.ts';
 
-/** The operations in a file that may be a part of a history. */
+/** The operations in one file, which holds a whole history or a part of one. */
 export interface FilePart extends FileFacts {
   readonly history: Paired;
-  /** When its clock was at 0, in nanoseconds. */
+  /** The moment that the file's times count from, in nanoseconds. */
   readonly origin: bigint;
   readonly times: EventTimes;
-  /** Whether its operations name no client. */
+  /** Whether the file's operations have no process names. */
   readonly isUnnamed: boolean;
-  /** How many events it has. */
+  /** The number of events. */
   readonly events: number;
-  /** Whether the events are in the order of their times. */
+  /** Whether the events appear in time order. */
   readonly isSorted: boolean;
   readonly lineOf: (event: number) => number;
-  readonly placeOf: (event: number) => FileLocation;
+  readonly locate: (event: number) => FileLocation;
   readonly readMs: number;
-  /** Reads the same file with other fields. */
+  /** Reads the file again with a different `fields` option. */
   readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/** Options with which even a pipe can be read again. */
-export function withCopy(file: string, options: EventStreamOptions): EventStreamOptions {
+/** If the file is a pipe, adds a buffer to the options so that it can be read a second time. */
+export function addPipeCopy(file: string, options: EventStreamOptions): EventStreamOptions {
   const isNeeded =
     options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);
   return isNeeded ? { ...options, copy: { chunks: [], isComplete: false } } : options;
 }
 
-/** Pairs the events of a file to operations while it reads them. Whoever checks these has to settle its doubts. */
+/**
+ * Reads a file and pairs its events into operations. A caller that checks the history must pass the
+ * file's `doubts` to `settleDoubts`.
+ */
 export async function readPart(file: string, given: EventStreamOptions = {}): Promise<FilePart> {
-  const options = withCopy(file, given);
+  const options = addPipeCopy(file, given);
   const startMs = performance.now();
   const stream = new EventStream(file, options);
   const batches = stream.batches();
   let pairing = new Pairing();
   let count = 0;
   let isReversed = false;
-  const positionOf = (event: number) => (isReversed ? count - 1 - event : event);
-  const lineOf = (event: number): number => stream.lineOf(positionOf(event));
-  const placeOf = (event: number): FileLocation => stream.placeOf(positionOf(event));
+  const toPosition = (event: number) => (isReversed ? count - 1 - event : event);
+  const lineOf = (event: number): number => stream.lineOf(toPosition(event));
+  const locate = (event: number): FileLocation => stream.locate(toPosition(event));
   const add = (events: readonly HistoryEvent[]) =>
-    locateErrors(placeOf, () => {
+    locateErrors(locate, () => {
       for (const event of events) pairing.addShaped(event);
     });
   for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
@@ -54,24 +57,30 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
       count += events.length;
     } catch (error) {
       if (count > 0 || !isNewestFirst(events)) throw error;
-      const all = await reversed(events, batches);
+      const all = await readReversed(events, batches);
       [pairing, count, isReversed] = [new Pairing(), all.length, true];
       await add(all);
     }
   }
   const { facts, times, isUnnamed } = stream;
   if (facts.hasFloats) return readPart(file, { ...options, hasFloats: true });
-  const history = await locateErrors(placeOf, () => pairing.paired);
+  const history = await locateErrors(locate, () => pairing.paired);
   return {
-    ...{ ...facts, history, lineOf, placeOf, isUnnamed, events: count },
-    ...{ origin: times.origin ?? 0n, times },
+    ...facts,
+    history,
+    lineOf,
+    locate,
+    isUnnamed,
+    events: count,
+    origin: times.origin ?? 0n,
+    times,
     readAgain: (fields) => readPart(file, { ...options, format: facts.format, fields }),
     isSorted: !pairing.isUnsorted,
     readMs: performance.now() - startMs,
   };
 }
 
-/** Whether no event is later than the one before it, as in a search of a log server. */
+/** Whether the events are sorted newest first, as in an export from a log server. */
 function isNewestFirst(events: readonly HistoryEvent[]): boolean {
   const [first, last] = [events[0]?.time ?? 0, events.at(-1)?.time ?? 0];
   return (
@@ -80,8 +89,8 @@ function isNewestFirst(events: readonly HistoryEvent[]): boolean {
   );
 }
 
-/** The events in the order in which they happened. */
-async function reversed(
+/** Reads the remaining events of a newest-first file, and returns all events oldest first. */
+async function readReversed(
   first: readonly HistoryEvent[],
   rest: AsyncIterable<HistoryEvent[]>,
 ): Promise<HistoryEvent[]> {

@@ -26,7 +26,7 @@ async function read(content: string | Uint8Array, format?: FormatName, allowTrun
   return readHistoryFile(file, { allowTruncated, ...(format === undefined ? {} : { format }) });
 }
 
-async function problemOf(content: string, format?: FormatName): Promise<string> {
+async function getProblem(content: string, format?: FormatName): Promise<string> {
   return read(content, format).then(
     () => 'no error',
     (error: Error) => error.message.replace(`${folder}/`, ''),
@@ -97,8 +97,8 @@ test.each<[string, string, string, number]>([
 ])(
   'an incomplete %s is an error, or dropped with allowTruncated',
   async (_, content, problem, left) => {
-    expect(await problemOf(content)).toContain(problem);
-    expect(await problemOf(content)).toContain('--allow-truncated leaves this');
+    expect(await getProblem(content)).toContain(problem);
+    expect(await getProblem(content)).toContain('--allow-truncated leaves this');
     const { events, truncated } = await read(content, undefined, true);
     expect(truncated).toBe(true);
     expect(events).toHaveLength(left);
@@ -145,13 +145,13 @@ test.each<[string, string, string]>([
   ['an empty file', '', 'history: holds no events; expected one JSON object per line'],
   ['an empty list', '[]', 'history: holds no events; expected maps like {:process 0'],
 ])('%s is an error with a line number', async (_, content, problem) => {
-  expect(await problemOf(content)).toContain(problem);
+  expect(await getProblem(content)).toContain(problem);
 });
 
 test('a file that does not have the given format is an error, and so is an incomplete gzip file', async () => {
-  expect(await problemOf(LOG, 'jsonl')).toContain('history:1: expected an event as a JSON object');
-  expect(await problemOf(JSONL, 'edn')).toContain('history:1: expected');
-  expect(await problemOf(CALL, 'jepsen-log')).toContain('history:1: expected');
+  expect(await getProblem(LOG, 'jsonl')).toContain('history:1: expected an event as a JSON object');
+  expect(await getProblem(JSONL, 'edn')).toContain('history:1: expected');
+  expect(await getProblem(CALL, 'jepsen-log')).toContain('history:1: expected');
   const packed = gzipSync(JSONL);
   const cut = packed.subarray(0, packed.length - 9);
   await expect(read(cut)).rejects.toThrow('history: the gzip file is cut off');

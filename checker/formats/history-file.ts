@@ -4,23 +4,23 @@ import type { History } from '../history/operations.ts';
 import type { Paired } from '../history/pairing.ts';
 import { namedModels } from '../models/index.ts';
 import type { EventStreamOptions, FileFacts, HistoryFileOptions } from './event-stream.ts';
-import { EventStream, refuseMissing } from './event-stream.ts';
+import { EventStream, refuseMissingFields } from './event-stream.ts';
 import { FileFormatError, locateErrors } from './file-format-error.ts';
-import { readPart, withCopy } from './file-part.ts';
-import { type Doubted, settleDoubts, withUnused } from './reading/doubts.ts';
+import { addPipeCopy, readPart } from './file-part.ts';
+import { type DoubtfulVerdict, mentionUnusedFields, settleDoubts } from './reading/doubts.ts';
 import type { ReadingNotes } from './reading/notes.ts';
 import type { FormatName } from './records/format.ts';
 
-/** What is known of a file after reading it. */
+/** What is known about a file after it has been read. */
 export interface ReadFile {
-  /** The line on which an event begins, from 1. Events count from 0. */
+  /** Returns the line (from 1) on which the event at a position (from 0) begins. */
   readonly lineOf: (event: number) => number;
   readonly format: FormatName;
   /** Whether an incomplete last event was dropped. */
   readonly truncated: boolean;
-  /** Whether values were `[key value]` tuples of `jepsen.independent`, which were split. */
+  /** Whether values were `[key value]` tuples of `jepsen.independent` and have been split. */
   readonly independent: boolean;
-  /** What was guessed or left out. */
+  /** What the reader guessed or ignored. */
   readonly notes?: ReadingNotes;
 }
 
@@ -31,44 +31,43 @@ export interface HistoryFile extends ReadFile {
 
 /** A history file and its operations. */
 export interface OperationsFile extends ReadFile {
-  /** Pass it to `check` instead of events. */
+  /** Pass this to `check` instead of events. */
   readonly history: Paired;
 }
 
 /**
- * Reads a history file, which may be compressed. This checks every event by itself. Whether the events fit together is
- * checked later, by `check`; use `lineOf` to find the line of its `HistoryError`.
+ * Reads a history file, which may be compressed. Each event is validated by itself. `check` later
+ * validates that the events fit together; use `lineOf` to find the line for its `HistoryError`.
  *
- * @throws FileFormatError if the file cannot be read or holds no events, if something in it is not an event, if its last
- *   event is incomplete, or if its verdict depends on a field that is not used
+ * @throws FileFormatError if the file cannot be read, has no events, has a malformed record or an
+ *   incomplete last event, or if the verdict depends on an unused field
  */
 export async function readHistoryFile(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<HistoryFile> {
-  const options = withCopy(file, given);
+  const options = addPipeCopy(file, given);
   const { events, stream } = await readEvents(file, options);
   const lineOf = (event: number): number => stream.lineOf(event);
-  return { events, ...(await settle({ ...stream.facts, lineOf }, events, options)) };
+  return { events, ...(await finishReading({ ...stream.facts, lineOf }, events, options)) };
 }
 
 /**
- * Like `readHistoryFile`, but pairs the events to operations while it reads, and does not keep them. For a long history
- * this saves most of the memory, and much of the time for garbage collection. The events may be in another order than
- * their times.
+ * Like `readHistoryFile`, but pairs events into operations while reading, and does not keep the
+ * events. This saves most of the memory for a long history. The events need not be in time order.
  *
- * @throws FileFormatError like `readHistoryFile`, and if events contradict each other
+ * @throws FileFormatError like `readHistoryFile`, and also if events contradict each other
  */
 export async function readOperations(
   file: string,
   given: HistoryFileOptions = {},
 ): Promise<OperationsFile> {
-  const options = withCopy(file, given);
+  const options = addPipeCopy(file, given);
   const part = await readPart(file, options);
-  return { history: part.history, ...(await settle(part, part.history, options)) };
+  return { history: part.history, ...(await finishReading(part, part.history, options)) };
 }
 
-/** Reads the `history.jsonl` of a run. This package wrote it, so there is only one reading. */
+/** Reads the `history.jsonl` of a run. This package wrote the file, so nothing is guessed. */
 export async function readHistory(
   file: string,
   options: Pick<HistoryFileOptions, 'allowTruncated'> = {},
@@ -78,7 +77,7 @@ export async function readHistory(
   return { events, truncated: stream.facts.truncated };
 }
 
-async function readEvents(file: string, options: EventStreamOptions): Promise<Events> {
+async function readEvents(file: string, options: EventStreamOptions): Promise<EventsWithStream> {
   const stream = new EventStream(file, options);
   const events: HistoryEvent[] = [];
   for await (const batch of stream.batches()) for (const event of batch) events.push(event);
@@ -86,17 +85,24 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
   return { events, stream };
 }
 
-type Events = { readonly events: HistoryEvent[]; readonly stream: EventStream };
+type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
-/** Checks other readings with the caller's model, or else with the first built-in one that knows the operations. */
-async function settle(facts: FileFacts & ReadFile, history: History, options: EventStreamOptions) {
-  refuseMissing([facts]);
+/**
+ * Refuses the file if an unused field could change its verdict. Without a model from the caller,
+ * this uses the first built-in model that accepts the operations.
+ */
+async function finishReading(
+  facts: FileFacts & ReadFile,
+  history: History,
+  options: EventStreamOptions,
+) {
+  refuseMissingFields([facts]);
   const { file, format, truncated, independent, lineOf, notes, doubts } = facts;
   const decide = (one: History, model: string) => {
     const placeOf = (event: number) => ({ file, line: lineOf(event) });
     return locateErrors(placeOf, () => check(one, model, { minimizingMs: 0 }).verdict);
   };
-  let doubted: Doubted = {
+  let doubted: DoubtfulVerdict = {
     file,
     fields: options.fields,
     doubts,
@@ -112,7 +118,7 @@ async function settle(facts: FileFacts & ReadFile, history: History, options: Ev
       doubted = { ...doubted, recheck, verdict: await decide(history, name) };
     } catch (error) {
       if (!(error instanceof FileFormatError)) throw error;
-      if (options.model !== undefined) throw withUnused(error, notes.unused, doubts);
+      if (options.model !== undefined) throw mentionUnusedFields(error, notes.unused, doubts);
     }
   }
   const remarks = [...notes.remarks, ...(await settleDoubts(doubted))];

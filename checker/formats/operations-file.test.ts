@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-async function fileOf(content: string): Promise<string> {
+async function writeTestFile(content: string): Promise<string> {
   const file = join(folder, 'history');
   await writeFile(file, content);
   return file;
@@ -22,7 +22,7 @@ async function fileOf(content: string): Promise<string> {
 test('readOperations gives the same operations and the same verdict as readHistoryFile', async () => {
   const plan = { operations: 3_000, clients: 10, crashedPerMille: 50, keys: 3, seed: 20_261_125 };
   const lines = syntheticHistory(plan).map((event) => `${JSON.stringify(event)}\n`);
-  const file = await fileOf(lines.join(''));
+  const file = await writeTestFile(lines.join(''));
   const { events } = await readHistoryFile(file);
   const { history, format, truncated } = await readOperations(file);
   expect([format, truncated]).toEqual(['jsonl', false]);
@@ -35,7 +35,7 @@ test('readOperations gives the same operations and the same verdict as readHisto
 });
 
 test('an error about contradicting events names the file and the line', async () => {
-  const file = await fileOf(`
+  const file = await writeTestFile(`
     {:process 0 :type :invoke :f :write :value 1}
 
     {:process 0
@@ -75,7 +75,7 @@ test('seconds since the start order the events of joined files', async () => {
     { time: 0.375, process: 1, type: 'invoke', f: 'read' },
     { time: 0.5, process: 1, type: 'ok', f: 'read', value: null },
   ].map((event) => `${JSON.stringify(event)}\n`);
-  const joined = await fileOf([...lines.slice(2), ...lines.slice(0, 2)].join(''));
+  const joined = await writeTestFile([...lines.slice(2), ...lines.slice(0, 2)].join(''));
   const { history } = await readOperations(joined);
   expect(check(history, 'register').verdict).toBe('violation');
 });
@@ -86,7 +86,7 @@ test('a file with the newest events first is read from its end', async () => {
     const type = index % 2 === 0 ? 'ok' : 'invoke';
     return `${JSON.stringify({ time, process: 0, type, f: 'write', value: index < 2 ? 2 : 1 })}\n`;
   });
-  const { history, lineOf } = await readOperations(await fileOf(lines.join('')));
+  const { history, lineOf } = await readOperations(await writeTestFile(lines.join('')));
   expect([...history.table].map(({ input }) => input)).toEqual([1, 2]);
   expect([0, 1, 2, 3].map(lineOf)).toEqual([4, 3, 2, 1]);
 });

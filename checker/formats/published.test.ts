@@ -42,7 +42,7 @@ if (existsSync(LIST)) {
     }
     const { events } = await reading;
     const { verdict } = check(events, one.model);
-    // Two of them have no answered operation, which other checkers call valid.
+    // Two histories have no answered operation. Other checkers call them valid, but we do not.
     const isAnswered = events.some(({ process, type }) => process !== 'nemesis' && type === 'ok');
     const expected = isAnswered ? 'valid' : 'inconclusive';
     expect(verdict).toBe(one.expected === 'true' ? expected : 'violation');

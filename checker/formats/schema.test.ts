@@ -52,7 +52,7 @@ function isLong(value: unknown): boolean {
   return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
 
-/** What often goes wrong, and what is right, for any field. */
+/** Generates both valid values and typical mistakes, for any field. */
 const anything = fc.oneof(
   fc.constantFrom<unknown>('invoke', 'ok', 'info', 'fail', 'read', 'nemesis', '', null, 0, 7),
   fc.constantFrom<unknown>(-1, 0.5, 2 ** 53, -(2 ** 53), 1e300, true),
@@ -64,7 +64,7 @@ test('the schema and the reader agree on any object', () => {
   const changes = fc.dictionary(fc.constantFrom(...fields), anything, { maxKeys: 3 });
   fc.assert(
     fc.property(changes, (changed) => {
-      // The reader takes an integer from 2^53 on as text, and so as a name.
+      // The reader turns integers from 2^53 up into strings, which are valid names.
       fc.pre(![changed.process, changed.f].some(isLong));
       const line = JSON.stringify({ ...EVENT, ...changed });
       expect(isInSchema(line)).toBe(isRead(line));

@@ -1,32 +1,32 @@
 import type { Anomaly, Dependency } from './result.ts';
 
-/** A `Dependency` between rows, without words. */
+/** A dependency between two transactions, which are given by their rows in the operation table. */
 export interface Edge extends Omit<Dependency, 'reason'> {
-  /** -1 for the order of time or of a process. */
+  /** The key's number, or -1 for a real-time or process edge. */
   readonly key: number;
-  /** Whether no read shows this order of two writes, but the opposite order is impossible. */
+  /** True if no read shows this order of writes, and it follows only by ruling out the opposite. */
   readonly isInferred?: boolean;
 }
 
-/** Reads that are wrong in any order of the transactions. */
+/** A read that no order of the transactions can explain. */
 export interface WrongRead {
-  readonly name: keyof typeof OF_READS;
+  readonly name: keyof typeof READ_ANOMALIES;
   readonly sentence: string;
-  /** The transactions that show it. */
+  /** The rows of the transactions involved. */
   readonly rows: readonly number[];
 }
 
-/** Transactions of which each must come before the next. */
+/** A dependency cycle: each transaction must come before the next, so no order exists. */
 export interface Cycle {
   readonly edges: readonly Edge[];
-  /** The edges of the cycles that rule out the opposites of inferred edges. */
+  /** The edges of the other cycles, which rule out reversing an inferred edge. */
   readonly support: readonly Edge[];
 }
 
 export type Finding = WrongRead | Cycle;
 
-/** Names with a G are those of Adya's thesis (1999). */
-export const OF_READS = {
+/** What each anomaly means for an application. Codes like G1a are from Adya's thesis (1999). */
+export const READ_ANOMALIES = {
   'aborted read (G1a)':
     'An application can act on data that was rolled back, unless the client reported a failure for a transaction that committed.',
   'intermediate read (G1b)': 'An application can see the work of a transaction half done.',
@@ -41,7 +41,7 @@ export const OF_READS = {
   'non-repeatable read': 'Data can change while a transaction is using it.',
 } as const;
 
-const OF_CYCLES = {
+const CYCLE_ANOMALIES = {
   'write cycle': 'Keys end up with a mix of writes that no order of the transactions would leave.',
   'circular information flow':
     'Transactions depend on each other’s writes, so one used data that was not committed yet.',
@@ -63,9 +63,9 @@ const OF_CYCLES = {
 } as const;
 
 /**
- * The usual name of a cycle, with its class as Elle spells it.
+ * Returns the common name of a cycle, followed by its class in Elle's notation.
  *
- * @param hasUnreadAppend whether an append comes last only because no read has it
+ * @param hasUnreadAppend whether an append is ordered last only because no read contains it
  */
 export function nameCycle(
   edges: readonly Edge[],
@@ -73,14 +73,14 @@ export function nameCycle(
 ): Omit<Anomaly, 'cycle'> {
   const kinds = edges.map(({ kind }) => kind);
   const order = (['realtime', 'process'] as const).find((kind) => kinds.includes(kind));
-  const type = classOf(kinds);
+  const type = classifyCycle(kinds);
   const isLost = hasUnreadAppend && order !== undefined && type === 'G0';
-  const name = isLost ? 'lost write' : commonName(edges, type, order !== undefined);
+  const name = isLost ? 'lost write' : chooseName(edges, type, order !== undefined);
   const code = name === 'lost update' ? 'P4' : [type, order ?? []].flat().join('-');
-  return { name: `${name} (${code})`, meaning: OF_CYCLES[name] };
+  return { name: `${name} (${code})`, meaning: CYCLE_ANOMALIES[name] };
 }
 
-function classOf(kinds: readonly Edge['kind'][]): string {
+function classifyCycle(kinds: readonly Edge['kind'][]): string {
   const misses = kinds.filter((kind) => kind === 'rw').length;
   if (misses === 0) return kinds.includes('wr') ? 'G1c' : 'G0';
   if (misses === 1) return 'G-single';
@@ -88,11 +88,11 @@ function classOf(kinds: readonly Edge['kind'][]): string {
   return areAdjacent ? 'G2-item' : 'G-nonadjacent';
 }
 
-function commonName(
+function chooseName(
   edges: readonly Edge[],
   type: string,
   needsOrder: boolean,
-): keyof typeof OF_CYCLES {
+): keyof typeof CYCLE_ANOMALIES {
   if (type === 'G0' || type === 'G1c') {
     if (needsOrder) return 'reordered transactions';
     return type === 'G0' ? 'write cycle' : 'circular information flow';

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { checkTransactions, HistoryError, type Json, Recorder } from '../index.ts';
 import { Chance } from '../testing/histories/chance.ts';
 import { toBeSerializable } from '../vitest/to-be-linearizable.ts';
-import { transactionsOf } from './testing/history.ts';
+import { parseTransactions } from './testing/history.ts';
 import { toyHistory } from './testing/toy-database.ts';
 import { tryTransactions } from './testing/trial.ts';
 
 expect.extend({ toBeSerializable });
 const all = (text: string) =>
-  checkTransactions(transactionsOf(...text.split(' | ')), { consistency: 'all' });
+  checkTransactions(parseTransactions(...text.split(' | ')), { consistency: 'all' });
 
 test.each([
   ['x+1 | x?[]', 'strict-serializable', 'stale read (G-single-realtime)'],
@@ -55,7 +55,7 @@ describe('an explanation', () => {
     expect(explained('x+1 | x?["1"]')).toBe(
       'unwritten value: T2 read "1" from x, but no transaction wrote that. T0 wrote the number 1, so the client may have changed its type.',
     );
-    const events = JSON.stringify(transactionsOf('x+1', '7?[1]')).replaceAll('"x"', '7');
+    const events = JSON.stringify(parseTransactions('x+1', '7?[1]')).replaceAll('"x"', '7');
     expect(checkTransactions(JSON.parse(events)).counterexample?.explanation).toContain(
       'T2 read [1] from key "7"',
     );
@@ -81,14 +81,14 @@ test('a repeated value is no false alarm, and hides no violation of other keys',
 
 test('without answers, or without time for a search, the check is inconclusive', () => {
   expect(all('x+1 info').verdict).toBe('inconclusive');
-  const late = checkTransactions(transactionsOf('x=1', 'x=2', 'x?1'), { timeLimitMs: 0 });
+  const late = checkTransactions(parseTransactions('x=1', 'x=2', 'x?1'), { timeLimitMs: 0 });
   expect(late.exhausted).toMatch(/^the time limit ran out/);
 });
 
 test('registers can start with a value', () => {
-  expect(checkTransactions(transactionsOf('x?0 x=1', 'x?1 y?0'), { initialValue: 0 }).verdict).toBe(
-    'valid',
-  );
+  expect(
+    checkTransactions(parseTransactions('x?0 x=1', 'x?1 y?0'), { initialValue: 0 }).verdict,
+  ).toBe('valid');
 });
 
 test.each([
@@ -149,7 +149,7 @@ test('a recorder records transact, and toBeSerializable checks it', () => {
 });
 
 test('a name in place of the options is refused, and undefined is the default', () => {
-  const stale = transactionsOf('x+1', 'x?[]');
+  const stale = parseTransactions('x+1', 'x?[]');
   const fix = "write { consistency: 'read-committed' }";
   expect(() => checkTransactions(stale, 'read-committed' as never)).toThrow(fix);
   expect(() => expect(stale).toBeSerializable('read-committed' as never)).toThrow(fix);
@@ -157,7 +157,7 @@ test('a name in place of the options is refused, and undefined is the default', 
 });
 
 test('an ok that contradicts its invoke is refused', () => {
-  const events = [...transactionsOf('x+1').slice(0, 1), ...transactionsOf('y+1').slice(1)];
+  const events = [...parseTransactions('x+1').slice(0, 1), ...parseTransactions('y+1').slice(1)];
   expect(() => checkTransactions(events)).toThrow('expected the ok to repeat ["append","x",1]');
 });
 
@@ -166,12 +166,12 @@ test.each([
   ['x?[]', 'y?[]', '["r","x",null]'],
   ['x?[]', 'x+1', '["r","x",null]'],
 ])('the invoke %s with the ok %s is refused', (asked, answer, step) => {
-  const events = [...transactionsOf(asked).slice(0, 1), ...transactionsOf(answer).slice(1)];
+  const events = [...parseTransactions(asked).slice(0, 1), ...parseTransactions(answer).slice(1)];
   expect(() => checkTransactions(events)).toThrow(`expected the ok to repeat ${step}`);
 });
 
 test('a read may leave its key and its value open', () => {
-  const [invoke, ok] = transactionsOf('x?[] y?[]');
+  const [invoke, ok] = parseTransactions('x?[] y?[]');
   const value = [
     ['r', null, null],
     ['read', 'y'],
@@ -180,10 +180,10 @@ test('a read may leave its key and its value open', () => {
 });
 
 test('an initial value is refused for lists, unless they are empty', () => {
-  const history = transactionsOf('x+1', 'x?[0,1]');
+  const history = parseTransactions('x+1', 'x?[0,1]');
   expect(() => checkTransactions(history, { initialValue: [0] })).toThrow('lists start empty');
   expect(checkTransactions(history, { initialValue: [] }).verdict).toBe('violation');
-  expect(checkTransactions(transactionsOf('x+1 y?0 y=1'), { initialValue: 0 }).verdict).toBe(
+  expect(checkTransactions(parseTransactions('x+1 y?0 y=1'), { initialValue: 0 }).verdict).toBe(
     'valid',
   );
 });
@@ -191,7 +191,7 @@ test('an initial value is refused for lists, unless they are empty', () => {
 test('keys of events are independent sets, unless they only name a key of their transaction', () => {
   const verdictWith = (...keys: string[]) =>
     checkTransactions(
-      transactionsOf('x+1 y+1', 'y?[]').map((event, at) => ({
+      parseTransactions('x+1 y+1', 'y?[]').map((event, at) => ({
         ...event,
         key: keys[at >> 1] ?? '',
       })),

@@ -5,14 +5,20 @@ import { FAIL, OK } from '../history/table/outcomes.ts';
 import type { Counterexample } from '../result.ts';
 import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY } from './consistency.ts';
 import { type Decision, decide } from './decide.ts';
-import { type Explained, Explainer } from './explain.ts';
+import { Explainer, type Explanation } from './explain.ts';
 import type { TransactionResult } from './result.ts';
 import { Transactions } from './transactions.ts';
 import { findWitnesses } from './versions/reads.ts';
 
-/** The time limit is for the search that registers and snapshot isolation can need. All else takes linear time. */
+/**
+ * The time limit applies only to the search for a write order, which registers and snapshot
+ * isolation may need. Everything else takes linear time.
+ */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
-  /** Default: `strict-serializable`. `all` finds the strongest that holds, and explains the weakest that does not. */
+  /**
+   * Default: `strict-serializable`. With `all`, every level is checked, and the weakest violated
+   * one is explained.
+   */
   readonly consistency?: Consistency | 'all';
   /** What every register holds at the start. Default: null. Lists start empty. */
   readonly initialValue?: Json;
@@ -21,12 +27,13 @@ export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | '
 const ENGINE = 'dependencies';
 
 /**
- * Checks a history of transactions on lists or registers, as Elle reads them. The value of each operation is its steps:
- * `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for a register. No key may get the same value twice.
+ * Checks a history of transactions on lists or registers, in Elle's format. The value of each
+ * operation is a list of steps, such as `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for
+ * a register. The values written to a key must be unique.
  *
- * @throws HistoryError if the history contradicts itself, or an operation is no transaction
+ * @throws HistoryError if the history contradicts itself, or an operation is not a transaction
  * @throws RangeError if there is no such consistency
- * @throws TypeError if the options are a name
+ * @throws TypeError if `options` is a string
  */
 export function checkTransactions(
   history: History,
@@ -52,7 +59,7 @@ export function analyzeTransactions(
   const startMs = nowMs();
   const transactions = new Transactions(paired(history).table, initialValue);
   const witnesses = findWitnesses(transactions);
-  const isSilent = countOf(transactions, OK) === 0 || transactions.keys.length === 0;
+  const isSilent = countOutcome(transactions, OK) === 0 || transactions.keys.length === 0;
   const levels = wanted === 'all' ? CONSISTENCIES : [wanted];
   const decisions: Decision[] = [];
   for (const [at, level] of levels.entries()) {
@@ -71,7 +78,7 @@ export function analyzeTransactions(
   const found = decision.verdict === 'violation' ? explainer.explain(decision.finding) : null;
   const verdicts = levels.map((level, at) => [level, decisions[Math.max(at, weakest)]?.verdict]);
   const result = {
-    ...resultOf(transactions, decision, found),
+    ...buildResult(transactions, decision, found),
     consistency,
     ...(wanted === 'all' && { verdicts: Object.fromEntries(verdicts) }),
     durationMs: nowMs() - startMs,
@@ -79,25 +86,25 @@ export function analyzeTransactions(
   return { result, anomalyLines: found?.lines ?? [] };
 }
 
-/** `check` takes a name as its second argument. Here, a name would be ignored, and the default checked instead. */
+/** Catches `checkTransactions(history, 'serializable')`, which would silently check the default. */
 export function expectOptions(options: TransactionOptions): void {
   if (typeof options !== 'string') return;
   throw new TypeError(`expected options, got a name; write { consistency: '${options}' }`);
 }
 
-function resultOf(
+function buildResult(
   transactions: Transactions,
   decision: Decision,
-  found: Explained | null,
+  found: Explanation | null,
 ): Omit<TransactionResult, 'consistency' | 'durationMs'> {
   const { table, model, keys } = transactions;
   const { verdict } = decision;
-  const order = verdict === 'valid' ? idsOf(transactions, decision.order) : null;
-  const answered = countOf(transactions, OK);
-  const operations = table.length - countOf(transactions, FAIL);
+  const order = verdict === 'valid' ? toIds(transactions, decision.order) : null;
+  const answered = countOutcome(transactions, OK);
+  const operations = table.length - countOutcome(transactions, FAIL);
   const exhausted = verdict === 'inconclusive' ? decision.reason : null;
-  const counterexample = found && counterexampleOf(transactions, found);
-  // Without object spread, which is a large part of the time for a small history.
+  const counterexample = found && buildCounterexample(transactions, found);
+  // Object spread is avoided here, because it would dominate the time for a small history.
   const whole = {
     verdict,
     engine: ENGINE,
@@ -123,9 +130,9 @@ function resultOf(
   };
 }
 
-function counterexampleOf(
+function buildCounterexample(
   { table }: Transactions,
-  { rows, lines, anomaly }: Explained,
+  { rows, lines, anomaly }: Explanation,
 ): Counterexample {
   const culprits = rows.map((row) => table.at(row));
   const inCycle = new Set(anomaly.cycle.map(({ from }) => from));
@@ -144,13 +151,13 @@ function counterexampleOf(
   };
 }
 
-function idsOf({ table: { ids } }: Transactions, rows: Int32Array): number[] {
+function toIds({ table: { ids } }: Transactions, rows: Int32Array): number[] {
   const list = new Array<number>(rows.length);
   for (let at = 0; at < rows.length; at++) list[at] = ids[rows[at] as number] as number;
   return list;
 }
 
-function countOf({ table }: Transactions, outcome: number): number {
+function countOutcome({ table }: Transactions, outcome: number): number {
   const { outcomes, length } = table;
   let count = 0;
   for (let row = 0; row < length; row++) if (outcomes[row] === outcome) count += 1;

@@ -1,4 +1,4 @@
-/** What a database can promise about transactions, strongest first. Each includes all that follow it. */
+/** The consistency levels for transactions, strongest first. Each implies all later ones. */
 export const CONSISTENCIES = [
   'strict-serializable',
   'strong-session-serializable',
@@ -12,7 +12,7 @@ export type Consistency = (typeof CONSISTENCIES)[number];
 
 export const DEFAULT_CONSISTENCY: Consistency = 'strict-serializable';
 
-/** The end of the sentence "The transactions are …". */
+/** Completes the sentence "The transactions are …". */
 export const ADJECTIVES: Readonly<Record<Consistency, string>> = {
   'strict-serializable': 'strictly serializable',
   'strong-session-serializable': 'strong session serializable',

@@ -11,8 +11,8 @@ import {
 } from './graph/dependencies.ts';
 import { Graph } from './graph/graph.ts';
 import { NodeOrder } from './graph/node-order.ts';
-import { findComponents, shortestCycle } from './graph/paths.ts';
-import { rowsWhere, select, sortRows } from './graph/rows.ts';
+import { findComponents, findShortestCycle } from './graph/paths.ts';
+import { findRows, select, sortRows } from './graph/rows.ts';
 import { WriteOrders } from './graph/write-orders.ts';
 import { replay } from './replay.ts';
 import type { Transactions } from './transactions.ts';
@@ -24,13 +24,19 @@ export type Decision =
   | { readonly verdict: 'violation'; readonly finding: Finding }
   | { readonly verdict: 'inconclusive'; readonly reason: string };
 
-const LATE =
+const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
-/** How often more writers are freed from the order of time, before all are. */
+/**
+ * How many rounds may drop the real-time assumption for some writers, before it is dropped for all.
+ */
 const MAX_RELAXATIONS = 6;
 
-/** @throws Error if the order that was found does not replay, which is a bug in this checker */
+/**
+ * Decides whether the transactions have one consistency level.
+ *
+ * @throws Error if the order that was found fails the replay, which is a bug in this checker
+ */
 export function decide(
   history: Transactions,
   witnesses: ReadonlyMap<number, number>,
@@ -42,7 +48,8 @@ export function decide(
     decideWith(history, witnesses, { consistency, timed, hasTime });
   if (!hasSearch || consistency === 'strict-serializable' || consistency === 'read-committed')
     return attempt(null);
-  // Most databases commit writes in the order of time, promised or not. To assume it spares most of the search.
+  // Most databases commit writes in real-time order even if they do not promise it. Assuming that
+  // first avoids most of the search.
   const timed = new Uint8Array(history.table.length);
   for (let step = 0; step < history.kinds.length; step++)
     if (history.kinds[step] !== READ) timed[history.rows[step] as number] = 1;
@@ -58,7 +65,9 @@ export function decide(
 
 interface Attempt {
   readonly consistency: Consistency;
-  /** By row: 1 if it is assumed to commit in the order of time. An attempt clears those that are on a cycle. */
+  /**
+   * For each row, 1 if it is assumed to commit in real-time order. Rows on a cycle are reset to 0.
+   */
   readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
 }
@@ -81,28 +90,31 @@ function decideWith(
   const { finding, unordered, doubt } = addKeys(graph, history, committed, consistency);
   if (finding !== null) return { verdict: 'violation', finding };
   const byReturn = addTimes(graph, history, committed, attempt);
-  const { order: nodes, tangles, hasCycle } = findComponents(graph, byReturn);
+  const { order: nodes, componentIds, hasCycle } = findComponents(graph, byReturn);
   if (hasCycle) {
-    timed?.set(timed.map((isTimed, row) => (tangles[row] === 0 ? isTimed : 0)));
-    const edges = graph.describe(shortestCycle(graph, tangles, byReturn));
+    timed?.set(timed.map((isTimed, row) => (componentIds[row] === 0 ? isTimed : 0)));
+    const edges = graph.describe(findShortestCycle(graph, componentIds, byReturn));
     return { verdict: 'violation', finding: { edges, support: [] } };
   }
-  const places = new NodeOrder(graph, nodes);
-  const outcome = new WriteOrders(graph, places).search(unordered, hasTime);
-  if (outcome === 'late') return { verdict: 'inconclusive', reason: LATE };
+  const nodeOrder = new NodeOrder(graph, nodes);
+  const outcome = new WriteOrders(graph, nodeOrder).search(unordered, hasTime);
+  if (outcome === 'late') return { verdict: 'inconclusive', reason: OUT_OF_TIME };
   if (outcome !== 'found') return { verdict: 'violation', finding: outcome };
   const order = select(nodes, (node) => node < table.length);
   const problem = replay(history, consistency, {
     order,
-    commitAt: (row) => places.placeOf(row),
-    snapshotAt: (row) => places.placeOf(graph.snapshotOf(row)),
+    commitAt: (row) => nodeOrder.getPosition(row),
+    snapshotAt: (row) => nodeOrder.getPosition(graph.snapshotNode(row)),
   });
   if (problem === null) return { verdict: 'valid', order };
   if (doubt !== null) return { verdict: 'inconclusive', reason: doubt };
   throw new Error(`internal error: the order of the transactions does not replay: ${problem}`);
 }
 
-/** A key with a repeated value is left out. The others can still show a violation, and the replay checks all. */
+/**
+ * Adds the edges of every key. Keys with duplicate values are skipped; the replay still checks
+ * them.
+ */
 function addKeys(
   graph: Graph,
   history: Transactions,
@@ -121,14 +133,14 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // In a serial order, appends that nobody read cannot overlap.
+    // Unread appends need the search only under snapshot isolation: any serial order suits them.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }
   return { finding: null, unordered, doubt };
 }
 
-/** @returns the committed rows in the order of their answers */
+/** Adds process and real-time edges. Returns the committed rows, sorted by return time. */
 function addTimes(
   graph: Graph,
   history: Transactions,
@@ -137,7 +149,7 @@ function addTimes(
 ): Int32Array {
   const { table } = history;
   const isStrict = consistency === 'strict-serializable';
-  const byCall = rowsWhere(table.length, (row) => committed[row] === 1);
+  const byCall = findRows(table.length, (row) => committed[row] === 1);
   const byReturn = sortRows(byCall, table.returnsAt);
   if (isAtLeast(consistency, 'strong-session-serializable'))
     addProcessEdges(graph, table, byCall, isStrict);

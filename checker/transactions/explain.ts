@@ -1,19 +1,19 @@
 import { valueText } from '../history/text.ts';
-import { type Cycle, type Edge, type Finding, nameCycle, OF_READS } from './anomalies.ts';
+import { type Cycle, type Edge, type Finding, nameCycle, READ_ANOMALIES } from './anomalies.ts';
 import type { Consistency } from './consistency.ts';
 import type { Anomaly } from './result.ts';
 import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { type Version, Writes } from './versions/writes.ts';
 
-/** Of more edges or transactions, the explanation only says how many there are. */
-const MAX_NAMED = 12;
+/** An explanation lists at most this many edges or transactions. Beyond that it gives a count. */
+const MAX_NAMED_TRANSACTIONS = 12;
 
-export interface Explained {
+export interface Explanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
   readonly lines: readonly string[];
-  /** Transactions that are a violation by themselves, whichever of the others committed. */
+  /** The transactions that form a violation by themselves, whatever happened to the others. */
   readonly rows: readonly number[];
 }
 
@@ -24,7 +24,7 @@ export class Explainer {
   readonly #consistency: Consistency;
   readonly #keys = new Map<number, Writes>();
 
-  /** @param witnesses of `findWitnesses` */
+  /** @param witnesses the result of `findWitnesses` */
   constructor(
     history: Transactions,
     witnesses: ReadonlyMap<number, number>,
@@ -35,42 +35,43 @@ export class Explainer {
     this.#consistency = consistency;
   }
 
-  explain(finding: Finding): Explained {
+  explain(finding: Finding): Explanation {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows } = finding;
-    const anomaly = { name, meaning: OF_READS[name], cycle: [] };
-    return { anomaly, lines: [sentence], rows: sorted(rows) };
+    const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
+    return { anomaly, lines: [sentence], rows: sortDistinct(rows) };
   }
 
-  #explainCycle({ edges: found, support }: Cycle): Explained {
+  #explainCycle({ edges: found, support }: Cycle): Explanation {
     const history = this.#history;
-    const edges = this.#shortened(found);
-    const idOf = (row: number) => history.table.ids[row] as number;
+    const edges = this.#shorten(found);
+    const toId = (row: number) => history.table.ids[row] as number;
     const cycle = edges.map((edge) => {
       return {
-        from: idOf(edge.from),
-        to: idOf(edge.to),
+        from: toId(edge.from),
+        to: toId(edge.to),
         kind: edge.kind,
-        reason: this.#reasonOf(edge),
+        reason: this.#describeEdge(edge),
       };
     });
-    const needed = sorted([...edges, ...support].flatMap((edge) => this.#evidenceOf(edge)));
-    const rows = sorted(needed.flatMap((row) => [row, this.#witnesses.get(row) ?? row]));
-    const lines = cycle.slice(0, MAX_NAMED).map(({ reason }) => reason);
+    const needed = sortDistinct([...edges, ...support].flatMap((edge) => this.#findEvidence(edge)));
+    const rows = sortDistinct(needed.flatMap((row) => [row, this.#witnesses.get(row) ?? row]));
+    const lines = cycle.slice(0, MAX_NAMED_TRANSACTIONS).map(({ reason }) => reason);
     const remarks: string[] = [];
-    if (cycle.length > MAX_NAMED) remarks.push(`The whole cycle has ${cycle.length} transactions.`);
-    for (const { from } of edges.slice(0, MAX_NAMED)) {
+    if (cycle.length > MAX_NAMED_TRANSACTIONS)
+      remarks.push(`The whole cycle has ${cycle.length} transactions.`);
+    for (const { from } of edges.slice(0, MAX_NAMED_TRANSACTIONS)) {
       const witness = this.#witnesses.get(from);
       if (witness === undefined) continue;
       remarks.push(
-        `${history.nameOf(from)} got no answer, but it committed: ${history.nameOf(witness)} read its write.`,
+        `${history.formatName(from)} got no answer, but it committed: ${history.formatName(witness)} read its write.`,
       );
     }
     if (support.length > 0) {
       const names =
-        rows.length > MAX_NAMED
+        rows.length > MAX_NAMED_TRANSACTIONS
           ? `${rows.length} transactions`
-          : rows.map((row) => history.nameOf(row)).join(', ');
+          : rows.map((row) => history.formatName(row)).join(', ');
       remarks.push(`Any other order of the writes also leads to a cycle, among ${names}.`);
     }
     const anomaly = {
@@ -84,13 +85,16 @@ export class Explainer {
     return { anomaly, lines, rows };
   }
 
-  /** Leaves out transactions that only stand between two others, in a process or in a list. */
-  #shortened(cycle: readonly Edge[]): Edge[] {
+  /**
+   * Merges consecutive edges of one process or one list, to skip transactions that only connect
+   * them.
+   */
+  #shorten(cycle: readonly Edge[]): Edge[] {
     const continues = (one: Edge, next: Edge) =>
       one.kind === next.kind &&
       one.key === next.key &&
       !(one.isInferred || next.isInferred) &&
-      (one.kind === 'process' || (one.kind === 'ww' && this.#writesOf(one.key).isList));
+      (one.kind === 'process' || (one.kind === 'ww' && this.#getWrites(one.key).isList));
     const start = cycle.findIndex((edge, at) => !continues(cycle.at(at - 1) as Edge, edge));
     const edges: Edge[] = [];
     for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {
@@ -102,12 +106,12 @@ export class Explainer {
     return edges;
   }
 
-  #reasonOf(edge: Edge): string {
+  #describeEdge(edge: Edge): string {
     const history = this.#history;
-    const [from, to] = [history.nameOf(edge.from), history.nameOf(edge.to)];
+    const [from, to] = [history.formatName(edge.from), history.formatName(edge.to)];
     if (edge.kind === 'realtime') return `${from} was answered before ${to} began.`;
     if (edge.kind === 'process') return `One process ran ${from} before ${to}.`;
-    const writes = this.#writesOf(edge.key);
+    const writes = this.#getWrites(edge.key);
     const { keyName: key, isList } = writes;
     const [early, late] = [edge.from, edge.to].map((row) =>
       valueText(writes.versionBy(row)?.values.at(-1)),
@@ -118,7 +122,7 @@ export class Explainer {
       const order = `${from} ${verb} ${early} to ${key} before ${to} ${verb} ${late}`;
       if (edge.isInferred) return `Suppose that ${order}.`;
       if (!isList) return `${order}.`;
-      const reader = history.nameOf(readerOf(writes, edge));
+      const reader = history.formatName(findReader(writes, edge));
       if (!this.#isUnread(edge) || reader === to) return `${order}, as a read by ${reader} shows.`;
       const missing = `without the ${late} that ${to} appended`;
       return reader === from
@@ -126,37 +130,40 @@ export class Explainer {
         : `${from} appended ${early} to ${key}, and ${reader} read that ${missing}, which no other transaction ever read.`;
     }
     if (isList) return `${from} read ${key} without the ${late} that ${to} appended.`;
-    const read = valueText(versionReadBy(writes, edge.from).values.at(-1));
+    const read = valueText(findVersionReadBy(writes, edge.from).values.at(-1));
     if (edge.isInferred)
       return `${from} read ${read} from ${key}; suppose that ${to} later replaced it by ${late}.`;
     return `${from} read ${read} from ${key}, which is older than the ${late} that ${to} wrote.`;
   }
 
-  /** Whether an edge leads to an append that is in no read, so that it can only come after all that are. */
+  /**
+   * Whether the edge leads to an append that no read contains, which must follow all observed
+   * appends.
+   */
   #isUnread({ kind, key, to, isInferred }: Edge): boolean {
     if (kind !== 'ww' || isInferred) return false;
-    const writes = this.#writesOf(key);
+    const writes = this.#getWrites(key);
     return writes.isList && writes.versionBy(to)?.seenBy === -1;
   }
 
-  /** The transactions whose answers prove an edge. */
-  #evidenceOf(edge: Edge): readonly number[] {
+  /** Returns the transactions whose results prove an edge. */
+  #findEvidence(edge: Edge): readonly number[] {
     const { from, to, kind, key, isInferred } = edge;
     if (kind !== 'ww' && kind !== 'rw') return [from, to];
-    const writes = this.#writesOf(key);
+    const writes = this.#getWrites(key);
     if (writes.isList)
-      return kind === 'ww' && !isInferred ? [from, to, readerOf(writes, edge)] : [from, to];
+      return kind === 'ww' && !isInferred ? [from, to, findReader(writes, edge)] : [from, to];
     const version =
-      kind === 'ww' ? (writes.versionBy(from) as Version) : versionReadBy(writes, from);
+      kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // Each of these read the version before its own, so no other write fits between them.
+    // Add the earlier writers. Each read its predecessor, so no other write fits between them.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
     return rows;
   }
 
-  #writesOf(key: number): Writes {
+  #getWrites(key: number): Writes {
     let writes = this.#keys.get(key);
     if (writes === undefined) {
       writes = new Writes(this.#history, key);
@@ -167,18 +174,20 @@ export class Explainer {
   }
 }
 
-/** Who read both appends, or else the first. If nobody did, the first writer has read the list. */
-function readerOf(writes: Writes, { from, to }: Edge): number {
+/**
+ * Returns a transaction that read both appends, or else the first append, or else the first writer.
+ */
+function findReader(writes: Writes, { from, to }: Edge): number {
   return (
     [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??
     from
   );
 }
 
-function versionReadBy({ initial, versions }: Writes, row: number): Version {
+function findVersionReadBy({ initial, versions }: Writes, row: number): Version {
   return versions.find(({ readers }) => readers.includes(row)) ?? initial;
 }
 
-function sorted(rows: readonly number[]): number[] {
+function sortDistinct(rows: readonly number[]): number[] {
   return [...new Set(rows)].sort((a, b) => a - b);
 }

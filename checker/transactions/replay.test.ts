@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { paired } from '../history/operations.ts';
 import type { Consistency } from './consistency.ts';
 import { replay } from './replay.ts';
-import { transactionsOf } from './testing/history.ts';
+import { parseTransactions } from './testing/history.ts';
 import { Transactions } from './transactions.ts';
 
 test.each<[string, Consistency, number[], string]>([
@@ -15,7 +15,7 @@ test.each<[string, Consistency, number[], string]>([
   ['x+1 x+2 | x?[1]', 'read-committed', [0, 1], 'T2 reads something else'],
   ['x=1 x=2 | x?1', 'read-committed', [0, 1], 'T2 reads something else'],
 ])('%s is not %s in the order %j', (text, consistency, rows, problem) => {
-  const history = new Transactions(paired(transactionsOf(...text.split(' | '))).table, null);
+  const history = new Transactions(paired(parseTransactions(...text.split(' | '))).table, null);
   const commitAt = (row: number) => 1 + rows.indexOf(row);
   expect(
     replay(history, consistency, { order: new Int32Array(rows), commitAt, snapshotAt: () => 0 }),

@@ -6,9 +6,9 @@ import { FAIL, OK } from '../history/table/outcomes.ts';
 import { type Consistency, isAtLeast } from './consistency.ts';
 import type { Key, Transactions } from './transactions.ts';
 
-/** How a database could have run the transactions. Moments are integers, and only compared with each other. */
+/** One way in which a database could have run the transactions. Times are logical integers. */
 export interface Execution {
-  /** The rows of the committed transactions, in the order of their commits. */
+  /** The rows of the committed transactions, in commit order. */
   readonly order: Int32Array;
   commitAt(row: number): number;
   /** Only used under snapshot isolation. */
@@ -16,29 +16,30 @@ export interface Execution {
 }
 
 /**
- * Runs the transactions on a plain database, and compares what they read. It knows nothing of dependencies.
+ * Runs the transactions on a simple in-memory database and verifies their reads. This check is
+ * independent of the dependency graph.
  *
- * @returns what is wrong with the execution; null if nothing
+ * @returns a description of the first problem, or null if the execution is valid
  */
 export function replay(
   history: Transactions,
   consistency: Consistency,
   execution: Execution,
 ): string | null {
-  const problem = orderProblem(history, consistency, execution);
+  const problem = findOrderProblem(history, consistency, execution);
   if (problem !== null) return problem;
   const database = new Database(history, consistency === 'read-committed');
   for (const row of execution.order) {
     const commitAt = execution.commitAt(row);
     const snapshotAt = consistency === 'snapshot-isolation' ? execution.snapshotAt(row) : commitAt;
     if (snapshotAt > commitAt || !database.run(row, snapshotAt, commitAt)) {
-      return `${history.nameOf(row)} reads something else, or has a conflict`;
+      return `${history.formatName(row)} reads something else, or has a conflict`;
     }
   }
   return null;
 }
 
-function orderProblem(
+function findOrderProblem(
   history: Transactions,
   consistency: Consistency,
   { order, commitAt }: Execution,
@@ -55,30 +56,30 @@ function orderProblem(
       (consistency === 'strict-serializable' && (returnsAt[row] as number) < lastCallAt) ||
       (hasSessions && row < (lastOfProcess.get(process) ?? 0)) ||
       commitAt(row) <= lastCommitAt;
-    if (isTooLate || outcomes[row] === FAIL) return `${history.nameOf(row)} is out of place`;
+    if (isTooLate || outcomes[row] === FAIL) return `${history.formatName(row)} is out of place`;
     isDone[row] = 1;
     lastOfProcess.set(process, row);
     lastCallAt = Math.max(lastCallAt, callsAt[row] as number);
     lastCommitAt = commitAt(row);
   }
   const missing = isDone.findIndex((done, row) => done === 0 && outcomes[row] === OK);
-  return missing < 0 ? null : `${history.nameOf(missing)} is missing`;
+  return missing < 0 ? null : `${history.formatName(missing)} is missing`;
 }
 
-/** Keeps all writes in one log, in which each key has a part of its own. */
+/** Stores all writes in one array, with a separate range for each key. */
 class Database {
   readonly #history: Transactions;
   readonly #allowsOld: boolean;
-  /** By key. */
+  /** For each key, the start and the current end of its range. */
   readonly #starts: Int32Array;
   readonly #ends: Int32Array;
-  /** The log: what was written, and when its transaction commits. */
+  /** Each written value, and in `#commits` the commit time of its transaction. */
   readonly #values: Json[];
   readonly #commits: Int32Array;
-  /** The earlier values of each register, if they may be read. */
+  /** The overwritten values of each register. Kept only under read committed. */
   readonly #replaced = new Map<number, Set<JsonKey>>();
 
-  /** @param allowsOld whether each read may see any earlier state */
+  /** @param allowsOld whether a read may return any earlier committed state */
   constructor(history: Transactions, allowsOld: boolean) {
     this.#history = history;
     this.#allowsOld = allowsOld;
@@ -115,7 +116,7 @@ class Database {
     return true;
   }
 
-  /** Where the writes begin that commit at this moment or later. */
+  /** Returns the position of the key's first write that commits at `moment` or later. */
   #firstFrom(key: number, moment: number): number {
     const start = this.#starts[key] as number;
     const end = this.#ends[key] as number;
@@ -125,7 +126,7 @@ class Database {
     );
   }
 
-  /** The snapshot has the writes before `hidden`. Those from `own` on are of the reader itself. */
+  /** The snapshot contains the writes before position `hidden`. The reader's own start at `own`. */
   #canRead(key: number, read: Json, hidden: number, own: number): boolean {
     const { keys, initialValue } = this.#history;
     const { kind } = keys[key] as Key;
@@ -158,7 +159,7 @@ class Database {
     return true;
   }
 
-  /** Whether the writes before this position are those of whole transactions. */
+  /** Whether this position is a boundary between transactions, so that a read may end there. */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];
   }

@@ -6,32 +6,34 @@ export interface Dependency {
   readonly from: number;
   readonly to: number;
   /**
-   * `ww`: the second wrote a key after the first. `wr`: the second read what the first wrote. `rw`: the first read a key
-   * without what the second wrote. `process`: one process ran them in this order. `realtime`: the first was answered
-   * before the second began.
+   * `ww`: `to` overwrote or appended after `from`. `wr`: `to` read what `from` wrote. `rw`: `from`
+   * read a key and missed the write of `to`. `process`: one process ran both in this order.
+   * `realtime`: `from` returned before `to` began.
    */
   readonly kind: 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
-  /** The same in a sentence. */
+  /** The dependency as a sentence. */
   readonly reason: string;
 }
 
-/** What is wrong with some transactions. */
+/** A violation of the consistency level. */
 export interface Anomaly {
-  /** Its usual name, such as `write skew (G2-item)`. */
+  /** The common name, such as `write skew (G2-item)`. */
   readonly name: string;
-  /** What it means for an application, in a sentence. */
+  /** A sentence on what the anomaly means for an application. */
   readonly meaning: string;
-  /** Each leads to the next, and the last to the first. Empty if a read is wrong in any order. */
+  /** The dependencies that form a cycle. Empty if a read is wrong under every order. */
   readonly cycle: readonly Dependency[];
 }
 
 /** The result of `checkTransactions`. `operations` counts transactions, and `partitions` keys. */
 export interface TransactionResult extends CheckResult {
-  /** What the verdict is about. With `all`: the weakest consistency that is violated, or else the strongest. */
+  /** The level that was checked. With `all`: the weakest violated level, or else the strongest. */
   readonly consistency: Consistency;
-  /** For `violation`. `counterexample` has the explanation, and all transactions that it needs. */
+  /** Set for a `violation`. `counterexample` has the explanation and the transactions involved. */
   readonly anomaly: Anomaly | null;
-  /** For `valid`: the ids of the committed transactions, in an order of commits that explains every read. */
+  /**
+   * For `valid`: the ids of the committed transactions, in a commit order that explains every read.
+   */
   readonly order: readonly number[] | null;
   /** Only with `all`: the verdict for each consistency, strongest first. */
   readonly verdicts?: Readonly<Record<Consistency, CheckVerdict>>;

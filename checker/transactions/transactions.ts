@@ -20,7 +20,7 @@ const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
 export interface Key {
   readonly name: Json;
-  /** `APPEND` for a list, `WRITE` for a register, `READ` if nothing changes it. */
+  /** `APPEND` for a list, `WRITE` for a register, `READ` for a key that is never written. */
   kind: number;
   readonly firstStep: number;
   lastStep: number;
@@ -28,17 +28,17 @@ export interface Key {
 }
 
 /**
- * The steps of all transactions, in columns, without reads that were never answered. A transaction is known by its row
- * in the table, a key by its number.
+ * Stores the steps of all transactions in columns, except for unanswered reads. A transaction is
+ * identified by its row in the operation table, and a key by its index in `keys`.
  */
 export class Transactions {
   readonly table: OperationTable;
-  /** What registers hold at the start. */
+  /** The initial value of every register. */
   readonly initialValue: Json;
   readonly keys: Key[] = [];
-  /** By row. The steps of a transaction end where those of the next one begin. */
+  /** For each row, the index of its first step. Its steps end where the next row's begin. */
   readonly firstSteps: Int32Array;
-  /** These columns are by step. */
+  /** The row of each step. The next four columns are indexed by step too. */
   readonly rows: Int32Array;
   readonly keyNumbers: Int32Array;
   readonly kinds: Uint8Array;
@@ -50,12 +50,12 @@ export class Transactions {
   readonly #numbers = new Map<JsonKey, number>();
   #count = 0;
 
-  /** @throws HistoryError if an operation is no transaction */
+  /** @throws HistoryError if an operation is not a transaction */
   constructor(table: OperationTable, initialValue: Json) {
     this.table = table;
     this.initialValue = initialValue;
     let most = 0;
-    for (let row = 0; row < table.length; row++) most += this.#stepsOf(table.at(row), row).length;
+    for (let row = 0; row < table.length; row++) most += this.#getSteps(table.at(row), row).length;
     this.firstSteps = new Int32Array(table.length + 1);
     this.rows = new Int32Array(most);
     this.keyNumbers = new Int32Array(most);
@@ -65,7 +65,7 @@ export class Transactions {
     this.#areKeysSets = !this.#areKeysLabels();
     for (let row = 0; row < table.length; row++) {
       const operation = table.at(row);
-      for (const step of this.#stepsOf(operation, row)) this.#add(row, operation, step);
+      for (const step of this.#getSteps(operation, row)) this.#add(row, operation, step);
       this.firstSteps[row + 1] = this.#count;
     }
     this.hasLists = this.keys.some(({ kind }) => kind === APPEND);
@@ -78,7 +78,10 @@ export class Transactions {
     }
   }
 
-  /** With jepsen.independent, each key of the events has a set of keys. Others only note a key that the transaction uses. */
+  /**
+   * Whether an event's `key` merely names one of the keys in its steps. With `jepsen.independent`
+   * it is a namespace instead, which has its own set of keys.
+   */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {
       const operation = this.table.at(row);
@@ -95,34 +98,36 @@ export class Transactions {
     return this.keys.some(({ kind }) => kind === WRITE) ? 'rw-register' : 'list-append';
   }
 
-  /** `T12` was called in event 12. */
-  nameOf(row: number): string {
+  /** Names a transaction by its invoke event: `T12` was called in event 12. */
+  formatName(row: number): string {
     return `T${this.table.ids[row]}`;
   }
 
   keyName(key: number): string {
     const { name } = this.keys[key] as Key;
-    // A client may have turned the key 1 into "1".
+    // Quote the key if both 1 and "1" exist, which happens if a client changes its type.
     const hasTwin = typeof name === 'string' && this.#numbers.has(twinOf(name) ?? Number.NaN);
     return hasTwin ? `key ${valueText(name)}` : keyText(nameOf(name));
   }
 
-  /** @throws HistoryError always */
+  /** Throws a HistoryError that points at the transaction in this row. */
   refuse(row: number, problem: string): never {
     throw new HistoryError(this.table.lineOf(row), this.table.at(row).id, problem);
   }
 
-  /** What the `invoke` asked for, if that still has to be compared with the `ok`. */
-  #askedOf(operation: Operation, row: number): Json | undefined {
+  /**
+   * Returns the steps of the `invoke`, or undefined if they are already known to match the `ok`.
+   */
+  #getInvokedSteps(operation: Operation, row: number): Json | undefined {
     return this.table.repeatsInput(row) ? undefined : operation.input;
   }
 
-  #stepsOf(operation: Operation, row: number): readonly Json[] {
+  #getSteps(operation: Operation, row: number): readonly Json[] {
     const { f, output } = operation;
-    const input = this.#askedOf(operation, row);
+    const input = this.#getInvokedSteps(operation, row);
     const steps = output ?? input;
     if (!isList(steps)) {
-      // Some tests of Jepsen create their tables in an operation.
+      // Some Jepsen tests create their tables in an `init` operation, which has no steps.
       if (f === 'init' && (steps ?? null) === null) return [];
       const problem = `expected the value of ${f} to be the steps of a transaction, such as ${EXAMPLE}`;
       return this.refuse(row, `${problem}, got ${valueText(steps)}`);
@@ -148,7 +153,7 @@ export class Transactions {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
     }
     const name = this.#areKeysSets ? [operation.key, (step as Step)[1]] : (step as Step)[1];
-    const input = this.#askedOf(operation, row);
+    const input = this.#getInvokedSteps(operation, row);
     if (isList(input) && operation.output) {
       const asked = input[this.#count - (this.firstSteps[row] as number)];
       if (asked !== undefined && !repeats(step as Step, kind, asked)) {

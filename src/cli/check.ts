@@ -231,7 +231,8 @@ async function printResult(result: PathResult, args: CheckArguments): Promise<vo
 }
 
 /**
- * Writes the HTML page if `--report` asks for it. A violation also gets a page, except with `--json`.
+ * Writes the HTML page if `--report` asks for it. A violation also gets a page, except with
+ * `--json`.
  *
  * @returns the path of the page, or null if none was written
  */

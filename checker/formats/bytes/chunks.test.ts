@@ -13,26 +13,26 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const LINE = '{"process":0,"type":"invoke","f":"write","key":"é","value":7}\n';
 const BYTES = Buffer.from(LINE);
 
-function fileOf(content: Uint8Array, name = 'my history'): string {
+function writeTestFile(content: Uint8Array, name = 'my history'): string {
   const file = join(folder, name);
   writeFileSync(file, content);
   return file;
 }
 
-async function textOf(content: Uint8Array): Promise<string> {
+async function readText(content: Uint8Array): Promise<string> {
   const chunks: Buffer[] = [];
-  for await (const chunk of readChunks(fileOf(content))) chunks.push(chunk);
+  for await (const chunk of readChunks(writeTestFile(content))) chunks.push(chunk);
   return Buffer.concat(chunks).toString();
 }
 
-/** A frame of Zstandard with one block that is not compressed (RFC 8878). */
-function zstdOf(content: Buffer): Buffer {
+/** Wraps the content in a Zstandard frame with one uncompressed block (RFC 8878). */
+function compressZstd(content: Buffer): Buffer {
   const block = (content.length << 3) | 1;
   const header = [0x28, 0xb5, 0x2f, 0xfd, 0x20, content.length, block & 0xff, block >> 8, 0];
   return Buffer.concat([Buffer.from(header), content]);
 }
 
-function tarOf(content: Buffer): Buffer {
+function createTar(content: Buffer): Buffer {
   const header = Buffer.alloc(512);
   header.write('ustar', 257);
   return Buffer.concat([header, content]);
@@ -49,7 +49,7 @@ function utf32(mark: string): Buffer {
 test.each<[string, Uint8Array]>([
   ['plain text', BYTES],
   ['gzip', gzipSync(LINE)],
-  ['zstd', zstdOf(BYTES)],
+  ['zstd', compressZstd(BYTES)],
   ['a zip archive', zipSync({ 'history.jsonl': BYTES })],
   ['a zip archive of a folder', zipSync({ run: { h: BYTES }, __MACOSX: { h: new Uint8Array(9) } })],
   ['a zip archive of a gzip file', zipSync({ 'history.jsonl.gz': gzipSync(LINE) })],
@@ -66,15 +66,15 @@ test.each<[string, Uint8Array]>([
   ['UTF-32 without a byte order mark', utf32('')],
   ['big-endian UTF-32 without a byte order mark', utf32('').swap32()],
 ])('%s is read by its content, whatever its name', async (_, content) => {
-  expect(await textOf(content)).toBe(LINE);
+  expect(await readText(content)).toBe(LINE);
 });
 
 test.each<[string, Uint8Array, string]>([
   ['xz', Buffer.from('\xfd7zXZ\0 and more', 'latin1'), "xz -dc 'FILE' | npx splitbrain check -"],
   ['lzma', Buffer.from(']\0\0\x80\0', 'latin1'), "xz -dc 'FILE' | npx splitbrain check -"],
   ['bzip2', Buffer.from('BZh91AY&SY'), "bzip2 -dc 'FILE' | npx splitbrain check -"],
-  ['a tar archive', tarOf(BYTES), "mkdir unpacked && tar -C unpacked -xf 'FILE' && npx"],
-  ['a tar archive in gzip', gzipSync(tarOf(BYTES)), "tar -C unpacked -xf 'FILE'"],
+  ['a tar archive', createTar(BYTES), "mkdir unpacked && tar -C unpacked -xf 'FILE' && npx"],
+  ['a tar archive in gzip', gzipSync(createTar(BYTES)), "tar -C unpacked -xf 'FILE'"],
   [
     'an archive of several files',
     zipSync({ a: BYTES, b: BYTES }),
@@ -82,7 +82,7 @@ test.each<[string, Uint8Array, string]>([
   ],
   ['Latin-1', Buffer.from(LINE, 'latin1'), "iconv -f ISO-8859-1 -t UTF-8 'FILE' | npx splitbrain"],
 ])('%s is refused with the command that helps', async (_, content, problem) => {
-  const file = fileOf(content);
+  const file = writeTestFile(content);
   await expect(readHistoryFile(file)).rejects.toThrow(problem.replace('FILE', file));
 });
 
@@ -92,7 +92,7 @@ test.each<[string, (content: Buffer) => Uint8Array]>([
 ])('%s that is cut off is refused, or read up to there', async (packing, pack) => {
   const lines = Array.from({ length: 30_000 }, (_, value) => LINE.replace('7', `${value}`));
   const packed = pack(Buffer.from(lines.join('')));
-  const file = fileOf(packed.subarray(0, packed.length * 0.9));
+  const file = writeTestFile(packed.subarray(0, packed.length * 0.9));
   await expect(readHistoryFile(file)).rejects.toThrow(`${file}: the ${packing} file is cut off`);
   const { events, truncated } = await readHistoryFile(file, { allowTruncated: true });
   expect(truncated).toBe(true);
@@ -100,13 +100,13 @@ test.each<[string, (content: Buffer) => Uint8Array]>([
   expect(events.map(({ value }) => value)).toEqual(events.map((_, value) => value));
 });
 
-/** `zstd --check` of the two bytes `a\n`. */
+/** The output of `zstd --check` for the two bytes `a\n`. */
 const CHECKED = Buffer.from('28b52ffd0458110000610a55c8cc1e', 'hex');
 const SKIPPABLE = Buffer.from('502a4d180100000000', 'hex');
 
 test('zeros after gzip and skippable frames of zstd are no content', async () => {
-  expect(await textOf(Buffer.concat([gzipSync(LINE), Buffer.alloc(200_000)]))).toBe(LINE);
-  expect(await textOf(Buffer.concat([SKIPPABLE, CHECKED, SKIPPABLE, zstdOf(BYTES)]))).toBe(
+  expect(await readText(Buffer.concat([gzipSync(LINE), Buffer.alloc(200_000)]))).toBe(LINE);
+  expect(await readText(Buffer.concat([SKIPPABLE, CHECKED, SKIPPABLE, compressZstd(BYTES)]))).toBe(
     `a\n${LINE}`,
   );
 });
@@ -123,7 +123,7 @@ test.each<[string, Uint8Array]>([
   ['zip', withOtherByte(zipSync({ history: BYTES }, { level: 0 }), 'write')],
   ['zstd', withOtherByte(CHECKED, 'a\n')],
 ])('a damaged %s file is refused', async (packing, content) => {
-  await expect(textOf(content)).rejects.toThrow(`the ${packing} file is damaged`);
+  await expect(readText(content)).rejects.toThrow(`the ${packing} file is damaged`);
 });
 
 test('zstd is unpacked one block at a time, and a huge window is refused', async () => {
@@ -131,9 +131,9 @@ test('zstd is unpacked one block at a time, and a huge window is refused', async
   const frame = (window: string) =>
     Buffer.from(`28b52ffd00${window}${'02001061'.repeat(60_000)}`, 'hex');
   const before = process.memoryUsage().arrayBuffers;
-  for await (const _ of readChunks(fileOf(frame('38')))) {
+  for await (const _ of readChunks(writeTestFile(frame('38')))) {
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(2 ** 26);
     break;
   }
-  await expect(textOf(frame('a0'))).rejects.toThrow('larger than 128 MiB');
+  await expect(readText(frame('a0'))).rejects.toThrow('larger than 128 MiB');
 });

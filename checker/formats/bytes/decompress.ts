@@ -1,32 +1,35 @@
 import { crc32, createGunzip } from 'node:zlib';
 import { createConversionError } from '../file-format-error.ts';
-import { unpackedWith, withFile } from './standard-input.ts';
+import { appendArgument, formatExtraction } from './standard-input.ts';
 
-/** Packed data ends too early. Everything before its end was yielded. */
-export class CutOff extends Error {
-  readonly packing: string;
+/** The compressed data ends too early. All data before the cut has been yielded. */
+export class CutOffError extends Error {
+  readonly compression: string;
 
-  constructor(packing: string, options?: ErrorOptions) {
-    super(`the ${packing} file is cut off`, options);
-    this.packing = packing;
+  constructor(compression: string, options?: ErrorOptions) {
+    super(`the ${compression} file is cut off`, options);
+    this.compression = compression;
   }
 }
 
-/** Packed data was changed, so what was unpacked of it may be wrong. */
-export class Damaged extends Error {}
+/** The compressed data is corrupted, so the output yielded so far may be wrong. */
+export class CorruptionError extends Error {}
 
 type Chunks = AsyncIterable<Buffer>;
 
-/** The first file in the archive that Excel writes. */
-const EXCEL = '[Content_Types].xml';
-/** The directory of a zip archive is within so many bytes of its end. */
+/** An .xlsx file is a zip archive whose first entry has this name. */
+const EXCEL_MARKER = '[Content_Types].xml';
+/** The central directory of a zip archive is expected within this many bytes of the end. */
 const ZIP_TAIL_BYTES = 1 << 17;
 const ZSTD_MAGIC = 0xfd2fb528;
-/** The limit of the `zstd` program too. The decoder allocates a whole window at once. */
+/** The decoder allocates the whole window at once. The `zstd` program has the same limit. */
 const MAX_WINDOW_BYTES = 1 << 27;
 
-/** Returns how to unpack a file that begins like this; null if it is not packed, or not in one of these ways. */
-export function unpackerFor(beginning: Buffer, file: string): ((chunks: Chunks) => Chunks) | null {
+/** Picks gzip, zip or zstd by the first bytes of a file. Returns null for anything else. */
+export function findDecompressor(
+  beginning: Buffer,
+  file: string,
+): ((chunks: Chunks) => Chunks) | null {
   const text = beginning.toString('latin1', 0, 4);
   if (text.startsWith('\x1f\x8b')) return gunzip;
   if (text === 'PK\x03\x04') return (chunks) => unzip(chunks, file);
@@ -34,14 +37,16 @@ export function unpackerFor(beginning: Buffer, file: string): ((chunks: Chunks) 
   return magic === ZSTD_MAGIC || isSkippable(magic) ? (chunks) => unzstd(chunks, file) : null;
 }
 
-function damaged(packing: string, why = 'its checksum is wrong'): Error {
-  return new Damaged(`the ${packing} file is damaged: ${why}; copy or pack it again`);
+function createCorruptionError(compression: string, why = 'its checksum is wrong'): Error {
+  return new CorruptionError(`the ${compression} file is damaged: ${why}; copy or pack it again`);
 }
 
-/** Node's stream would drop the last chunks if the file is cut off, unless each one is taken at once. */
+/**
+ * Collects the output eagerly, because Node's stream drops its buffered chunks on a cut-off file.
+ */
 async function* gunzip(chunks: Chunks): Chunks {
-  const unpacked: Buffer[] = [];
-  const stream = createGunzip().on('data', (chunk) => unpacked.push(chunk));
+  const output: Buffer[] = [];
+  const stream = createGunzip().on('data', (chunk) => output.push(chunk));
   const ended = new Promise<Error | null>((resolve) => {
     stream.once('end', () => resolve(null)).on('error', resolve);
   });
@@ -49,38 +54,41 @@ async function* gunzip(chunks: Chunks): Chunks {
   for await (const chunk of chunks) {
     if (stream.bytesWritten === length) {
       await Promise.race([ended, new Promise((resolve) => stream.write(chunk, resolve))]);
-      if (stream.errored !== null) throw damaged('gzip', stream.errored.message);
+      if (stream.errored !== null) throw createCorruptionError('gzip', stream.errored.message);
     }
-    // Tapes and `dd` pad a file with zeros. zlib stops there, and would ignore whatever follows.
+    // Tapes and `dd` pad files with zeros. zlib stops there and would silently ignore later data.
     const unread = chunk.subarray(Math.max(0, stream.bytesWritten - length));
-    if (unread.some((byte) => byte !== 0)) throw damaged('gzip', 'there is data after its end');
+    if (unread.some((byte) => byte !== 0))
+      throw createCorruptionError('gzip', 'there is data after its end');
     length += chunk.length;
-    yield* unpacked.splice(0);
+    yield* output.splice(0);
   }
   stream.end();
   const cause = await ended;
-  yield* unpacked;
-  if (cause !== null) throw new CutOff('gzip', { cause });
+  yield* output;
+  if (cause !== null) throw new CutOffError('gzip', { cause });
 }
 
-/** Libraries are loaded when they are needed: most files are not packed with these. */
+/** Extracts the only file in a zip archive. The library is loaded late, because zip is rare. */
 async function* unzip(chunks: Chunks, archive: string): Chunks {
   const { Unzip, UnzipInflate } = await import('fflate');
-  const unpacked: Buffer[] = [];
+  const output: Buffer[] = [];
   let name: string | null = null;
   let checksum = 0;
   const stream = new Unzip((file) => {
     if (file.name.endsWith('/') || file.name.startsWith('__MACOSX/')) return;
-    if (name === EXCEL) throw new Error('it is a file of Excel; save it as CSV');
+    if (name === EXCEL_MARKER) throw new Error('it is a file of Excel; save it as CSV');
     if (name !== null) {
       const what = `a zip archive of several files, such as ${name} and ${file.name}`;
-      throw new Error(`it is ${what}; unpack it: ${unpackedWith('unzip -d unpacked', archive)}`);
+      throw new Error(
+        `it is ${what}; unpack it: ${formatExtraction('unzip -d unpacked', archive)}`,
+      );
     }
     name = file.name;
     file.ondata = (error, chunk) => {
-      if (error !== null) throw damaged('zip', error.message);
+      if (error !== null) throw createCorruptionError('zip', error.message);
       if (chunk.length > 0) checksum = crc32(chunk, checksum);
-      unpacked.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
+      output.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
     };
     file.start();
   });
@@ -89,18 +97,18 @@ async function* unzip(chunks: Chunks, archive: string): Chunks {
   for await (const chunk of chunks) {
     stream.push(chunk);
     tail = Buffer.concat([tail.subarray(-ZIP_TAIL_BYTES), chunk]);
-    yield* unpacked.splice(0);
+    yield* output.splice(0);
   }
-  // Each entry of the directory has the checksum of a file, 16 bytes after its mark.
+  // Each entry of the central directory has its file's checksum at offset 16.
   const checksums = [...tail.toString('latin1').matchAll(new RegExp(`${'PK\x01\x02'}.{16}`, 'gs'))];
-  if (checksums.length === 0) throw new CutOff('zip');
+  if (checksums.length === 0) throw new CutOffError('zip');
   if (!checksums.some(({ index }) => tail.readUInt32LE(index + 16) === checksum))
-    throw damaged('zip');
+    throw createCorruptionError('zip');
 }
 
 /**
- * Walks through the frames of RFC 8878, because the decoder does not check their checksums. It gets one block at a time:
- * a few kilobytes can unpack to gigabytes.
+ * Parses the frames (RFC 8878) here, because the decoder does not verify checksums. The decoder
+ * gets one block at a time, since a few kilobytes can expand to gigabytes.
  */
 async function* unzstd(chunks: Chunks, file: string): Chunks {
   const [{ Decompress }, xxhash] = await Promise.all([import('fzstd'), import('xxhash-wasm')]);
@@ -112,27 +120,28 @@ async function* unzstd(chunks: Chunks, file: string): Chunks {
       await bytes.take((await bytes.take(4)).readUInt32LE());
       continue;
     }
-    if (magic.readUInt32LE() !== ZSTD_MAGIC) throw damaged('zstd', 'there is data after its end');
-    const [unpacked, hash] = [[] as Uint8Array[], create64()];
-    const decoder = new Decompress((block) => unpacked.push(block));
+    if (magic.readUInt32LE() !== ZSTD_MAGIC)
+      throw createCorruptionError('zstd', 'there is data after its end');
+    const [output, hash] = [[] as Uint8Array[], create64()];
+    const decoder = new Decompress((block) => output.push(block));
     const header = await takeFrameHeader(bytes, file);
-    // The decoder is told that there is no checksum.
+    // Clear the checksum flag, because the checksum is verified below and not by the decoder.
     decoder.push(Buffer.concat([magic, Buffer.of(header.readUInt8() & ~4), header.subarray(1)]));
     for (let isLast = false; !isLast; ) {
       const head = await bytes.take(3);
       const bits = head.readUIntLE(0, 3);
       isLast = (bits & 1) === 1;
-      // A block of type 1 is one byte, repeated.
+      // A run-length block (type 1) stores a single byte, whatever its size field says.
       const content = await bytes.take((bits & 6) === 2 ? 1 : bits >> 3);
       decoder.push(Buffer.concat([head, content]), isLast);
-      for (const block of unpacked.splice(0)) {
+      for (const block of output.splice(0)) {
         hash.update(block);
         yield Buffer.from(block.buffer, block.byteOffset, block.length);
       }
     }
     if ((header.readUInt8() & 4) === 0) continue;
     const checksum = (await bytes.take(4)).readUInt32LE();
-    if (checksum !== Number(BigInt.asUintN(32, hash.digest()))) throw damaged('zstd');
+    if (checksum !== Number(BigInt.asUintN(32, hash.digest()))) throw createCorruptionError('zstd');
   }
 }
 
@@ -142,7 +151,7 @@ function isSkippable(magic: number): boolean {
 
 async function takeFrameHeader(bytes: ZstdBytes, file: string): Promise<Buffer> {
   const flags = (await bytes.take(1)).readUInt8();
-  // The window of a single segment is its whole content.
+  // A single-segment frame has no window field: its window size is its content size.
   const isSingle = (flags & 32) !== 0;
   const sizeBytes = flags >> 6 === 0 ? Number(isSingle) : 1 << (flags >> 6);
   const rest = await bytes.take(Number(!isSingle) + ((1 << (flags & 3)) >> 1) + sizeBytes);
@@ -152,11 +161,11 @@ async function takeFrameHeader(bytes: ZstdBytes, file: string): Promise<Buffer> 
   if (window <= MAX_WINDOW_BYTES) return Buffer.concat([Buffer.of(flags), rest]);
   const advice =
     'cannot be read: its zstd window is larger than 128 MiB, which is the limit; unpack it';
-  const converter = withFile('zstd -dc --long=31', file);
+  const converter = appendArgument('zstd -dc --long=31', file);
   throw createConversionError({ file, line: null }, { advice, converter });
 }
 
-/** Hands out the bytes of a zstd file in pieces of any size. */
+/** Buffers a stream of chunks, so that the caller can take an exact number of bytes. */
 class ZstdBytes {
   readonly #chunks: AsyncIterator<Buffer>;
   #rest: Buffer = Buffer.alloc(0);
@@ -179,7 +188,7 @@ class ZstdBytes {
   }
 
   async take(count: number): Promise<Buffer> {
-    if (!(await this.has(count))) throw new CutOff('zstd');
+    if (!(await this.has(count))) throw new CutOffError('zstd');
     const taken = this.#rest.subarray(0, count);
     this.#rest = this.#rest.subarray(count);
     return taken;

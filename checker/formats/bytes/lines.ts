@@ -1,32 +1,33 @@
 import { constants } from 'node:buffer';
 import { createConversionError, type FileFormatError } from '../file-format-error.ts';
 import { type PipeCopy, readChunks } from './chunks.ts';
-import { pipedThrough } from './standard-input.ts';
+import { formatConverter } from './standard-input.ts';
 
 const NEWLINE = 0x0a;
-/** Stands before each text of a JSON text sequence (RFC 7464), as `jq --seq` writes it. */
+/** Precedes each value in a JSON text sequence (RFC 7464), which `jq --seq` writes. */
 const RECORD_SEPARATOR = '\x1e';
 
 /** A line of a file, without its newline. */
 export interface Line {
   readonly text: string;
-  /** From 1. */
+  /** Counts from 1. */
   readonly number: number;
-  /** Whether it ends with a newline. Only the last line can lack one. */
+  /** Whether the line ends with a newline. Only the last line of a file can lack one. */
   readonly ended: boolean;
 }
 
-/** Some complete lines of a file; or the last line, if it has no newline. */
+/** A block of complete lines, or the last line of a file if that has no newline. */
 export interface Piece {
-  /** Without the last newline. */
+  /** Excludes the final newline. */
   readonly bytes: Buffer;
   readonly ended: boolean;
 }
 
 /**
- * Reads files in large pieces that end with a line. A line may begin in one file and end in the next.
+ * Reads files in large pieces that end at a line break. A line may begin in one file and end in the
+ * next.
  *
- * @param begin is called before each file is read
+ * @param begin called before each file is read
  * @throws FileFormatError if a file cannot be read
  */
 export async function* readPieces(
@@ -38,15 +39,15 @@ export async function* readPieces(
   let restBytes = 0;
   for (const file of files) {
     begin?.();
-    for await (const chunk of withNewlines(readChunks(file, copy))) {
+    for await (const chunk of normalizeNewlines(readChunks(file, copy))) {
       const end = chunk.lastIndexOf(NEWLINE);
       if (end < 0) {
         rest.push(chunk);
         restBytes += chunk.length;
-        if (restBytes > constants.MAX_STRING_LENGTH) throw tooLong(file);
+        if (restBytes > constants.MAX_STRING_LENGTH) throw createLongLineError(file);
         continue;
       }
-      if (restBytes + end > constants.MAX_STRING_LENGTH) throw tooLong(file);
+      if (restBytes + end > constants.MAX_STRING_LENGTH) throw createLongLineError(file);
       const whole = chunk.subarray(0, end);
       yield { bytes: rest.length === 0 ? whole : Buffer.concat([...rest, whole]), ended: true };
       rest = end + 1 < chunk.length ? [chunk.subarray(end + 1)] : [];
@@ -57,10 +58,10 @@ export async function* readPieces(
   if (bytes.length > 0) yield { bytes, ended: false };
 }
 
-/** If the first line ends with a lone carriage return, as Excel for Mac writes it, all of these become newlines. */
-async function* withNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+/** Converts CR line endings (Excel for Mac) to LF, if the first line ends with a lone CR. */
+async function* normalizeNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let hasReturns: boolean | null = null;
-  /** A return at the end of a chunk, which may be half of a line end. */
+  /** A CR at the end of a chunk is held back, because an LF may follow in the next chunk. */
   let held = '';
   for await (const chunk of chunks) {
     if (hasReturns === false) {
@@ -78,19 +79,19 @@ async function* withNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buff
   if (held !== '') yield Buffer.of(NEWLINE);
 }
 
-function tooLong(file: string): FileFormatError {
+function createLongLineError(file: string): FileFormatError {
   const advice = 'has a line of more than 512 MiB, which is the limit; write one object per line';
-  const converter = pipedThrough("jq -c '.[]'", file);
+  const converter = formatConverter("jq -c '.[]'", file);
   return createConversionError({ file, line: null }, { advice, converter });
 }
 
 /**
- * Decodes a piece, without record separators and the byte order mark that a file may begin with.
+ * Decodes a piece as UTF-8, and removes record separators and a leading byte order mark.
  *
- * @param before how many lines of the file come before it
- * @throws FileFormatError if a complete line is not UTF-8
+ * @param before the number of lines before this piece
+ * @throws FileFormatError if a complete line is not valid UTF-8
  */
-export function textOf(piece: Piece, file: string, before: number): string {
+export function decodePiece(piece: Piece, file: string, before: number): string {
   const text = decode(piece, file, before);
   if (!text.includes(RECORD_SEPARATOR)) return text;
   return `\n${text}`.replaceAll(`\n${RECORD_SEPARATOR}`, '\n').slice(1);
@@ -103,31 +104,30 @@ function decode({ bytes, ended }: Piece, file: string, before: number): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    const line = before + 1 + badLine(bytes);
+    const line = before + 1 + findInvalidLine(bytes);
     const advice = 'expected text in UTF-8, got other bytes; if it is Latin-1, convert it';
-    const converter = pipedThrough('iconv -f ISO-8859-1 -t UTF-8', file);
+    const converter = formatConverter('iconv -f ISO-8859-1 -t UTF-8', file);
     throw createConversionError({ file, line }, { advice, converter });
   }
 }
 
-/** Splits a piece's text into lines. */
-export function linesOf(text: string, ended: boolean, before: number): Line[] {
+/** @param before the number of lines before this text */
+export function splitLines(text: string, ended: boolean, before: number): Line[] {
   if (!ended) return [{ text, number: before + 1, ended }];
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));
 }
 
-/** The lines of a file, one after another. */
 export async function* readLines(file: string): AsyncGenerator<Line> {
   let before = 0;
   for await (const piece of readPieces([file])) {
-    const lines = linesOf(textOf(piece, file, before), piece.ended, before);
+    const lines = splitLines(decodePiece(piece, file, before), piece.ended, before);
     before += lines.length;
     yield* lines;
   }
 }
 
-/** The first line that is not UTF-8, from 0. */
-function badLine(bytes: Buffer): number {
+/** Returns the index of the first line that is not valid UTF-8. */
+function findInvalidLine(bytes: Buffer): number {
   let from = 0;
   for (let line = 0; ; line++) {
     const end = bytes.indexOf(NEWLINE, from);

@@ -2,11 +2,11 @@ import { areSteps, isTransaction } from '../../history/steps.ts';
 import type { CheckResult, Paired } from '../../index.ts';
 import { isOfTransactions } from '../../transactions/result.ts';
 import { checkWithWorkers } from '../../workers/check-with-workers.ts';
-import { STANDARD_INPUT, withFile } from '../bytes/standard-input.ts';
-import { EventStream, refuseMissing } from '../event-stream.ts';
+import { appendArgument, STANDARD_INPUT } from '../bytes/standard-input.ts';
+import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { extendError, FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
-import { settleDoubts, withUnused } from '../reading/doubts.ts';
+import { mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
 import { mergeNotes } from '../reading/notes.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
@@ -51,7 +51,7 @@ async function checkWholeFile(file: string, settings: CheckSettings): Promise<Fi
 function suggestOlderLogs(file: string): string | null {
   const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
   if (oldest === undefined) return null;
-  const command = [oldest, ...others, file].reduce(withFile, 'npx splitbrain check');
+  const command = [oldest, ...others, file].reduce(appendArgument, 'npx splitbrain check');
   return `its beginning may be in ${oldest}: ${command}`;
 }
 
@@ -86,14 +86,16 @@ export async function checkParts(
   const doubts = parts.flatMap((part) => part.doubts);
   const notes = mergeNotes(parts.map((part) => part.notes));
   const mergeAndCheck = async (files: readonly FilePart[]) => {
-    refuseMissing(files);
-    const { history, placeOf } = files.length === 1 ? (files[0] ?? first) : mergeFiles(files);
-    const checked = await locateErrors(placeOf, () => checkHistory(history, first.file, settings));
-    return { history, placeOf, ...checked };
+    refuseMissingFields(files);
+    const { history, locate } = files.length === 1 ? (files[0] ?? first) : mergeFiles(files);
+    const checked = await locateErrors(locate, () => checkHistory(history, first.file, settings));
+    return { history, locate, ...checked };
   };
-  const { history, placeOf, result, anomalyLines } = await mergeAndCheck(parts).catch(
+  const { history, locate, result, anomalyLines } = await mergeAndCheck(parts).catch(
     (error: unknown) => {
-      throw error instanceof FileFormatError ? withUnused(error, notes.unused, doubts) : error;
+      throw error instanceof FileFormatError
+        ? mentionUnusedFields(error, notes.unused, doubts)
+        : error;
     },
   );
   const recheck = async (fields: string) => {
@@ -120,7 +122,7 @@ export async function checkParts(
     notes,
     evidence,
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
-    ...(violation && locateCall(parts, placeOf, violation.violatingOperation)),
+    ...(violation && locateCall(parts, locate, violation.violatingOperation)),
     details: {
       hasTimes,
       readsAppendedStrings: counter.readsAppendedStrings(violation),
@@ -132,7 +134,7 @@ export async function checkParts(
   return decideVerdict(first.file, firstCheck, settings.fields);
 }
 
-function locateCall(parts: readonly FilePart[], locate: FilePart['placeOf'], id: number) {
+function locateCall(parts: readonly FilePart[], locate: FilePart['locate'], id: number) {
   const { file, line } = locate(id);
   return {
     ...(parts.length > 1 && { calledAt: `${file}:${line}` }),

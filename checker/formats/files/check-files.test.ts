@@ -6,28 +6,28 @@ import { check } from '../../index.ts';
 import { randomHistory } from '../../testing/histories/random-run.ts';
 import { type CheckFilesOptions, checkHistoryFiles, FileFormatError } from '../index.ts';
 import {
-  fileOf,
   folder,
+  getResults,
+  getVerdicts,
   type Line,
-  linesOf,
+  parseLines,
   removeFiles,
-  resultsOf,
-  verdictsOf,
+  writeHistory,
 } from '../testing/history-files.ts';
 
 afterAll(removeFiles);
 
 test('a violation counts even if every operation failed', async () => {
-  const lines = linesOf('0 1 2 acquire fail').map((line) =>
+  const lines = parseLines('0 1 2 acquire fail').map((line) =>
     line.type === 'fail' ? { ...line, error: 'locked' } : line,
   );
-  const file = fileOf('never-free.jsonl', lines);
+  const file = writeHistory('never-free.jsonl', lines);
   for (const stream of [false, true]) {
-    expect(await verdictsOf([file], { model: 'lock', stream })).toEqual(['violation']);
+    expect(await getVerdicts([file], { model: 'lock', stream })).toEqual(['violation']);
   }
 });
 
-/** What one client wrote is unknown to a client that reads later. */
+/** Together these two clients are a violation: the second read misses a completed write. */
 const WRITER = '0 1 9 write 7';
 const READER = '1 2 3 read null \n 1 15 20 read null';
 
@@ -47,10 +47,10 @@ test('a history that is split by process into several files, in any order, gets 
         );
         const files = parts
           .filter((part) => part.length > 0)
-          .map((part, at) => fileOf(`part-${at}.jsonl`, part));
+          .map((part, at) => writeHistory(`part-${at}.jsonl`, part));
         const turned = files.map((_, at) => files[(at + turn) % files.length] ?? '');
         const { verdict, operations } = check(merged, 'cas-register');
-        const [result] = await resultsOf(turned, { merge: true });
+        const [result] = await getResults(turned, { merge: true });
         if (result === undefined || !('result' in result)) throw new Error(JSON.stringify(result));
         expect([result.result.verdict, result.result.operations]).toEqual([verdict, operations]);
       },
@@ -60,23 +60,26 @@ test('a history that is split by process into several files, in any order, gets 
 });
 
 test('files of different clients at the same time are one history, and the violation names file and line', async () => {
-  const files = [fileOf('a.jsonl', linesOf(WRITER)), fileOf('b.jsonl', linesOf(READER))];
-  const [first, second] = await resultsOf(files);
+  const files = [
+    writeHistory('a.jsonl', parseLines(WRITER)),
+    writeHistory('b.jsonl', parseLines(READER)),
+  ];
+  const [first, second] = await getResults(files);
   expect(first).toBe(second);
   expect(first).toMatchObject({
     ...{ verdict: 'violation', files, calledAt: `${files[1]}:3` },
     reading: expect.stringMatching(/^read as one history, .*--no-merge/),
   });
-  expect(await verdictsOf(files, { merge: false })).toEqual(['valid', 'valid']);
+  expect(await getVerdicts(files, { merge: false })).toEqual(['valid', 'valid']);
 });
 
 test('times since 1970 are compared to the nanosecond', async () => {
   const verdictsAt = (readAt: number) => {
     const lines = [WRITER, `1 2 3 read null \n 1 ${readAt} 20 read null`].map((text) =>
-      linesOf(text),
+      parseLines(text),
     );
     const files = lines.map((some, at) =>
-      fileOf(
+      writeHistory(
         `since-1970-${at}.jsonl`,
         some.map((line) => ({
           ...line,
@@ -84,7 +87,7 @@ test('times since 1970 are compared to the nanosecond', async () => {
         })),
       ),
     );
-    return verdictsOf(files);
+    return getVerdicts(files);
   };
   expect(await verdictsAt(9)).toEqual(['valid', 'valid']);
   expect(await verdictsAt(9.000001)).toEqual(['violation', 'violation']);
@@ -92,16 +95,16 @@ test('times since 1970 are compared to the nanosecond', async () => {
 
 test('files with the same processes are checked alone, unless the caller says that they are one history', async () => {
   const files = [WRITER, READER.replaceAll('1 2 3', '0 2 3').replaceAll('1 15', '0 15')].map(
-    (text, at) => fileOf(`runs/${at}/history.jsonl`, linesOf(text)),
+    (text, at) => writeHistory(`runs/${at}/history.jsonl`, parseLines(text)),
   );
-  const results = await resultsOf(files);
+  const results = await getResults(files);
   expect(results).toMatchObject(
     [0, 1].map(() => ({
       verdict: 'valid',
       reading: expect.stringMatching(/same processes.*--merge/),
     })),
   );
-  const [merged] = await resultsOf(files, { merge: true });
+  const [merged] = await getResults(files, { merge: true });
   expect(merged).toMatchObject({ verdict: 'violation', files });
   expect(JSON.stringify(merged)).toContain(`process 0 of ${files[1]} read null`);
 });
@@ -114,8 +117,8 @@ test('clients of two nights are two histories', async () => {
       (_, one, call, end, f) => `${one} ${hour + +call} ${hour + +end} ${f}`,
     );
   const texts = [WRITER, later(WRITER), READER.replace('15', '8'), later(READER)];
-  const files = texts.map((text, at) => fileOf(`nights/${at}.jsonl`, linesOf(text)));
-  const results = await resultsOf(files);
+  const files = texts.map((text, at) => writeHistory(`nights/${at}.jsonl`, parseLines(text)));
+  const results = await getResults(files);
   expect(results.map(({ verdict }) => verdict)).toEqual([
     'valid',
     'violation',
@@ -130,34 +133,34 @@ test('clients of two nights are two histories', async () => {
 test('the folders of clients, and the clients of a folder, are one history', async () => {
   const texts = [WRITER, READER];
   const ofEtcd = texts.map((text, at) =>
-    fileOf(`report/client-${at}/operations.json`, linesOf(text)),
+    writeHistory(`report/client-${at}/operations.json`, parseLines(text)),
   );
-  fileOf('report/client-0/watch.json', []);
-  const plain = texts.map((text, at) => fileOf(`clients/${at}.jsonl`, linesOf(text)));
-  const results = await resultsOf([join(folder, 'report'), join(folder, 'clients')]);
+  writeHistory('report/client-0/watch.json', []);
+  const plain = texts.map((text, at) => writeHistory(`clients/${at}.jsonl`, parseLines(text)));
+  const results = await getResults([join(folder, 'report'), join(folder, 'clients')]);
   expect(results).toMatchObject(
     [ofEtcd, ofEtcd, plain, plain].map((files) => ({ verdict: 'violation', files })),
   );
-  const together = await resultsOf([join(folder, 'report'), join(folder, 'clients')], {
+  const together = await getResults([join(folder, 'report'), join(folder, 'clients')], {
     merge: true,
   });
   expect(new Set(together).size).toBe(1);
 });
 
 test('an unpacked archive may hold one folder with the files of the clients', async () => {
-  fileOf('unpacked/recorded/0.jsonl', linesOf(WRITER));
-  fileOf('unpacked/recorded/1.jsonl', linesOf(READER));
-  fileOf('unpacked/__MACOSX/0.jsonl', linesOf(WRITER));
-  expect(await verdictsOf([join(folder, 'unpacked')])).toEqual(['violation', 'violation']);
+  writeHistory('unpacked/recorded/0.jsonl', parseLines(WRITER));
+  writeHistory('unpacked/recorded/1.jsonl', parseLines(READER));
+  writeHistory('unpacked/__MACOSX/0.jsonl', parseLines(WRITER));
+  expect(await getVerdicts([join(folder, 'unpacked')])).toEqual(['violation', 'violation']);
 });
 
 test('in a folder, a client may end before the next one begins', async () => {
   for (const [at, text] of [WRITER, '1 20 30 read null'].entries()) {
-    fileOf(`phases/${at}.jsonl`, linesOf(text));
+    writeHistory(`phases/${at}.jsonl`, parseLines(text));
   }
-  expect(await verdictsOf([join(folder, 'phases')])).toEqual(['violation', 'violation']);
+  expect(await getVerdicts([join(folder, 'phases')])).toEqual(['violation', 'violation']);
   const named = [0, 1].map((at) => join(folder, `phases/${at}.jsonl`));
-  expect(await verdictsOf(named)).toEqual(['valid', 'valid']);
+  expect(await getVerdicts(named)).toEqual(['valid', 'valid']);
 });
 
 test.each<[string, string, (ns: number) => number, string | null]>([
@@ -172,9 +175,9 @@ test.each<[string, string, (ns: number) => number, string | null]>([
 ])(
   'times in %s: the result names the unit if it may surprise',
   async (_, text, timeOf, timeUnit) => {
-    const lines = linesOf(text).map((line) => ({ ...line, time: timeOf(Number(line.time)) }));
+    const lines = parseLines(text).map((line) => ({ ...line, time: timeOf(Number(line.time)) }));
     for (const stream of [false, true]) {
-      const results = await resultsOf([fileOf('unit.jsonl', lines)], { stream });
+      const results = await getResults([writeHistory('unit.jsonl', lines)], { stream });
       expect(results).toMatchObject([{ timeUnit }]);
     }
   },
@@ -194,13 +197,15 @@ test.each<[string, (ms: number) => object]>([
   ['time, next to a counter', (ms) => ({ ts: 100 - ms, time: 1e6 * ms })],
 ])('files of loggers are one history by their times: %s', async (_, timeOf) => {
   const files = [WRITER, READER].map((text, at) => {
-    const lines = linesOf(text).map(({ time, ...line }) => ({
+    const lines = parseLines(text).map(({ time, ...line }) => ({
       ...{ level: 'info', msg: 'done', ...timeOf(Number(time) / 1e6) },
       ...line,
     }));
-    return fileOf(`logger-${at}.jsonl`, lines);
+    return writeHistory(`logger-${at}.jsonl`, lines);
   });
-  expect(await resultsOf(files)).toMatchObject([0, 1].map(() => ({ verdict: 'violation', files })));
+  expect(await getResults(files)).toMatchObject(
+    [0, 1].map(() => ({ verdict: 'violation', files })),
+  );
 });
 
 test.each<[string, string, (ns: number) => number, string]>([
@@ -214,14 +219,14 @@ test.each<[string, string, (ns: number) => number, string]>([
       (_, at) => `0 ${1000 * at} ${1000 * at + 900} write 7`,
     );
     const timed = (some: string) =>
-      linesOf(some).map((line) => ({ ...line, time: timeOf(Number(line.time)) }));
+      parseLines(some).map((line) => ({ ...line, time: timeOf(Number(line.time)) }));
     const reader = timed(text);
     const files = [
-      fileOf('many.jsonl', timed(writer.join('\n'))),
-      fileOf('few.jsonl', what === 'a single call' ? reader.slice(0, 1) : reader),
+      writeHistory('many.jsonl', timed(writer.join('\n'))),
+      writeHistory('few.jsonl', what === 'a single call' ? reader.slice(0, 1) : reader),
     ];
     for (const merge of [undefined, true]) {
-      const results = await resultsOf(files, merge === undefined ? {} : { merge });
+      const results = await getResults(files, merge === undefined ? {} : { merge });
       expect(results).toMatchObject(
         [0, 1].map(() => ({ files, timeUnit: `${unit} since 1970`, result: { operations: 21 } })),
       );
@@ -230,9 +235,12 @@ test.each<[string, string, (ns: number) => number, string]>([
 );
 
 test('a file that cannot be read leaves no verdict for the files that belong to it', async () => {
-  const [good, bad] = [fileOf('good.jsonl', linesOf(READER)), fileOf('bad.jsonl', linesOf(WRITER))];
+  const [good, bad] = [
+    writeHistory('good.jsonl', parseLines(READER)),
+    writeHistory('bad.jsonl', parseLines(WRITER)),
+  ];
   appendFileSync(bad, 'nonsense\n');
-  expect(await resultsOf([good, bad])).toMatchObject(
+  expect(await getResults([good, bad])).toMatchObject(
     [0, 1].map(() => ({ verdict: 'refused', problem: expect.stringMatching(/^\S+bad.jsonl:3: /) })),
   );
 });
@@ -247,9 +255,9 @@ test.each<[string, Partial<Line>, CheckFilesOptions, RegExp]>([
   ['each file by itself', {}, { merge: false }, /^checked alone, as --no-merge says$/],
 ])('%s are checked alone, and the result says why', async (_, changes, options, reading) => {
   const files = [WRITER, READER].map((text, at) =>
-    fileOf(`alone-${at}.jsonl`, linesOf(text, changes)),
+    writeHistory(`alone-${at}.jsonl`, parseLines(text, changes)),
   );
-  const results = await resultsOf(files, { ...options });
+  const results = await getResults(files, { ...options });
   expect(results).toMatchObject(
     [0, 1].map(() => ({ verdict: 'valid', reading: expect.stringMatching(reading) })),
   );
@@ -257,39 +265,43 @@ test.each<[string, Partial<Line>, CheckFilesOptions, RegExp]>([
 
 test('what cannot be merged is refused by name', async () => {
   const untimed = [WRITER, READER].map((text, at) =>
-    fileOf(`untimed-${at}.jsonl`, linesOf(text, { time: undefined })),
+    writeHistory(`untimed-${at}.jsonl`, parseLines(text, { time: undefined })),
   );
-  const [refused] = await resultsOf(untimed, { merge: true });
+  const [refused] = await getResults(untimed, { merge: true });
   expect(refused).toMatchObject({
     verdict: 'refused',
     problem: expect.stringMatching(/has no times, so it cannot be merged/),
   });
   const [utc, inUtc, local] = ['Z', '', ''].map((zone, at) => {
     const hours = at === 2 ? 2 : 0;
-    const lines = linesOf(`${at} 1 9 write 7`).map((line) => {
+    const lines = parseLines(`${at} 1 9 write 7`).map((line) => {
       const time = dateOf(Number(line.time) / 1e6 + 3_600_000 * hours);
       return { ...line, time: time.replace('Z', zone) };
     });
-    return fileOf(`dated-${at}.jsonl`, lines);
+    return writeHistory(`dated-${at}.jsonl`, lines);
   });
-  expect(await verdictsOf([utc ?? '', inUtc ?? ''])).toEqual(['valid', 'valid']);
-  expect(await resultsOf([utc ?? '', local ?? ''], { merge: true })).toMatchObject(
+  expect(await getVerdicts([utc ?? '', inUtc ?? ''])).toEqual(['valid', 'valid']);
+  expect(await getResults([utc ?? '', local ?? ''], { merge: true })).toMatchObject(
     [0, 1].map(() => ({ verdict: 'refused', problem: expect.stringContaining('time zone') })),
   );
   const keyed = [{}, { key: undefined }].map((changes, at) =>
-    fileOf(`keyed-${at}.jsonl`, linesOf(`${at} 1 9 write 7`, changes)),
+    writeHistory(`keyed-${at}.jsonl`, parseLines(`${at} 1 9 write 7`, changes)),
   );
-  expect(await resultsOf(keyed)).toMatchObject(
+  expect(await getResults(keyed)).toMatchObject(
     [0, 1].map(() => ({ verdict: 'refused', problem: expect.stringContaining('has no keys') })),
   );
-  const timed = [WRITER, READER].map((text, at) => fileOf(`timed-${at}.jsonl`, linesOf(text)));
-  await expect(resultsOf(timed, { stream: true })).rejects.toThrow('--no-merge');
-  expect(await verdictsOf(timed, { stream: true, merge: false })).toEqual(['valid', 'valid']);
+  const timed = [WRITER, READER].map((text, at) =>
+    writeHistory(`timed-${at}.jsonl`, parseLines(text)),
+  );
+  await expect(getResults(timed, { stream: true })).rejects.toThrow('--no-merge');
+  expect(await getVerdicts(timed, { stream: true, merge: false })).toEqual(['valid', 'valid']);
 });
 
 test('checkHistoryFiles returns one result for each history, and refuses only the bad one', async () => {
-  const clients = [WRITER, READER].map((text, at) => fileOf(`api/${at}.jsonl`, linesOf(text)));
-  const broken = fileOf('api-broken.jsonl', linesOf(WRITER).slice(1));
+  const clients = [WRITER, READER].map((text, at) =>
+    writeHistory(`api/${at}.jsonl`, parseLines(text)),
+  );
+  const broken = writeHistory('api-broken.jsonl', parseLines(WRITER).slice(1));
   const [merged, refused, ...others] = await checkHistoryFiles([join(folder, 'api'), broken]);
   expect(merged).toMatchObject({
     verdict: 'violation',
@@ -317,10 +329,10 @@ test.each<[CheckFilesOptions, string]>([
 });
 
 test('only a completion without a call points to the older files of a rotated log', async () => {
-  const lines = linesOf('0 1 2 write 7 \n 0 3 4 read 7');
-  fileOf('rotated/ops.log.1', lines);
+  const lines = parseLines('0 1 2 write 7 \n 0 3 4 read 7');
+  writeHistory('rotated/ops.log.1', lines);
   const findProblem = async (kept: readonly Line[]) => {
-    const [result] = await checkHistoryFiles([fileOf('rotated/ops.log', kept)]);
+    const [result] = await checkHistoryFiles([writeHistory('rotated/ops.log', kept)]);
     return result !== undefined && 'problem' in result ? result.problem : '';
   };
   expect(await findProblem(lines.slice(1))).toMatch(/without a call.*may be in \S+ops\.log\.1/);

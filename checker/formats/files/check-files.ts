@@ -40,7 +40,8 @@ export async function checkHistoryFiles(
 }
 
 /**
- * Like `checkHistoryFiles`, but returns an entry for each file. Files of one history share a result.
+ * Like `checkHistoryFiles`, but returns an entry for each file. Files of one history share a
+ * result.
  *
  * @param checkAlone checks a path that is a whole history by itself
  */

@@ -2,18 +2,18 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import {
-  fileOf,
   folder,
+  getResults,
+  getVerdicts,
   type Line,
-  linesOf,
+  parseLines,
   removeFiles,
-  resultsOf,
-  verdictsOf,
+  writeHistory,
 } from '../testing/history-files.ts';
 
 afterAll(removeFiles);
 
-/** What one client wrote is unknown to a client that reads later. */
+/** Together these two clients are a violation: the second read misses a completed write. */
 const WRITER = '0 1 9 write 7';
 const LATER = '1 20 30 read null';
 const dateOf = (ms: number) => new Date(1_790_000_000_000 + ms).toISOString();
@@ -24,13 +24,13 @@ test('files whose operations name no client are one history, unless each has sev
   };
   const writer = [at('write', 1, 10, 20), at('write', 2, 60, 70)];
   const reader = [at('read', null, 30, 40), at('read', null, 50, 55)];
-  const files = [writer, reader].map((lines, n) => fileOf(`unnamed/${n}.jsonl`, lines));
-  expect(await verdictsOf(files)).toEqual(['violation', 'violation']);
-  expect(await verdictsOf([join(folder, 'unnamed')])).toEqual(['violation', 'violation']);
+  const files = [writer, reader].map((lines, n) => writeHistory(`unnamed/${n}.jsonl`, lines));
+  expect(await getVerdicts(files)).toEqual(['violation', 'violation']);
+  expect(await getVerdicts([join(folder, 'unnamed')])).toEqual(['violation', 'violation']);
   const tests = [writer, reader].map((lines, n) => {
-    return fileOf(`unnamed-tests/${n}.jsonl`, [...lines, at('read', null, 5, 35)]);
+    return writeHistory(`unnamed-tests/${n}.jsonl`, [...lines, at('read', null, 5, 35)]);
   });
-  expect(await resultsOf(tests)).toMatchObject([
+  expect(await getResults(tests)).toMatchObject([
     { verdict: 'valid', reading: expect.stringMatching(/at the same time.*--merge/) },
     { verdict: 'valid' },
   ]);
@@ -40,25 +40,26 @@ test('a client may write any file into its own folder, and whole tests in folder
   for (const name of ['history.jsonl', 'client.log', 'ops.ndjson']) {
     const top = `own-${name}`;
     const files = [WRITER, LATER].map((text, at) => {
-      return fileOf(`${top}/client-${at}/${name}`, linesOf(text));
+      return writeHistory(`${top}/client-${at}/${name}`, parseLines(text));
     });
-    fileOf(`${top}/summary.json`, []);
-    const results = await resultsOf([join(folder, top)]);
+    writeHistory(`${top}/summary.json`, []);
+    const results = await getResults([join(folder, top)]);
     expect(results).toMatchObject([0, 1].map(() => ({ verdict: 'violation', files })));
   }
   const tests = [`${WRITER} \n 1 20 30 read 7`, '2 40 50 read null \n 3 40 50 read null'];
-  for (const [at, text] of tests.entries()) fileOf(`tests/${at}/history.jsonl`, linesOf(text));
-  expect(await verdictsOf([join(folder, 'tests')])).toEqual(['valid', 'valid']);
-  for (const at of [0, 1]) fileOf(`runs-of-ours/${at}/history.jsonl`, linesOf(WRITER));
-  for (const at of [0, 1]) fileOf(`runs-of-ours/${at}/run.json`, []);
-  expect(await resultsOf([join(folder, 'runs-of-ours')])).toMatchObject([
+  for (const [at, text] of tests.entries())
+    writeHistory(`tests/${at}/history.jsonl`, parseLines(text));
+  expect(await getVerdicts([join(folder, 'tests')])).toEqual(['valid', 'valid']);
+  for (const at of [0, 1]) writeHistory(`runs-of-ours/${at}/history.jsonl`, parseLines(WRITER));
+  for (const at of [0, 1]) writeHistory(`runs-of-ours/${at}/run.json`, []);
+  expect(await getResults([join(folder, 'runs-of-ours')])).toMatchObject([
     { verdict: 'refused', problem: expect.stringContaining('did you mean') },
   ]);
 });
 
 test('a folder may have a table for each client, but next to files with events a table is a result', async () => {
   const tables = [WRITER, LATER].map((text) => {
-    const rows = linesOf(text).map(({ process, type, f, value = '', time }) => {
+    const rows = parseLines(text).map(({ process, type, f, value = '', time }) => {
       return [process, type, f, value, time].join();
     });
     return ['process,type,f,value,time', ...rows, ''].join('\n');
@@ -66,32 +67,35 @@ test('a folder may have a table for each client, but next to files with events a
   for (const nameOf of [(at: number) => `ops-${at}.csv`, (at: number) => `client-${at}/ops.tsv`]) {
     const top = `tables-${nameOf(0).length}`;
     for (const [at, text] of tables.entries()) {
-      writeFileSync(fileOf(`${top}/${nameOf(at)}`, []), text);
+      writeFileSync(writeHistory(`${top}/${nameOf(at)}`, []), text);
     }
-    fileOf(`${top}/summary.json`, []);
-    expect(await verdictsOf([join(folder, top)])).toEqual(['violation', 'violation']);
-    fileOf(`${top}/ops.jsonl`, linesOf(WRITER));
-    expect(await verdictsOf([join(folder, top)])).not.toContain('violation');
+    writeHistory(`${top}/summary.json`, []);
+    expect(await getVerdicts([join(folder, top)])).toEqual(['violation', 'violation']);
+    writeHistory(`${top}/ops.jsonl`, parseLines(WRITER));
+    expect(await getVerdicts([join(folder, top)])).not.toContain('violation');
   }
 });
 
 test('the result says what may have caused a false alarm', async () => {
-  const dated = linesOf('0 1 9 write 7 \n 1 10 20 read null').map((line) => {
+  const dated = parseLines('0 1 9 write 7 \n 1 10 20 read null').map((line) => {
     return { ...line, time: dateOf(Number(line.time) / 1e6) };
   });
-  expect(await resultsOf([fileOf('dated.jsonl', dated)])).toMatchObject([
+  expect(await getResults([writeHistory('dated.jsonl', dated)])).toMatchObject([
     { verdict: 'violation', timeUnit: null },
   ]);
   const back = dated.map((line, at) => {
     return { ...line, time: dateOf(at < 2 ? at + 3_600_000 : at).replace('Z', '') };
   });
-  expect(await resultsOf([fileOf('set-back.jsonl', back)])).toMatchObject([
+  expect(await getResults([writeHistory('set-back.jsonl', back)])).toMatchObject([
     { reading: expect.stringContaining('when daylight saving time ends') },
   ]);
   const [older, newer] = ['write', 'read'].map((f, at) => {
-    return fileOf(at === 0 ? 'cut.log.1' : 'cut.log', linesOf(`0 1 2 ${f} 7`, { time: undefined }));
+    return writeHistory(
+      at === 0 ? 'cut.log.1' : 'cut.log',
+      parseLines(`0 1 2 ${f} 7`, { time: undefined }),
+    );
   });
-  expect(await resultsOf([newer ?? ''])).toMatchObject([
+  expect(await getResults([newer ?? ''])).toMatchObject([
     { verdict: 'violation', reading: expect.stringContaining(`may be in ${older}: npx`) },
   ]);
 });

@@ -2,7 +2,7 @@ import { isList, sameJson } from '../../history/json.ts';
 import { areSteps, kindOf, READ } from '../../history/steps.ts';
 import type { Json, Paired } from '../../index.ts';
 import { findingInFailure } from '../../models/failures.ts';
-import { countWord } from '../reading/notes.ts';
+import { countError } from '../reading/notes.ts';
 import { ACQUIRES, READS } from '../reading/vocabulary.ts';
 import type { CheckFilesOptions } from './options.ts';
 
@@ -21,7 +21,9 @@ export interface Evidence {
   readonly order: 'some' | 'none' | 'one time';
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
-  /** Counts of failed `cas` operations that were ignored, by error. An error may mean "mismatch". */
+  /**
+   * Counts of failed `cas` operations that were ignored, by error. An error may mean "mismatch".
+   */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
 
@@ -74,7 +76,7 @@ export class EvidenceCounter {
     let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];
     for (const { f, key, outcome, error, input, output, callAt, returnAt } of table) {
       if (outcome === 'fail' && !isAnswer(error)) {
-        if (f === 'cas' && error !== undefined) countWord(ignored, error);
+        if (f === 'cas' && error !== undefined) countError(ignored, error);
         continue;
       }
       lastCall = Math.max(lastCall, callAt);
@@ -93,7 +95,9 @@ export class EvidenceCounter {
     return { ...evidence, order: firstCall === lastReturn ? 'one time' : 'none' };
   }
 
-  /** Whether the store seems to concatenate strings on this key, while the `kv` model expects lists. */
+  /**
+   * Whether the store seems to concatenate strings on this key, while the `kv` model expects lists.
+   */
   readsAppendedStrings(violation: { readonly key: string | null } | null): boolean {
     if (violation === null) return false;
     const { key } = violation;

@@ -64,7 +64,10 @@ export function mayBePart(path: string): boolean {
   return !isWhole && canReadAgain(path);
 }
 
-/** False for standard input, pipes and sockets. True for a missing file: it fails the same way twice. */
+/**
+ * False for standard input, pipes and sockets. True for a missing file: it fails the same way
+ * twice.
+ */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   return path !== STANDARD_INPUT && stats?.isFIFO() !== true && stats?.isSocket() !== true;

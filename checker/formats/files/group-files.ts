@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import type { HistoryEvent } from '../../index.ts';
-import { withFile } from '../bytes/standard-input.ts';
+import { appendArgument } from '../bytes/standard-input.ts';
 import type { EventStreamOptions } from '../event-stream.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-history.ts';
@@ -107,7 +107,7 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
   const fix = 'or pass --no-merge to check each alone';
   const splitLog = await findSplitLog(files, options);
   if (splitLog.length > 0) {
-    const command = `${splitLog.reduce(withFile, 'cat')} | npx splitbrain check --stream -`;
+    const command = `${splitLog.reduce(appendArgument, 'cat')} | npx splitbrain check --stream -`;
     const problem = `${splitLog.join(', ')} seem to be parts of one log`;
     throw new ArgumentError(`${problem}; join them: ${command}, ${fix}`);
   }
@@ -172,14 +172,16 @@ async function* groupByTime(
   yield* takePending();
 }
 
-/** Adds the start times of all logs to the options. A short log needs them to detect its time unit. */
+/**
+ * Adds the start times of all logs to the options. A short log needs them to detect its time unit.
+ */
 async function addClockStarts(
   logs: readonly Log[],
   options: EventStreamOptions,
 ): Promise<EventStreamOptions> {
   const summaries = [];
   for (const log of logs) summaries.push(await summarizeStart(log, options));
-  return { ...options, others: summaries.flatMap((summary) => summary?.clockStart ?? []) };
+  return { ...options, clockStarts: summaries.flatMap((summary) => summary?.clockStart ?? []) };
 }
 
 /** Summarizes the first events of a log. Returns null if it has no times or cannot be read. */
@@ -220,8 +222,8 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 
 /**
  * Makes up the processes of a file that names none. If no operations overlap, the file is from one
- * client and conflicts with no other file. Otherwise it may hold a whole test, so all such files get
- * the same process, which keeps them from being merged.
+ * client and conflicts with no other file. Otherwise it may hold a whole test, so all such files
+ * get the same process, which keeps them from being merged.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));

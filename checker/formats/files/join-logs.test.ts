@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const PLAN = { operations: 600, clients: 10, crashedPerMille: 0, keys: 1, seed: 20_261_224 };
 const HISTORY = syntheticHistory(PLAN);
 
-/** Writes equal parts of a text, and returns the files. */
+/** Splits the text into equal parts, writes each to a file, and returns the paths. */
 function cut(text: string, names: readonly string[], atLines: boolean): string[] {
   let from = 0;
   return names.map((name, place) => {
@@ -49,7 +49,7 @@ test.each<[string, readonly string[], boolean]>([
     for (const given of [files, files.toReversed()]) {
       const [log, ...others] = await joinLogs(given, {});
       expect([log?.files, others]).toEqual([files, []]);
-      const { history, placeOf } = log?.part ?? {};
+      const { history, locate: placeOf } = log?.part ?? {};
       expect(history?.table.length).toBe(PLAN.operations);
       const place = placeOf?.(HISTORY.length - 1);
       expect(place?.file).toBe(files.at(-1));

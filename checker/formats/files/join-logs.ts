@@ -107,7 +107,9 @@ async function tryToJoin(
   }
 }
 
-/** Returns the files oldest first, or no files if nothing suggests that they continue each other. */
+/**
+ * Returns the files oldest first, or no files if nothing suggests that they continue each other.
+ */
 async function guessOrder(
   files: readonly string[],
   options: EventStreamOptions,

@@ -7,64 +7,70 @@ import type { FilePart } from '../file-part.ts';
 /** A history that was recorded in several files. */
 export interface MergedFiles {
   readonly history: Paired;
-  /** The place of an event. The events of all files count from 0, one file after another. */
-  readonly placeOf: (event: number) => FileLocation;
+  /** Finds an event's file and line. Events are numbered from 0 across all files, in file order. */
+  readonly locate: (event: number) => FileLocation;
 }
 
 /**
- * Makes one history of files with times. Their clients are different ones: where a later file uses the process
- * of an earlier one, it is called `0 of FILE`.
+ * Merges files into one history by their times. Each file has its own clients: if two files use
+ * process 0, the later one is renamed to `0 of FILE`.
  *
- * @throws FileFormatError if a file has no times, or another clock or time zone than the others, or if only some have keys
+ * @throws FileFormatError if a file has no times, if the files use different clocks or time zones,
+ *   or if only some files have keys
  */
 export function mergeFiles(files: readonly FilePart[]): MergedFiles {
-  const earliest = files.reduce((least, { origin }) => (origin < least ? origin : least), LAST);
+  const earliest = files.reduce(
+    (least, { origin }) => (origin < least ? origin : least),
+    MAX_TIME_NS,
+  );
   for (const file of files) checkClock(file, earliest);
   checkZones(files);
   checkKeys(files);
-  const places: { readonly first: number; readonly placeOf: PlaceOf }[] = [];
+  const offsets: { readonly first: number; readonly locate: Locate }[] = [];
   let eventsBefore = 0;
-  const parts = files.map(({ file, history, placeOf, origin, events }) => {
-    places.push({ first: eventsBefore, placeOf });
+  const parts = files.map(({ file, history, locate, origin, events }) => {
+    offsets.push({ first: eventsBefore, locate });
     const startsAt = Number(origin - earliest);
     const part = { history, name: file, startsAt, eventsBefore };
     eventsBefore += events;
     return part;
   });
-  const placeOf = (event: number): FileLocation => {
-    const place = places.findLast(({ first }) => first <= event) ?? places[0];
-    if (place === undefined) throw new Error('internal error: a history without files');
-    return place.placeOf(event - place.first);
+  const locate = (event: number): FileLocation => {
+    const offset = offsets.findLast(({ first }) => first <= event) ?? offsets[0];
+    if (offset === undefined) throw new Error('internal error: a history without files');
+    return offset.locate(event - offset.first);
   };
-  return { history: merged(parts), placeOf };
+  return { history: merged(parts), locate };
 }
 
-type PlaceOf = FilePart['placeOf'];
-/** Later than any time. */
-const LAST = 2n ** 80n;
-/** In nanoseconds: 52 days. Beyond this, a number cannot hold every nanosecond. */
-const LONGEST = 2n ** 52n;
-/** In nanoseconds: half an hour. */
-const MIN_ZONE = 1_800_000_000_000n;
+type Locate = FilePart['locate'];
+/** Later than any real timestamp. */
+const MAX_TIME_NS = 2n ** 80n;
+/** About 52 days. A JavaScript number cannot represent longer spans to the nanosecond. */
+const MAX_EXACT_NS = 2n ** 52n;
+/** Half an hour, the smallest common offset between two time zones. */
+const MIN_ZONE_OFFSET_NS = 1_800_000_000_000n;
 
 function checkClock({ file, history, origin }: FilePart, earliest: bigint): void {
   if (history.clock !== 'time') {
     const problem = 'has no times, so it cannot be merged with other files';
     throw new FileFormatError(file, null, `${problem}; expected a time in each event`);
   }
-  if (origin - earliest < LONGEST) return;
+  if (origin - earliest < MAX_EXACT_NS) return;
   const problem =
     'has times of another clock: they are more than 50 days after those of other files';
   throw new FileFormatError(file, null, `${problem}; files of one history need the same clock`);
 }
 
-/** Dates without a time zone are often in UTC. If they are not, they are hours away from the times of other files. */
+/**
+ * Dates without a zone are read as UTC. If they are far from other files' times, that was wrong.
+ */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);
   if (local === undefined) return;
   const other = files.find(({ times: { isLocal }, origin }) => {
     const distance = origin - local.origin;
-    return !isLocal && (distance > MIN_ZONE || -distance > MIN_ZONE);
+    return !isLocal && (distance > MIN_ZONE_OFFSET_NS || -distance > MIN_ZONE_OFFSET_NS);
   });
   if (other === undefined) return;
   const problem = `has dates without a time zone, which are far from the times of ${other.file}`;

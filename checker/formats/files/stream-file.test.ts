@@ -15,7 +15,7 @@ test('a violation that depends on a later answer has a counterexample', async ()
   const file = join(folder, 'history.jsonl');
   writeFileSync(file, history.map((event) => `${JSON.stringify(event)}\n`).join(''));
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 2 ** 30 };
-  // As if there had been too many operations before it.
+  // `keptOperations: 0` simulates a history so long that the checker has dropped its start.
   const options = { ...limits, allowTruncated: false, stream: true, keptOperations: 0 };
   const { result } = await streamFile(file, options);
   expect(result).toMatchObject({
@@ -45,7 +45,7 @@ const next = historyOf('1 5 6 read 2 \n 1 7 8 read 2');
 const last = next[0] as HistoryEvent;
 const EARLIER = historyOf('0 1 2 write 2');
 
-/** Yields a list of events, and then waits until the input is ended. */
+/** Simulates live input: yields the events, then blocks until `end` is called. */
 function live(events: typeof next) {
   let end = () => {};
   const isOver = new Promise<void>((resolve) => {

@@ -8,7 +8,7 @@ import {
   type StreamViolation,
 } from '../../index.ts';
 import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
-import { EventStream, refuseMissing } from '../event-stream.ts';
+import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
 import { EvidenceCounter, isAnswer } from './evidence.ts';
@@ -19,7 +19,9 @@ import { describeTimeUnit, type FirstCheck } from './result.ts';
 const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether a history is still being recorded. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
-/** Live events advance at most this many times faster than real time, allowing for late delivery. */
+/**
+ * Live events advance at most this many times faster than real time, allowing for late delivery.
+ */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
 
@@ -42,8 +44,8 @@ export async function streamFile(file: string, settings: CheckSettings): Promise
     } catch (error) {
       if (!hasKind(error, 'unsorted')) throw error;
       // The new fields may name a time that reorders the events. Sorting needs the whole file.
-      const { history, placeOf } = await readPart(file, changed);
-      return locateErrors(placeOf, () => check(history, model, settings).verdict);
+      const { history, locate } = await readPart(file, changed);
+      return locateErrors(locate, () => check(history, model, settings).verdict);
     }
   };
   return { ...checked, recheck: isRegularFile(file) ? recheck : null };
@@ -96,7 +98,7 @@ async function streamOnce(
     throw new FileFormatError(file, null, `${problem}; ${fix}`);
   }
   const streamed = await locateErrors(locate, () => checker.verdict());
-  refuseMissing([facts]);
+  refuseMissingFields([facts]);
   const result = await addCounterexample(file, streamed, model, settings);
   return {
     result,
@@ -146,9 +148,9 @@ interface RemainingInput {
 }
 
 /**
- * Whether the remaining input has an event from before the violation, as concatenated files do. Such
- * an event could explain the violation. A live history may never end, so reading stops once events
- * arrive in real time.
+ * Whether the remaining input has an event from before the violation, as concatenated files do.
+ * Such an event could explain the violation. A live history may never end, so reading stops once
+ * events arrive in real time.
  *
  * @param violating the event that made the violation certain
  */
@@ -184,7 +186,9 @@ function getTime({ time, index }: HistoryEvent): number {
   return time ?? index;
 }
 
-/** If the checker kept too few operations for a counterexample, this reads them from the file again. */
+/**
+ * If the checker kept too few operations for a counterexample, this reads them from the file again.
+ */
 async function addCounterexample(
   file: string,
   result: StreamResult,

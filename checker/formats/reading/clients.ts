@@ -4,34 +4,37 @@ import { ACQUIRES, LOCKS } from './vocabulary.ts';
 type Process = RecordedEvent['process'];
 
 /**
- * Gives a client another name after an operation in doubt: `0`, then `0.1`. That operation may still take effect while
- * the client does the next one, which a process cannot. Most programs go on with the old name.
+ * Renames a client after a timeout: `0` becomes `0.1`. The timed-out operation may still take
+ * effect during the client's next one, but a process can have only one open operation. Most test
+ * programs keep using the old name, so the reader renames for them.
  */
-export class Clients {
-  /** The first name that was made up. */
+export class ClientRenamer {
+  /** The first generated name, as an example for the notes. */
   renamed: string | null = null;
-  readonly #doubts = new Map<Process, number>();
-  /** How many locks a client holds under its present name; null if it held one under an earlier name. */
+  readonly #timeouts = new Map<Process, number>();
+  /** The number of locks each client holds. Null if it held a lock before it was renamed. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 
-  /** @param hasOwners whether it matters who releases a lock */
+  /** @param hasOwners whether only the holder of a lock may release it */
   constructor(hasOwners: boolean) {
     this.#hasOwners = hasOwners;
   }
 
-  /** @throws SyntaxError if another name would make the client a stranger to a lock that it may hold */
+  /**
+   * @throws SyntaxError if the client may hold a lock, which it could not release under a new name
+   */
   rename(event: RecordedEvent): void {
     const { process, type, f } = event;
-    const doubts = this.#doubts.size === 0 ? undefined : this.#doubts.get(process);
-    if (doubts !== undefined) {
-      (event as { process: Process }).process = `${process}.${doubts}`;
+    const timeouts = this.#timeouts.size === 0 ? undefined : this.#timeouts.get(process);
+    if (timeouts !== undefined) {
+      (event as { process: Process }).process = `${process}.${timeouts}`;
       this.renamed ??= String(event.process);
     }
     if (process === 'nemesis') return;
-    if (type === 'info') this.#doubts.set(process, (doubts ?? 0) + 1);
+    if (type === 'info') this.#timeouts.set(process, (timeouts ?? 0) + 1);
     if (this.#hasOwners && LOCKS.includes(f))
-      this.#followLock(process, event, doubts !== undefined);
+      this.#followLock(process, event, timeouts !== undefined);
   }
 
   #followLock(process: Process, { type, f }: RecordedEvent, isRenamed: boolean): void {

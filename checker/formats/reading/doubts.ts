@@ -1,49 +1,53 @@
 import type { CheckVerdict } from '../../result.ts';
-import { withFile } from '../bytes/standard-input.ts';
+import { appendArgument } from '../bytes/standard-input.ts';
 import { extendError, FileFormatError } from '../file-format-error.ts';
 import { addFields } from './reading.ts';
 
-/** Another reading that the contents of a file suggest. */
+/** A plausible alternative way to read a file, such as taking an unused field as the key. */
 export interface Doubt {
-  /** The field that it is about. Doubts about different fields can be true together. */
+  /** The event field in question, such as `key`. Doubts with different roles can be combined. */
   readonly role: string;
-  /** What would be true: `id is the key`. */
+  /** The alternative in words, for messages: `id is the key`. */
   readonly claim: string;
-  /** What to add to `--fields` if it is true. */
+  /** The `--fields` entries that select the alternative. */
   readonly fields: string;
-  /** What to add if it is not. Without this, the file keeps its verdict, and the other one is only mentioned. */
+  /**
+   * The `--fields` entries that reject the alternative. If unset, a different verdict only adds a
+   * remark, and the file is not refused.
+   */
   readonly otherwise?: string | undefined;
-  /** The verdict that it can change, if it cannot change both. */
+  /** If set, the alternative can change only this verdict, and is not tried for others. */
   readonly only?: CheckVerdict;
 }
 
-/** A history that has a verdict, and can be read in other ways. */
-export interface Doubted {
+/** A verdict, together with the alternative readings that might change it. */
+export interface DoubtfulVerdict {
   readonly file: string;
   readonly verdict: CheckVerdict;
   readonly operations: number;
-  /** Those that it was read with. */
+  /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
-  /** Its verdict with other fields; null if it cannot be read or checked again. It may throw a FileFormatError. */
+  /** Checks the history with other fields, and may throw. Null if it cannot be checked again. */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
-/** Each combination of doubts costs another check. Together, these may have so many operations, but a few are always made. */
-const [MAX_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
+/** Each combination of doubts costs another check, so long histories get fewer combinations. */
+const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
- * Checks the other readings of a history. One with which the file is malformed is wrong.
+ * Checks the history again under each alternative reading. An alternative under which the file is
+ * malformed is dismissed.
  *
- * @returns remarks about those that have another verdict, or that could not be decided
- * @throws FileFormatError if the verdict depends on a field that is not used
+ * @returns remarks on alternatives that are undecided, or that change the verdict but are unlikely
+ * @throws FileFormatError if the verdict depends on an unused field
  */
-export async function settleDoubts(doubted: Doubted): Promise<string[]> {
+export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {
   const { file, verdict, fields, doubts, recheck } = doubted;
-  // The files of one history have the same doubts.
+  // The files of one history usually raise the same doubts, so remove duplicates.
   const distinct = [...new Map(doubts.map((doubt) => [doubt.fields, doubt])).values()];
   const open = distinct.filter(({ only = verdict }) => only === verdict);
-  const flag = (more: string) => withFile('--fields', addFields(fields, more));
+  const flag = (more: string) => appendArgument('--fields', addFields(fields, more));
   const remarks: string[] = [];
   const differing: (readonly [Doubt, CheckVerdict])[] = [];
   for (const doubt of [...open, ...combine(distinct, doubted.operations)]) {
@@ -70,9 +74,12 @@ export async function settleDoubts(doubted: Doubted): Promise<string[]> {
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
 }
 
-/** Doubts that are true together, as when both the key and the time have other names. */
+/** Builds combinations of doubts, for example that both the key and the time have unusual names. */
 function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
-  const limit = Math.max(MIN_COMBINATIONS, Math.min(MAX_COMBINATIONS, MAX_OPERATIONS / operations));
+  const limit = Math.max(
+    MIN_COMBINATIONS,
+    Math.min(MAX_COMBINATIONS, MAX_RECHECKED_OPERATIONS / operations),
+  );
   const all: Doubt[][] = [[]];
   for (const doubt of doubts.filter(({ otherwise }) => otherwise !== undefined)) {
     const fitting = all.filter((some) => some.every(({ role }) => role !== doubt.role));
@@ -91,8 +98,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
   return [...new Set(fields)].join(',');
 }
 
-/** Names the unused fields in the error of a history that does not fit its model. What the model misses may be there. */
-export function withUnused(
+/** Adds the unused fields to a model error, because the missing value may be in one of them. */
+export function mentionUnusedFields(
   error: FileFormatError,
   unused: readonly string[],
   doubts: readonly Doubt[],

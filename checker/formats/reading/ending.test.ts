@@ -9,8 +9,8 @@ const read = (output: unknown, callAt: number, more: object = {}) => {
   return { process: 1, f: 'read', output, callAt, returnAt: callAt + 5, ...more };
 };
 
-/** The verdict of a file with these objects, or what is wrong with one of them. */
-function verdictOf(records: readonly object[], model = 'cas-register', fields?: string): string {
+/** Returns the verdict for a file with these records, or the error message if it is refused. */
+function getVerdict(records: readonly object[], model = 'cas-register', fields?: string): string {
   try {
     return check(interpretObjects(records, fields), model).verdict;
   } catch (error) {
@@ -48,17 +48,17 @@ test.each<object>([
   })),
 ])('after %j, nobody knows whether a write happened', (ending) => {
   const write = { ...WRITE, ...ending };
-  expect(verdictOf([write, read(null, 30), read(7, 40)])).toBe('valid');
-  expect(verdictOf([write, read(7, 30), read(null, 40)])).toBe('violation');
-  // Its client goes on.
-  expect(verdictOf([write, read(null, 30, { process: 0 }), read(7, 40)])).toBe('valid');
+  expect(getVerdict([write, read(null, 30), read(7, 40)])).toBe('valid');
+  expect(getVerdict([write, read(7, 30), read(null, 40)])).toBe('violation');
+  // The client that timed out continues with a read.
+  expect(getVerdict([write, read(null, 30, { process: 0 }), read(7, 40)])).toBe('valid');
 });
 
 test.each<object>([{ type: 'fail' }, { outcome: 'fail', error: 'timeout' }, { error: 'locked' }])(
   'after %j, a write certainly did not happen',
   (ending) => {
-    expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
-    expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
+    expect(getVerdict([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
+    expect(getVerdict([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
   },
 );
 
@@ -74,20 +74,20 @@ test.each<object>([
   { result: 'OK' },
   { error: 201 },
 ])('with %j, a write happened', (ending) => {
-  expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('valid');
-  expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('violation');
+  expect(getVerdict([{ ...WRITE, ...ending }, read(7, 30)])).toBe('valid');
+  expect(getVerdict([{ ...WRITE, ...ending }, read(null, 30)])).toBe('violation');
 });
 
 test('a failure that says something about the object is an answer', () => {
   const cas = (from: number, error: string) => {
     return { ...WRITE, f: 'cas', input: [from, 9], callAt: 30, returnAt: 40, error };
   };
-  expect(verdictOf([WRITE, cas(8, 'mismatch'), read(7, 50)])).toBe('valid');
-  expect(verdictOf([WRITE, cas(7, 'mismatch')])).toBe('violation');
-  expect(verdictOf([WRITE, read(undefined, 30, { error: 'not-found' })])).toBe('violation');
-  expect(verdictOf([WRITE, read(undefined, 30, { status: 404 })])).toBe('violation');
-  expect(verdictOf([WRITE, read(undefined, 30, { status: 'KeyNotFound' })])).toBe('violation');
-  expect(verdictOf([WRITE, read(null, 30, { error: 'timeout' }), read(7, 50)])).toBe('valid');
+  expect(getVerdict([WRITE, cas(8, 'mismatch'), read(7, 50)])).toBe('valid');
+  expect(getVerdict([WRITE, cas(7, 'mismatch')])).toBe('violation');
+  expect(getVerdict([WRITE, read(undefined, 30, { error: 'not-found' })])).toBe('violation');
+  expect(getVerdict([WRITE, read(undefined, 30, { status: 404 })])).toBe('violation');
+  expect(getVerdict([WRITE, read(undefined, 30, { status: 'KeyNotFound' })])).toBe('violation');
+  expect(getVerdict([WRITE, read(null, 30, { error: 'timeout' }), read(7, 50)])).toBe('valid');
 });
 
 test.each<[object, string]>([
@@ -106,7 +106,7 @@ test.each<[object, string]>([
   [{ ok: true, error: 'timeout' }, 'expected one outcome, got ok and an error, timeout'],
   [{ type: 'fail', status: 'info' }, 'expected one outcome, got fail and status, info'],
 ])('%j is refused by name', (ending, problem) => {
-  expect(verdictOf([{ ...WRITE, ...ending }])).toContain(problem);
+  expect(getVerdict([{ ...WRITE, ...ending }])).toContain(problem);
 });
 
 test('faults are never clients, whatever their events are called', () => {
@@ -114,7 +114,7 @@ test('faults are never clients, whatever their events are called', () => {
   const events = ['start', 'error', 'start', 'end'].map((type) => ({ ...fault, type }));
   const write = { process: 0, f: 'write', value: 7 };
   const wrote = ['start', 'end'].map((type) => ({ ...write, type }));
-  expect(verdictOf([...events, { ...fault, type: 'info' }, ...wrote])).toBe('valid');
+  expect(getVerdict([...events, { ...fault, type: 'info' }, ...wrote])).toBe('valid');
 });
 
 test('any record is read or refused', () => {
@@ -137,7 +137,7 @@ test('the client of a lock keeps its name, because it matters who releases it', 
   const acquire = { process: 0, f: 'acquire', callAt: 0, returnAt: 10 };
   const release = { process: 0, f: 'release', callAt: 20, returnAt: 30 };
   const doubtful = [{ ...acquire, error: 'timeout' }, release];
-  expect(verdictOf(doubtful, 'lock')).toContain('process 0 is used again');
+  expect(getVerdict(doubtful, 'lock')).toContain('process 0 is used again');
 });
 
 test('a list of operations is understood like a file, as far as it has such fields', () => {
@@ -171,8 +171,8 @@ test.each<readonly [call: string, end: string]>([
     { ...get, type: call },
     { ...get, type: end, value },
   ];
-  expect(verdictOf([...wrote, ...saw(7)])).toBe('valid');
-  expect(verdictOf([...wrote, ...saw(null)])).toBe('violation');
+  expect(getVerdict([...wrote, ...saw(7)])).toBe('valid');
+  expect(getVerdict([...wrote, ...saw(null)])).toBe('violation');
 });
 
 test.each<object>([
@@ -193,8 +193,8 @@ test.each<object>([
     { ...write, type: 'invoke' },
     { ...write, ...end },
   ];
-  expect(verdictOf([...begin, ...saw(null), ...saw(7)])).toBe('valid');
-  expect(verdictOf([...begin, ...saw(7), ...saw(null)])).toBe('violation');
+  expect(getVerdict([...begin, ...saw(null), ...saw(7)])).toBe('valid');
+  expect(getVerdict([...begin, ...saw(7), ...saw(null)])).toBe('violation');
 });
 
 test('an operation is a call and a return', () => {
@@ -210,7 +210,7 @@ test('an operation is a call and a return', () => {
 test.each<unknown>([[], 'NA', '-', 'N/A', [null], 'no error', '200 OK'])(
   'the error %j is none',
   (error) => {
-    expect(verdictOf([{ ...WRITE, error }, read(null, 30)])).toBe('violation');
+    expect(getVerdict([{ ...WRITE, error }, read(null, 30)])).toBe('violation');
   },
 );
 
@@ -223,22 +223,22 @@ test.each<object>([
   { error: 'ConditionNotMet' },
 ])('after %j, a condition has failed', (ending) => {
   const cas = (from: number) => ({ ...read(undefined, 30, ending), f: 'cas', input: [from, 9] });
-  expect(verdictOf([WRITE, cas(8), read(7, 40)])).toBe('valid');
-  expect(verdictOf([WRITE, cas(8), read(9, 40)])).toBe('violation');
-  expect(verdictOf([WRITE, cas(7)])).toBe('violation');
-  expect(verdictOf([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
-  expect(verdictOf([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
+  expect(getVerdict([WRITE, cas(8), read(7, 40)])).toBe('valid');
+  expect(getVerdict([WRITE, cas(8), read(9, 40)])).toBe('violation');
+  expect(getVerdict([WRITE, cas(7)])).toBe('violation');
+  expect(getVerdict([{ ...WRITE, ...ending }, read(null, 30)])).toBe('valid');
+  expect(getVerdict([{ ...WRITE, ...ending }, read(7, 30)])).toBe('violation');
 });
 
 test('--fields gives any word any meaning, also in EDN', () => {
   const cas = { ...read(undefined, 30, { status: 409 }), f: 'cas', input: [7, 9] };
-  expect(verdictOf([WRITE, cas], 'cas-register', 'mismatch=409')).toBe('violation');
-  expect(verdictOf([WRITE, cas, read(9, 40)], 'cas-register', 'info=409')).toBe('valid');
+  expect(getVerdict([WRITE, cas], 'cas-register', 'mismatch=409')).toBe('violation');
+  expect(getVerdict([WRITE, cas, read(9, 40)], 'cas-register', 'info=409')).toBe('valid');
   const gone = read(undefined, 30, { error: 'gone for good' });
-  expect(verdictOf([WRITE, gone], 'register', 'f=f')).toBe('valid');
-  expect(verdictOf([WRITE, gone], 'register', 'not-found=gone*')).toBe('violation');
+  expect(getVerdict([WRITE, gone], 'register', 'f=f')).toBe('valid');
+  expect(getVerdict([WRITE, gone], 'register', 'not-found=gone*')).toBe('violation');
   const busy = { ...WRITE, error: 'busy' };
-  expect(verdictOf([busy, read(7, 30)], 'register', 'fail=busy')).toBe('violation');
+  expect(getVerdict([busy, read(7, 30)], 'register', 'fail=busy')).toBe('violation');
   const edn = `{:process 0 :type :invoke :f :swap :value [nil 1]}
     {:process 0 :type :fail :f :swap :value [nil 1] :error [:stale "try again"]}`;
   const verdict = (fields: string) => check(interpret(edn, 'edn', fields), 'cas-register').verdict;

@@ -5,78 +5,86 @@ import type { Outcome } from '../../history/operation.ts';
 import { outcomeAfter } from '../../history/timed-operation.ts';
 import { findingIn, headOfError } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
-import type { Statement } from './fields.ts';
-import { isObject, lastName, type Members, type Reading } from './reading.ts';
+import type { EndingField } from './fields.ts';
+import { getLastName, isObject, type Properties, type Reading } from './reading.ts';
 import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
 
-/** How an operation ended. Without an outcome, its error decides. */
+/** How an operation ended. If `outcome` is undefined, the error determines it. */
 export interface Ending {
   readonly outcome: Outcome | undefined;
   readonly error: string | undefined;
 }
 
 /**
- * How an operation ended, from all fields of its record that say so.
+ * Combines all fields of a record that say how its operation ended.
  *
- * @throws SyntaxError if one of them cannot be interpreted, or if they contradict each other
+ * @throws SyntaxError if a field has an unknown value, or if fields contradict each other
  */
-export function readEnding(f: string, statements: readonly Statement[], reading: Reading): Ending {
-  const told = tellEnding(f, statements, reading);
-  if (told !== null) return told;
+export function readEnding(
+  f: string,
+  endingFields: readonly EndingField[],
+  reading: Reading,
+): Ending {
+  const declared = readDeclaredEnding(f, endingFields, reading);
+  if (declared !== null) return declared;
   let outcome: Outcome | undefined;
   let error: string | undefined;
   let status: string | undefined;
   let denied: Ending | undefined;
-  for (const statement of statements) {
-    const { name, kind, value } = statement;
-    if (findMeaning(statement, reading) === 'ok' || PLACEHOLDERS.has(value)) continue;
+  for (const field of endingFields) {
+    const { name, kind, value } = field;
+    if (findMeaning(field, reading) === 'ok' || PLACEHOLDERS.has(value)) continue;
     const isAnswer =
       kind === 'answer' || kind === 'outcome' || (kind === 'flag' && LOCKS.includes(f));
     if (typeof value === 'boolean' && isAnswer) {
-      if (!value) denied ??= deny(name, f);
-    } else if (kind === 'error') error ??= errorIn(value === true ? name : value);
-    else if (kind === 'status' && isObject(value)) error ??= errorInSpan(value);
+      if (!value) denied ??= interpretFalse(name, f);
+    } else if (kind === 'error') error ??= readError(value === true ? name : value);
+    else if (kind === 'status' && isObject(value)) error ??= readSpanError(value);
     else {
-      const said = classify(statement);
-      if (said === 'unclear') status ??= value === false ? `${name}=false` : toText(value);
-      else if (outcome !== undefined && outcome !== said) throw contradiction(outcome, name, value);
-      else outcome = said;
+      const meaning = classify(field);
+      if (meaning === 'unclear') status ??= value === false ? `${name}=false` : toText(value);
+      else if (outcome !== undefined && outcome !== meaning)
+        throw createContradictionError(outcome, name, value);
+      else outcome = meaning;
     }
   }
   error ??= status;
-  // That the request succeeded does not say that its answer was yes.
+  // A request can succeed and still be answered with no, as in `status=200 acquired=false`.
   if (denied !== undefined && error === undefined && (outcome ?? 'ok') === 'ok') return denied;
-  if (outcome === 'ok' && error !== undefined) throw contradiction(outcome, 'an error', error);
+  if (outcome === 'ok' && error !== undefined)
+    throw createContradictionError(outcome, 'an error', error);
   return { outcome, error };
 }
 
-/** The ending if `--fields` says that a word of the record means a failure. That counts more than all other fields. */
-export function tellEnding(
+/**
+ * Returns the failure that `--fields` assigns to a value in the record. It overrides other fields.
+ */
+export function readDeclaredEnding(
   f: string,
-  statements: readonly Statement[],
+  endingFields: readonly EndingField[],
   reading: Reading,
 ): Ending | null {
-  for (const statement of statements) {
-    const meaning = findMeaning(statement, reading) ?? 'ok';
+  for (const field of endingFields) {
+    const meaning = findMeaning(field, reading) ?? 'ok';
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: outcomeAfter(f, meaning), error: meaning };
-    // The word must not say more than the user has allowed it to.
-    const text = toText(statement.value);
+    // Drop error text such as "not found", which would imply more than the declared outcome.
+    const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
   return null;
 }
 
 function findMeaning(
-  { name, value }: Statement,
-  { outcomes, places }: Reading,
+  { name, value }: EndingField,
+  { outcomes, paths }: Reading,
 ): string | undefined {
   if (outcomes.size === 0) return undefined;
   const text = toText(value);
   const exact = outcomes.get(text) ?? outcomes.get(headOfError(text));
-  // A pattern such as `ok=*` is meant for one field.
-  const isNamed = name === (places.get('outcome') ?? places.get('error') ?? 'error');
+  // A wildcard such as `ok=*` applies only to the outcome or error field.
+  const isNamed = name === (paths.get('outcome') ?? paths.get('error') ?? 'error');
   if (exact !== undefined || !isNamed) return exact;
   return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
 }
@@ -92,30 +100,35 @@ function matches(text: string, pattern: string): boolean {
   return at >= 0 && text.slice(at).endsWith(last);
 }
 
-/** What it means that an answer such as `acquired` or `found` is `false`. */
-function deny(name: string, f: string): Ending {
+/** Interprets the value `false` in an answer field such as `acquired` or `found`. */
+function interpretFalse(name: string, f: string): Ending {
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
-  if (/found/i.test(lastName(name))) {
+  if (/found/i.test(getLastName(name))) {
     return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
   }
-  // A command that was not applied may also have lost its leader.
+  // `applied=false` does not prove a mismatch: the command may have lost its leader instead.
   if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
   return { outcome: undefined, error: `${name}=false` };
 }
 
-/** The text of an error; undefined if the value says that there was none. */
-export function errorIn(value: unknown): string | undefined {
+/** Returns the error text, or undefined if the value means "no error". */
+export function readError(value: unknown): string | undefined {
   const text = value === null || value === undefined ? '' : toText(value);
   return isNoError(text) ? undefined : text;
 }
 
-/** The error in the status of a span: `{"code":2,"message":"timeout"}`. */
-function errorInSpan({ code, status_code, message, description }: Members): string | undefined {
+/** Reads the error from an OpenTelemetry span status: `{"code":2,"message":"timeout"}`. */
+function readSpanError({
+  code,
+  status_code,
+  message,
+  description,
+}: Properties): string | undefined {
   const hasFailed = /^(?:2|(?:STATUS_CODE_)?ERROR)$/.test(toText(code ?? status_code ?? ''));
-  return errorIn(message ?? description) ?? (hasFailed ? 'error' : undefined);
+  return readError(message ?? description) ?? (hasFailed ? 'error' : undefined);
 }
 
-/** What a status or a flag says; null if it is not known. */
+/** Maps a status word or an HTTP code to an outcome. Returns null if the value is unknown. */
 export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
   if (typeof value === 'number') {
     if (value >= 200 && value < 300) return 'ok';
@@ -124,35 +137,35 @@ export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
   if (typeof value === 'string' && /^\d{3} /.test(value))
     return classifyStatus(parseInt(value, 10));
   const word = classifyWord(value);
-  // As a status, `fail` is often written after a timeout too.
+  // A status of `fail` often means a timeout, so treat it as unclear.
   return word === 'fail' ? 'unclear' : word === 'invoke' || word === 'return' ? null : word;
 }
 
-function classify({ name, kind, value }: Statement): Outcome | 'unclear' {
+function classify({ name, kind, value }: EndingField): Outcome | 'unclear' {
   if (kind === 'flag' && typeof value === 'boolean') return value ? 'ok' : 'unclear';
-  const said = kind === 'outcome' && value === 'fail' ? value : classifyStatus(value);
-  if (said !== null && kind !== 'flag') return said;
+  const meaning = kind === 'outcome' && value === 'fail' ? value : classifyStatus(value);
+  if (meaning !== null && kind !== 'flag') return meaning;
   const text = toText(value);
   const expected = kind === 'flag' ? 'true or false' : '"ok", "fail", "info" or "mismatch"';
   let fix = `if it is an error, pass --fields error=${name}; if it does not matter, ignore=${name}; or say what it means: ok=${text}, info=${text} or fail=${text}`;
   if (kind === 'flag') fix = `if it means something else, pass --fields ignore=${name}`;
   else if (kind === 'outcome')
     fix = `say in --fields what it means, as in ok=${text} or info=${text}`;
-  else if (/^result$/i.test(lastName(name)) && findErrorWord(text) === undefined) {
+  else if (/^result$/i.test(getLastName(name)) && findErrorWord(text) === undefined) {
     fix = `write what was answered as output, or pass --fields output=${name}`;
   }
   throw new SyntaxError(`expected ${name} to be ${expected}, got ${text}; ${fix}`);
 }
 
-function contradiction(outcome: Outcome, name: string, value: unknown): SyntaxError {
+function createContradictionError(outcome: Outcome, name: string, value: unknown): SyntaxError {
   const got = `${outcome} and ${name}, ${toText(value)}`;
   return new SyntaxError(`expected one outcome, got ${got}; leave out what is wrong`);
 }
 
 /**
- * The text of a key or an error. Objects with equal members have equal texts.
+ * Converts a key or an error to a string. Equal objects give equal strings.
  *
- * @throws SyntaxError if it is nested too deeply
+ * @throws SyntaxError if the value is nested too deeply
  */
 export function toText(value: unknown): string {
   try {

@@ -5,43 +5,43 @@ import type { Doubt } from './doubts.ts';
 
 type Timed = { time?: number };
 
-/** So many calls without an answer are enough to believe a time that was guessed. */
-const MAX_WAITING = 1_000;
-/** In nanoseconds. A counter, such as a logical clock, falls before it comes so far. */
-const MAX_COUNTER = 1_000_000;
+/** After this many calls without a completion, a guessed time field is accepted anyway. */
+const MAX_WAITING_CALLS = 1_000;
+/** If guessed times decrease while still below this value, the field may be a counter. */
+const MAX_COUNTER_VALUE = 1_000_000;
 
-/** The events of a file, with their lines and with their times in nanoseconds. */
+/** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
 export class EventList {
-  /** Those that are ready. The caller may remove them. */
+  /** The events whose times are converted. The caller may remove them. */
   readonly events: HistoryEvent[] = [];
   readonly times: EventTimes;
   count = 0;
-  /** Null as long as each line is an event. */
+  /** The line of each event. Null while event n is on line n + 1, which saves memory. */
   #lines: number[] | null = null;
   readonly #file: string;
-  /** The first events, until it is known whether they have times, and in which unit. */
+  /** The first events, held back until the time field and its unit are known. */
   #waiting: HistoryEvent[] | null = [];
   #hasAnswer = false;
   #lastCall: number | null = null;
   #lastReturn: number | null = null;
-  /** The time from which times first fell, against the order of the lines. */
+  /** The time just before the first backward jump; null if times never went backwards. */
   #fellFrom: number | null = null;
-  /** Whether a call has the time of the return before it, so that only the lines order them. */
+  /** Whether some call has the same time as the preceding return. */
   #hasTies = false;
 
-  constructor(file: string, others?: readonly ClockStart[]) {
+  constructor(file: string, clockStarts?: readonly ClockStart[]) {
     this.#file = file;
-    this.times = new EventTimes(others);
+    this.times = new EventTimes(clockStarts);
   }
 
-  /** The line on which an event begins, from 1. Events count from 0. */
+  /** Returns the line (from 1) on which the event at a position (from 0) begins. */
   lineOf(event: number): number {
     return this.#lines?.[event] ?? event + 1;
   }
 
   /**
-   * @param isGuessed whether its time has another name than `time`
-   * @returns false if that guess was wrong: a member that only calls have is not the time
+   * @param isGuessed whether the time comes from a guessed field instead of `time`
+   * @returns false if the guess was wrong, because completions lack that field
    */
   add(event: HistoryEvent, line: number, isGuessed: boolean): boolean {
     this.count += 1;
@@ -51,31 +51,31 @@ export class EventList {
     }
     const waiting = this.#waiting;
     if (waiting === null) {
-      this.#pass(event, this.count - 1);
+      this.#emit(event, this.count - 1);
       return true;
     }
     const isWrong = isGuessed && !this.#hasAnswer && event.time === undefined;
     if (isWrong) for (const earlier of waiting) delete (earlier as Timed).time;
-    this.#hasAnswer ||= event.type !== 'invoke' || waiting.length === MAX_WAITING;
+    this.#hasAnswer ||= event.type !== 'invoke' || waiting.length === MAX_WAITING_CALLS;
     waiting.push(event);
-    if (!this.times.isKnown) this.times.see(event.time);
+    if (!this.times.isKnown) this.times.observe(event.time);
     if (this.times.isKnown && (!isGuessed || isWrong || this.#hasAnswer)) this.end();
     return !isWrong;
   }
 
-  /** Passes on the events that still wait. */
+  /** Releases the events that were held back. */
   end(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
     this.times.end();
-    for (const [at, event] of waiting.entries()) this.#pass(event, at);
+    for (const [at, event] of waiting.entries()) this.#emit(event, at);
   }
 
   /**
-   * Where the lines and the times give different orders, the other one is worth a check.
+   * Proposes an alternative reading if line order and time order disagree.
    *
-   * @param guessed the place of the time, if it was guessed
-   * @param isOneRecorder whether the file says that it has the order in which things happened
+   * @param guessed the path of the time field, if it was guessed
+   * @param isOneRecorder whether the file has an `index` or `recorder` field, which fixes the order
    */
   doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
     if (this.#fellFrom === null) {
@@ -84,7 +84,7 @@ export class EventList {
       return this.#hasTies && !isOneRecorder ? [doubt] : [];
     }
     const doubt = { role: 'time', fields: 'time=' };
-    if (guessed === null || this.times.origin !== null || this.#fellFrom >= MAX_COUNTER) {
+    if (guessed === null || this.times.origin !== null || this.#fellFrom >= MAX_COUNTER_VALUE) {
       return [{ ...doubt, claim: 'a clock was set back, and the lines are in the true order' }];
     }
     return [
@@ -92,7 +92,7 @@ export class EventList {
     ];
   }
 
-  #pass(event: HistoryEvent, position: number): void {
+  #emit(event: HistoryEvent, position: number): void {
     try {
       if (event.time !== undefined) (event as Timed).time = this.times.convert(event.time);
     } catch (error) {
@@ -101,7 +101,7 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // Whole operations have a recorder, and are written one after another even if they overlap.
+    // Events with a recorder may come from whole operations, whose records overlap in time.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

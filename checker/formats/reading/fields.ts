@@ -1,152 +1,153 @@
-import { objectIn } from '../records/log/json-in-text.ts';
+import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
-import type { Members, Reading } from './reading.ts';
-import { FIELD_NAMES, findPlace, isObject, lastName, splitPlace } from './reading.ts';
-import { type AssumedUnit, findDate, timeFinder } from './time-fields.ts';
+import type { Properties, Reading } from './reading.ts';
+import { FIELD_NAMES, findByPath, getLastName, isObject, splitExpression } from './reading.ts';
+import { type AssumedUnit, createTimeFinder, findDate } from './time-fields.ts';
 import {
   classifyField,
   classifyFlag,
   type EndingKind,
+  parseBoolean,
   READS,
   TIME_NAME,
-  toTruth,
 } from './vocabulary.ts';
 
-/** The fields of an event or an operation, by our names. */
+/** An event or operation under construction, with the standard field names. */
 export type Draft = Record<string, unknown>;
 
-/** What each member is, in all records whose members have the same names. */
-export interface Plan {
+/** The role of each property. Records with the same property names share one layout. */
+export interface RecordLayout {
   readonly names: readonly string[];
-  /** Fields that have their usual names, with their members. */
+  /** The standard fields that were found, each with the property that holds it. */
   readonly fields: readonly (readonly [field: string, name: string])[];
-  /** Members whose names say that they are about the end of an operation; `isFlag`: only if they are true or false. */
+  /** Properties that say how an operation ended. With `isFlag`, only a boolean value counts. */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
-  /** Members that are no fields, and flags, which may be none. */
+  /** Properties that are not standard fields, including flags whose value may not be boolean. */
   readonly others: readonly string[];
-  /** Whether the record can be its own draft, because no member has the name of a field that it is not. */
+  /** Whether the record can serve as a draft without copying, because no property is renamed. */
   readonly isDraft: boolean;
-  /** Whether the record has nothing but the fields of our own events. */
+  /** Whether the record has only the fields of a standard event. */
   readonly isEvent: boolean;
 }
 
-/** The members of a record that are not used, by their paths. */
-export type Others = Map<string, unknown>;
+/** The values of a record's unused properties, by path. */
+export type UnusedValues = Map<string, unknown>;
 
 /** A field that says how an operation ended. */
-export interface Statement {
+export interface EndingField {
   readonly name: string;
   readonly kind: EndingKind;
   readonly value: unknown;
-  /** How `--fields` would say it, if it does not. */
+  /** The `--fields` entry that would select this field. Set only if the field was guessed. */
   readonly guess?: string;
 }
 
-/** A record whose fields were found. */
-export interface Found {
+/** A record, split into standard fields, ending fields and unused values. */
+export interface ParsedRecord {
   readonly draft: Draft;
-  readonly statements: Statement[];
-  readonly others: Others;
+  readonly endingFields: EndingField[];
+  readonly others: UnusedValues;
 }
 
-/** The place of the time, if it is in the text before each record. */
-export const IN_TEXT = 'the date of each line';
-/** What else our own events have. These are whole numbers. */
-const DETAILS = ['index', 'node', 'logIndex', 'term'];
-const OF_JEPSEN = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];
-const OF_EVENTS = [...OF_JEPSEN, ...DETAILS, 'time', 'recorder'];
-const ALL_NAMES = [...FIELD_NAMES, ...DETAILS];
-/** A place that has a list of arguments, also if there is only one. */
+/** Used instead of a path if the time is taken from the log prefix before each record. */
+export const LINE_DATE = 'the date of each line';
+/** The integer fields that splitbrain's own events have in addition. */
+const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
+const JEPSEN_FIELDS = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];
+const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'time', 'recorder'];
+const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
+/** Matches a path whose value is a list of arguments, even if there is only one argument. */
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
-/** Objects that are nested deeper count as one value. */
+/** Objects nested deeper than this are not flattened, but treated as one value. */
 const MAX_PATH_LENGTH = 5;
-/** More kinds of records are rare in one file. */
-const MAX_PLANS = 8;
+/** The size of the layout cache. A file rarely has more kinds of records. */
+const MAX_LAYOUTS = 8;
 
-/** Finds the fields in the records of a file: where a reading says, or else by their usual names. */
+/** Finds the event fields in records: at the paths from `--fields`, or else by standard names. */
 export class FieldFinder {
-  /** The fields that were named, and that no record had so far. */
+  /** The fields named in `--fields` that no record has contained so far. */
   readonly missing: Set<string>;
-  /** The place of the time if it was guessed; null if it was not; undefined before the first event. */
+  /** The guessed path of the time. Null if there is no guess, undefined before the first event. */
   guessedTime: string | null | undefined;
   assumedUnit: AssumedUnit | null = null;
   readonly #reading: Reading;
   readonly #usual: readonly string[];
-  readonly #finders: (readonly [field: string, find: (record: Members) => unknown])[];
-  /** The places that have a meaning, or of which the user says that they have none. */
+  readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
+  /** The paths that `--fields` assigns to a field or ignores. */
   readonly #named: readonly string[];
-  /** The path of the object that has the operation's name, with a dot at the end; empty for the record itself. */
-  #holder = '';
-  readonly #plans: Plan[] = [];
+  /** The path prefix of the object that holds `f`, such as `op.`. Empty at the top level. */
+  #parentPath = '';
+  readonly #layouts: RecordLayout[] = [];
 
-  /** @param isJepsen whether only Jepsen's own names count */
+  /** @param isJepsen whether to accept only Jepsen's field names */
   constructor(reading: Reading, isJepsen: boolean) {
     this.#reading = reading;
-    this.#usual = isJepsen ? OF_JEPSEN : ALL_NAMES;
-    // With `recorder=process`, each client is a recorder, wherever its name is.
-    const places = [...reading.places].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
-    this.#named = [...reading.ignored, ...places.flatMap(([, place]) => splitPlace(place))];
-    this.#finders = places.map(([field, place]) => [field, this.#finder(field, place)]);
-    // There may have been no error.
-    this.missing = new Set(places.map(([field]) => field).filter((field) => field !== 'error'));
-    if (isJepsen || reading.places.has('time')) this.guessedTime = null;
+    this.#usual = isJepsen ? JEPSEN_FIELDS : ALL_NAMES;
+    // Skip empty paths and `recorder=process`, which refers to the process field and is not a path.
+    const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
+    this.#named = [...reading.ignored, ...paths.flatMap(([, path]) => splitExpression(path))];
+    this.#finders = paths.map(([field, path]) => [field, this.#createFinder(field, path)]);
+    // A file without any error field is fine: perhaps nothing failed.
+    this.missing = new Set(paths.map(([field]) => field).filter((field) => field !== 'error'));
+    if (isJepsen || reading.paths.has('time')) this.guessedTime = null;
   }
 
   /**
-   * @param text what stood before the record
-   * @param canChange whether the record may become the draft, and so keep its other members
+   * @param text the log prefix before the record
+   * @param canChange whether the record itself may be reused as the draft
    */
-  find(record: Members, text: string | undefined, canChange: boolean): Found {
-    const place = this.#reading.places.get('f') ?? '';
-    const name = place.includes('.') ? findPlace(record, place)?.name : undefined;
-    if (name !== undefined && this.#holder !== place.slice(0, -name.length)) {
-      this.#holder = place.slice(0, -name.length);
-      this.#plans.length = 0;
+  find(record: Properties, text: string | undefined, canChange: boolean): ParsedRecord {
+    const path = this.#reading.paths.get('f') ?? '';
+    const name = path.includes('.') ? findByPath(record, path)?.name : undefined;
+    if (name !== undefined && this.#parentPath !== path.slice(0, -name.length)) {
+      this.#parentPath = path.slice(0, -name.length);
+      this.#layouts.length = 0;
     }
-    let [members, plan] = [record, this.planFor(record)];
-    if (plan.others.some((other) => this.#open(other, record[other]) !== null)) {
-      members = this.#flatten(record, '', 0, Object.create(null));
-      plan = this.planFor(members);
+    let [properties, layout] = [record, this.findLayout(record)];
+    if (layout.others.some((other) => this.#open(other, record[other]) !== null)) {
+      properties = this.#flatten(record, '', 0, Object.create(null));
+      layout = this.findLayout(properties);
     }
-    const draft: Draft = canChange && plan.isDraft ? (record as Draft) : {};
-    if (draft !== members)
-      for (const [field, member] of plan.fields) draft[field] = members[member];
+    const draft: Draft = canChange && layout.isDraft ? (record as Draft) : {};
+    if (draft !== properties)
+      for (const [field, property] of layout.fields) draft[field] = properties[property];
     for (const [field, find] of this.#finders) {
       const value = find(record);
       if (value === undefined) continue;
       draft[field] = value;
-      if (value !== null || findPlace(record, this.#reading.places.get(field) ?? ''))
+      if (value !== null || findByPath(record, this.#reading.paths.get(field) ?? ''))
         this.missing.delete(field);
     }
     for (const field of this.#reading.optional) {
       draft[field] ??= field === 'key' ? 'null' : null;
       this.missing.delete(field);
     }
-    if (this.#reading.places.get('recorder') === 'process') draft.recorder = draft.process;
-    const others: Others = new Map(plan.others.map((other) => [other, members[other]]));
+    if (this.#reading.paths.get('recorder') === 'process') draft.recorder = draft.process;
+    const others: UnusedValues = new Map(layout.others.map((other) => [other, properties[other]]));
     if (draft.type && draft.f && (draft.time ?? draft.callAt ?? null) === null) {
       if (this.guessedTime === undefined) this.guessedTime = this.#guessTime(others, text);
-      if (this.guessedTime === IN_TEXT) draft.time = findDate(text ?? '');
-      else if (this.guessedTime !== null) draft.time = members[this.guessedTime];
+      if (this.guessedTime === LINE_DATE) draft.time = findDate(text ?? '');
+      else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // Ours are whole numbers in JSON Lines, or Jepsen's index. Anything else only has the same name.
-    for (const detail of canChange ? ['node'] : DETAILS) {
-      const isOurs = Number.isInteger(draft[detail]) && (canChange || this.#usual === OF_JEPSEN);
+    // In foreign files, `node` or `term` may mean something else, so list them as unused.
+    for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
+      const isOurs =
+        Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);
       if (draft[detail] === undefined || isOurs) continue;
       others.set(detail, draft[detail]);
       if (!canChange && (detail === 'index' || !Number.isInteger(draft[detail])))
         delete draft[detail];
     }
-    const statements: Statement[] = [];
-    for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : plan.endings) {
-      const given = members[name] ?? '';
-      // In the completion of a read, a number is more likely its answer.
+    const endingFields: EndingField[] = [];
+    for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
+      const given = properties[name] ?? '';
+      // In the completion of a read, a number is more likely the value read than a flag.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
-      const value = isTruth ? (toTruth(given) ?? given) : given;
+      const value = isTruth ? (parseBoolean(given) ?? given) : given;
       if (value === '' || (isFlag && typeof value !== 'boolean')) continue;
-      statements.push({
+      endingFields.push({
         name,
         kind,
         value,
@@ -154,50 +155,56 @@ export class FieldFinder {
       });
       others.delete(name);
     }
-    return { draft, statements, others };
+    return { draft, endingFields, others };
   }
 
-  /** Comparing the names with those of earlier records is much faster than looking up each name. */
-  planFor(members: Members): Plan {
-    for (const plan of this.#plans) if (hasNames(members, plan.names)) return plan;
-    const plan = this.#plan(Object.keys(members));
-    if (this.#plans.unshift(plan) > MAX_PLANS) this.#plans.pop();
-    return plan;
+  /**
+   * Returns a cached layout if possible, which is much faster than classifying every name again.
+   */
+  findLayout(properties: Properties): RecordLayout {
+    for (const layout of this.#layouts) if (hasNames(properties, layout.names)) return layout;
+    const layout = this.#createLayout(Object.keys(properties));
+    if (this.#layouts.unshift(layout) > MAX_LAYOUTS) this.#layouts.pop();
+    return layout;
   }
 
-  #plan(names: readonly string[]): Plan {
+  #createLayout(names: readonly string[]): RecordLayout {
     const free = names.filter((name) => !this.#named.includes(name));
     const fields = this.#usual.flatMap((field): [string, string][] => {
-      const spellings = DETAILS.includes(field) ? [field] : spellField(field);
-      const name = spellings.map((one) => this.#holder + one).find((one) => free.includes(one));
-      return name === undefined || this.#reading.places.has(field) ? [] : [[field, name]];
+      const spellings = DETAIL_FIELDS.includes(field) ? [field] : spellField(field);
+      const name = spellings.map((one) => this.#parentPath + one).find((one) => free.includes(one));
+      return name === undefined || this.#reading.paths.has(field) ? [] : [[field, name]];
     });
-    const rest = free.filter((name) => !fields.some(([, member]) => member === name));
+    const rest = free.filter((name) => !fields.some(([, property]) => property === name));
     const endings = rest.flatMap((name) => {
-      const own = classifyField(lastName(name));
-      const kind = this.#usual === OF_JEPSEN ? undefined : (own ?? classifyFlag(lastName(name)));
+      const own = classifyField(getLastName(name));
+      const kind =
+        this.#usual === JEPSEN_FIELDS ? undefined : (own ?? classifyFlag(getLastName(name)));
       return kind === undefined ? [] : [{ name, kind, isFlag: own === undefined }];
     });
     const others = rest.filter((name) => !endings.some((one) => one.name === name && !one.isFlag));
     const own = fields.filter(([field, name]) => field === name).length;
     const isDraft =
       own === fields.length && own === names.filter((one) => ALL_NAMES.includes(one)).length;
-    const isEvent = isDraft && names.every((name) => OF_EVENTS.includes(name));
+    const isEvent = isDraft && names.every((name) => EVENT_FIELDS.includes(name));
     return { names, fields, endings, others, isDraft, isEvent };
   }
 
-  /** The object in a member, if its members count by themselves. Text is opened only if a named place is in it. */
-  #open(path: string, value: unknown): Members | null {
+  /**
+   * Returns the nested object to flatten, or null. JSON in a string is parsed only if `--fields`
+   * names a path inside it.
+   */
+  #open(path: string, value: unknown): Properties | null {
     if (typeof value !== 'string') return isObject(value) && !Array.isArray(value) ? value : null;
-    const isAround = this.#named.some((place) => place.startsWith(`${path}.`));
-    return isAround ? (objectIn(value) as Members | null) : null;
+    const isAround = this.#named.some((named) => named.startsWith(`${path}.`));
+    return isAround ? (findFirstObject(value) as Properties | null) : null;
   }
 
-  #flatten(object: Members, prefix: string, depth: number, flat: Draft): Members {
+  #flatten(object: Properties, prefix: string, depth: number, flat: Draft): Properties {
     for (const [name, value] of Object.entries(object)) {
       const path = prefix + name;
-      const isField = prefix === this.#holder && this.#usual.includes(name.toLowerCase());
-      const isAround = this.#holder.startsWith(`${path}.`);
+      const isField = prefix === this.#parentPath && this.#usual.includes(name.toLowerCase());
+      const isAround = this.#parentPath.startsWith(`${path}.`);
       const isWhole =
         !isAround && (isField || this.#named.includes(path) || classifyField(name) !== undefined);
       const inner = isWhole || depth === MAX_PATH_LENGTH ? null : this.#open(path, value);
@@ -207,38 +214,40 @@ export class FieldFinder {
     return flat;
   }
 
-  #finder(field: string, place: string): (record: Members) => unknown {
+  #createFinder(field: string, path: string): (record: Properties) => unknown {
     if (field === 'time' || field === 'callAt' || field === 'returnAt') {
-      return timeFinder(place, this.#reading.unit, (assumed) => {
+      return createTimeFinder(path, this.#reading.unit, (assumed) => {
         if (this.assumedUnit?.doubted === undefined) this.assumedUnit = assumed;
       });
     }
-    const parts = field === 'key' && place.includes('+') ? place.split('+') : null;
-    const isArguments = ARGUMENTS.test(place);
+    const parts = field === 'key' && path.includes('+') ? path.split('+') : null;
+    const isArguments = ARGUMENTS.test(path);
     return (record) => {
-      const value = findPlace(record, place)?.value;
+      const value = findByPath(record, path)?.value;
       if (value === undefined && parts !== null) {
-        const values = parts.map((part) => findPlace(record, part)?.value ?? null);
+        const values = parts.map((part) => findByPath(record, part)?.value ?? null);
         return values.includes(null) ? undefined : values;
       }
-      // `7` for the arguments of `write(7)`, a list for those of `cas(7, 9)`.
+      // Unwrap a single argument: `[7]` becomes `7`, but the `[7, 9]` of a cas stays a list.
       return isArguments && Array.isArray(value) && value.length < 2 ? (value[0] ?? null) : value;
     };
   }
 
-  /** The time of an event that has none under our name: one beside it, that of a record around it, or of its line. */
-  #guessTime(others: Others, text: string | undefined): string | null {
+  /**
+   * Guesses the time field: a timestamp next to `f`, in an enclosing object, or in the log prefix.
+   */
+  #guessTime(others: UnusedValues, text: string | undefined): string | null {
     const times = [...others.keys()].filter((path) => {
-      const name = lastName(path);
-      const isAround = this.#holder.startsWith(path.slice(0, -name.length));
+      const name = getLastName(path);
+      const isAround = this.#parentPath.startsWith(path.slice(0, -name.length));
       return isAround && TIME_NAME.test(name) && toTime(others.get(path)) !== null;
     });
     const nearest = times.sort((a, b) => b.split('.').length - a.split('.').length)[0];
-    return nearest ?? (findDate(text ?? '') === undefined ? null : IN_TEXT);
+    return nearest ?? (findDate(text ?? '') === undefined ? null : LINE_DATE);
   }
 }
 
-/** Go writes `Process`, spreadsheets `PROCESS`. */
+/** Lists the accepted spellings of a field: Go writes `Process`, and spreadsheets `PROCESS`. */
 export function spellField(field: string): string[] {
   const capital = field.charAt(0).toUpperCase() + field.slice(1);
   return [field, capital, field.toUpperCase(), field.toLowerCase()];

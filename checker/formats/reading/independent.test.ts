@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-/** Sequential operations: name, value of the invoke, value of the ok. */
+/** Builds EDN for sequential operations. Each is given as `f`, invoke value and ok value. */
 function edn(...operations: readonly (readonly [f: string, sent: string, seen: string])[]): string {
   const events = operations.flatMap(([f, sent, seen], process) => [
     `{:process ${process} :type :invoke :f :${f} :value ${sent}}`,
@@ -28,8 +28,8 @@ async function read(text: string, options: HistoryFileOptions = {}) {
   return readHistoryFile(file, options);
 }
 
-/** Keys and values of the clients' events. */
-function pairsOf(
+/** Returns the key and value of each client event. */
+function toPairs(
   events: readonly HistoryEvent[],
 ): (readonly [string | undefined, Json | undefined])[] {
   return events.flatMap(({ process, key, value }) => (process === 'nemesis' ? [] : [[key, value]]));
@@ -45,7 +45,7 @@ const REGISTERS = edn(
 test('a read of [key nil] marks a history of jepsen.independent, whose values are split', async () => {
   const { events, independent, lineOf } = await read(REGISTERS);
   expect(independent).toBe(true);
-  expect(pairsOf(events)).toEqual([
+  expect(toPairs(events)).toEqual([
     ...[
       ['0', 1],
       ['0', 1],
@@ -88,8 +88,8 @@ test.each<[string, string]>([
   await expect(read(text)).rejects.toThrow(
     /history\.edn:\d: event \d: \[0,.* may be a value or a \[key value\] tuple .*; pass --independent/,
   );
-  expect(pairsOf((await read(text, { independent: true })).events)[0]?.[0]).toBe('0');
-  expect(pairsOf((await read(text, { independent: false })).events)[0]?.[0]).toBe(undefined);
+  expect(toPairs((await read(text, { independent: true })).events)[0]?.[0]).toBe('0');
+  expect(toPairs((await read(text, { independent: false })).events)[0]?.[0]).toBe(undefined);
 });
 
 test('an info or fail may drop the tuple, an ok or invoke may not', async () => {

@@ -11,30 +11,30 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Splits the values of tests that use `jepsen.independent`. These test many objects at once, and write
- * `[key value]` where other tests write the value. In a file the tuple looks like any list of two, such as a
- * cas. So the history counts as independent only once an operation without an argument is invoked with
- * `[key nil]`, which no other test does. Earlier events are held back until then.
+ * Splits the values of tests that use `jepsen.independent`, which writes `[key value]` instead of a
+ * plain value. Such a tuple looks like any other pair, for example the argument of a cas. The proof
+ * is an operation without an argument that is invoked with `[key nil]`. Events are held back until
+ * the question is decided.
  */
 export class IndependentKeys {
   /** Whether values are tuples; null while undecided. */
   isOn: boolean | null;
   readonly #heldBack: HistoryEvent[] = [];
-  /** Events that were split, for the line number in errors. */
+  /** The number of events split so far, for the position in error messages. */
   #count = 0;
   /** The key of each process's last invocation. */
   readonly #keys = new Map<number | string, string>();
 
-  /** @param isOn undefined to detect it */
+  /** @param isOn whether values are tuples; undefined to detect it */
   constructor(isOn: boolean | undefined) {
     this.isOn = isOn ?? null;
   }
 
   /**
-   * Takes the next events.
+   * Adds a batch of events.
    *
-   * @returns the events that are decided, with their keys
-   * @throws HistoryError if values are tuples, but not in all events
+   * @returns the events that are no longer held back, with their tuples split
+   * @throws HistoryError if only some of the values are tuples
    */
   take(events: HistoryEvent[]): HistoryEvent[] {
     if (this.isOn === false) return events;
@@ -47,13 +47,13 @@ export class IndependentKeys {
   }
 
   /**
-   * Call it after the last event.
+   * Call this after the last event.
    *
    * @returns the events that were held back
-   * @throws HistoryError if both readings are possible and the verdict could depend on it
+   * @throws HistoryError if values may or may not be tuples, and the verdict could depend on it
    */
   end(): HistoryEvent[] {
-    // A history of nothing but writes is valid either way.
+    // A history with only writes is valid either way, so look for an operation that observes.
     const position = this.#heldBack.findIndex(({ type, f }) => {
       return type === 'invoke' && (f === 'cas' || WITHOUT_ARGUMENT.has(f));
     });
@@ -86,20 +86,20 @@ export class IndependentKeys {
   }
 }
 
-/** Whether this event shows that values are tuples, or that they are not; null if both are possible. */
+/** Returns true if the event proves that values are tuples, false if it disproves it, else null. */
 function detect(event: HistoryEvent): boolean | null {
   const [{ process, type, f, key }, value] = [event, asTuple(event)];
   if (process === 'nemesis') return null;
   if (key !== undefined) return false;
   if (type !== 'invoke') return type === 'ok' && !isTuple(value) ? false : null;
-  // A list as the key is part of a transaction: [[:r 9 nil] [:w 8 1]].
+  // If the first element is a list, this is a transaction and not a tuple: [[:r 9 nil] [:w 8 1]].
   if (!isTuple(value) || typeof value[0] === 'object') return false;
   if (f === TXN && areSteps(value[1])) return true;
   if (f === 'cas') return isTuple(value[1]) ? null : false;
   return WITHOUT_ARGUMENT.has(f) && value[1] === null ? true : null;
 }
 
-/** The value of an event. Some tests write a cas as `[key from to]`, which is `[key [from to]]`. */
+/** Returns the event's value, but turns a cas written as `[key from to]` into `[key [from to]]`. */
 function asTuple({ f, value }: HistoryEvent): Json | undefined {
   const isTriple = f === 'cas' && isList(value) && value.length === 3;
   return isTriple ? [value[0] ?? null, value.slice(1)] : value;

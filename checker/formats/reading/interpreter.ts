@@ -3,99 +3,107 @@ import { shapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
 import { eventsOf, outcomeAfter, type TimedOperation } from '../../history/timed-operation.ts';
 import { findingIn } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
-import { type FormatName, isOfJepsen } from '../records/format.ts';
-import { listedIn } from '../records/log/log-records.ts';
+import { type FormatName, isJepsenFormat } from '../records/format.ts';
+import { findListedObjects } from '../records/log/log-records.ts';
 import type { FileRecord } from '../records/records.ts';
 import { isTimeText } from '../values/time-units.ts';
-import { Clients } from './clients.ts';
+import { ClientRenamer } from './clients.ts';
 import type { Doubt } from './doubts.ts';
-import { classifyStatus, type Ending, readEnding, tellEnding, toText } from './ending.ts';
+import { classifyStatus, type Ending, readDeclaredEnding, readEnding, toText } from './ending.ts';
 import type { EventList } from './event-list.ts';
-import { type Draft, FieldFinder, type Found, type Others, type Statement } from './fields.ts';
-import { countWord, type ReadingNotes } from './notes.ts';
-import { isObject, NO_READING, type Reading } from './reading.ts';
-import { unitInName } from './time-fields.ts';
-import { Leftovers } from './unused-fields.ts';
-import { Values } from './values.ts';
+import {
+  type Draft,
+  type EndingField,
+  FieldFinder,
+  type ParsedRecord,
+  type UnusedValues,
+} from './fields.ts';
+import { countError, type ReadingNotes } from './notes.ts';
+import { DEFAULT_READING, isObject, type Reading } from './reading.ts';
+import { parseUnitSuffix } from './time-fields.ts';
+import { UnusedFields } from './unused-fields.ts';
+import { ValueReader } from './values.ts';
 import { classifyWord } from './vocabulary.ts';
 
-/** How many lists may be around an event in a log. */
-const MAX_LISTS = 5;
+/** How deep in nested lists to look for events in a log record. */
+const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
-/** What programs write as the time of a return that never came, such as the zero of Go's clock and the largest integer. */
-const NEVER = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
+/** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
+const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
 
-/** Applies a reading to the records of a file, whatever its format is. Remembers what it had to guess or leave out. */
+/** Turns the records of any format into events, and remembers what it guessed or ignored. */
 export class Interpreter {
-  /** How many records of a log are no events. */
+  /** The number of log records that were skipped because they are not events. */
   skipped = 0;
-  /** Whether there are operations and none of them names its client; null if there are no operations. */
+  /** True if no operation record names its process. Null until there is such a record. */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
   readonly #list: EventList;
   readonly #reading: Reading;
   readonly #format: FormatName;
-  readonly #clients: Clients;
-  readonly #values: Values;
-  readonly #leftovers: Leftovers = new Leftovers();
-  /** In the form of `--fields`. */
+  readonly #clients: ClientRenamer;
+  readonly #values: ValueReader;
+  readonly #unusedFields: UnusedFields = new UnusedFields();
+  /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
   #isOneRecorder = false;
   #lastLine = 0;
 
-  /** @param model the name of the one that will check the history */
+  /** @param model the name of the model that will check the history */
   constructor(list: EventList, reading: Reading, format: FormatName, model?: string) {
     this.#list = list;
     this.#reading = reading;
     this.#format = format;
-    this.finder = new FieldFinder(reading, isOfJepsen(format));
-    this.#values = new Values(reading, format === 'log', this.#guesses);
-    this.#clients = new Clients(model !== 'knossos-mutex');
+    this.finder = new FieldFinder(reading, isJepsenFormat(format));
+    this.#values = new ValueReader(reading, format === 'log', this.#guesses);
+    this.#clients = new ClientRenamer(model !== 'knossos-mutex');
   }
 
-  /** @throws SyntaxError if the record is no event or operation, and only a log may have others */
+  /**
+   * @throws SyntaxError if the record is not an event or operation. Logs skip such records instead.
+   */
   add({ object, line, text, stray }: FileRecord): void {
     if (object !== null && this.addObject(object, line, text)) {
       this.#lastLine = line;
       if (stray === undefined) return;
       throw new SyntaxError(`expected quotes around values with spaces or commas, got ${stray}`);
     }
-    // Loggers may add objects to the line of an event.
+    // Do not count extra objects that a logger wrote on the same line as an event.
     if (line !== this.#lastLine) this.skipped += 1;
   }
 
-  /** @returns whether it is an event or an operation, or has some in its lists */
+  /** @returns whether the object is an event or operation, or contains a list of them */
   addObject(object: object, line: number, text?: string, depth = 0): boolean {
     const record = object as Draft;
     if (this.#list.count === 0)
       this.#isOneRecorder = (record.index ?? record.recorder) !== undefined;
     if (this.#isPlain(record)) {
-      // Nearly every record ends here.
-      this.#leftovers.count(record as unknown as HistoryEvent);
+      // Fast path, taken by nearly every record.
+      this.#unusedFields.count(record as unknown as HistoryEvent);
       this.#addEvent(record, line);
       return true;
     }
     const found = this.finder.find(record, text, this.#format === 'jsonl');
     if (this.#format === 'log' && !this.#isEvent(found.draft)) {
-      const listed = depth === MAX_LISTS ? [] : listedIn(record);
+      const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
       return listed.filter((one) => this.addObject(one, line, text, depth + 1)).length > 0;
     }
     this.#interpret(found, line);
     return true;
   }
 
-  /** What was guessed or left out; known at the end. */
+  /** Lists what was guessed or ignored. Call this after the last record. */
   notes(remarks: Iterable<string>): ReadingNotes {
     const { guessedTime, assumedUnit } = this.finder;
-    const [{ places, unit }, { times }, { renamed }] = [this.#reading, this.#list, this.#clients];
-    const all = guessedTime ? [...places, ['time', guessedTime] as const] : [...places];
-    const fields = all.map(([field, place]) => {
-      const stated = times.origin === null ? (unitInName(place) ?? unit) : undefined;
+    const [{ paths, unit }, { times }, { renamed }] = [this.#reading, this.#list, this.#clients];
+    const all = guessedTime ? [...paths, ['time', guessedTime] as const] : [...paths];
+    const fields = all.map(([field, path]) => {
+      const stated = times.origin === null ? (parseUnitSuffix(path) ?? unit) : undefined;
       const shown = stated ?? (times.unit === 'elapsed' ? 's' : (times.unit ?? 'iso'));
       const isTime =
-        (field === 'time' || field === 'callAt') && /[^)]$/.test(place) && shown !== 'iso';
-      return `${field}=${place}${isTime ? ` (${shown})` : ''}`;
+        (field === 'time' || field === 'callAt') && /[^)]$/.test(path) && shown !== 'iso';
+      return `${field}=${path}${isTime ? ` (${shown})` : ''}`;
     });
     const more = [
       assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
@@ -103,28 +111,35 @@ export class Interpreter {
     ];
     return {
       fields: guessedTime || this.#guesses.size > 0 ? [...fields, ...this.#guesses] : [],
-      unused: this.#leftovers.names.filter((name) => name !== 'time' || !isOfJepsen(this.#format)),
+      unused: this.#unusedFields.names.filter(
+        (name) => name !== 'time' || !isJepsenFormat(this.#format),
+      ),
       remarks: [...remarks, ...more.filter((remark) => remark !== null)],
       timeouts: Object.fromEntries(this.#timeouts),
     };
   }
 
-  /** Other readings that the contents of the file suggest; known at the end. */
+  /** Lists the plausible alternative readings. Call this after the last record. */
   doubts(isPart: boolean): Doubt[] {
     const { guessedTime = null, assumedUnit } = this.finder;
     const { time, doubted } = assumedUnit ?? {};
     const inSeconds = { role: 'time', fields: 'unit=s', claim: `${time} is in seconds` };
     return [
-      ...this.#leftovers.doubts(this.#reading, !!this.isUnnamed, isOfJepsen(this.#format), isPart),
+      ...this.#unusedFields.doubts(
+        this.#reading,
+        !!this.isUnnamed,
+        isJepsenFormat(this.#format),
+        isPart,
+      ),
       ...this.#values.doubts,
       ...this.#list.doubts(guessedTime, this.#isOneRecorder),
       ...(doubted === undefined ? [] : [{ ...inSeconds, otherwise: `unit=${doubted}` }]),
     ];
   }
 
-  /** Whether a record is an event as this package writes it. Fills in a missing `index`. */
+  /** Whether the record is already a standard event. Fills in a missing `index`. */
   #isPlain(record: Draft): boolean {
-    if (this.#format === 'log' || this.#reading !== NO_READING || this.#leftovers.isActive)
+    if (this.#format === 'log' || this.#reading !== DEFAULT_READING || this.#unusedFields.isActive)
       return false;
     const { type, error, value, node } = record;
     if (error !== undefined && type === 'ok') return false;
@@ -133,55 +148,63 @@ export class Interpreter {
       (isObject(value) && !Array.isArray(value))
     )
       return false;
-    if (!this.finder.planFor(record).isEvent) return false;
+    if (!this.finder.findLayout(record).isEvent) return false;
     record.index ??= this.#list.count;
     return shapeProblem(record) === null;
   }
 
-  /** @throws SyntaxError if only one field is missing: to skip an event would change the history */
+  /**
+   * @throws SyntaxError if the record is almost an event, since skipping it would change the
+   *   history
+   */
   #isEvent(draft: Draft): boolean {
     const { f = null, type = null, callAt = null, returnAt = null, process = null } = draft;
-    const place = (field: string) => this.#reading.places.get(field) ?? field;
+    const getPath = (field: string) => this.#reading.paths.get(field) ?? field;
     if (f !== null && (type ?? callAt) !== null) return true;
     const isType = TYPES.includes(this.#reading.outcomes.get(toText(type)) ?? type);
     if (f === null && ((isType && process !== null) || (callAt !== null && returnAt !== null))) {
-      const problem = `expected ${place('f')} to name the operation of this ${isType ? type : 'row'}`;
+      const problem = `expected ${getPath('f')} to name the operation of this ${isType ? type : 'row'}`;
       throw new SyntaxError(`${problem}, got nothing`);
     }
     const isOperation = returnAt !== null || (process !== null && 'callAt' in draft);
     if (typeof f !== 'string' || !(isOperation || (process !== null && 'type' in draft)))
       return false;
-    const lacking = place(isOperation ? 'callAt' : 'type');
+    const lacking = getPath(isOperation ? 'callAt' : 'type');
     throw new SyntaxError(`expected ${lacking} in this ${toText(f)}, got nothing`);
   }
 
-  #interpret({ draft, others, statements }: Found, line: number): void {
+  #interpret({ draft, others, endingFields }: ParsedRecord, line: number): void {
     const { callAt, type } = draft;
     const isOperation = callAt !== undefined && (callAt !== null || !type);
-    const told = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
-    const word = told === undefined ? classifyWord(type) : told;
+    const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
+    const word = declared === undefined ? classifyWord(type) : declared;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
-    // Only our own files, which number their events, mean by `node` what we do.
+    // Only files with `index` or `recorder` use `node` in our sense. Elsewhere it is unused.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
-    for (const { guess } of word === 'invoke' ? [] : statements)
+    for (const { guess } of word === 'invoke' ? [] : endingFields)
       if (guess) this.#guesses.add(guess);
     for (const kind of ['error', 'outcome'] as const) {
-      const [name, value] = [this.#reading.places.get(kind) ?? kind, draft[kind] ?? null];
-      if (value !== null) statements.unshift({ name, kind, value });
+      const [name, value] = [this.#reading.paths.get(kind) ?? kind, draft[kind] ?? null];
+      if (value !== null) endingFields.unshift({ name, kind, value });
     }
     const events = isOperation
-      ? this.#readOperation(draft, statements, others)
-      : [this.#readEvent(draft, word, statements, others)];
+      ? this.#readOperation(draft, endingFields, others)
+      : [this.#readEvent(draft, word, endingFields, others)];
     for (const event of events) {
       this.#checkShape(event);
-      this.#leftovers.add(event as unknown as HistoryEvent, others, isOperation);
+      this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
     }
   }
 
-  /** @param word what its type says. An unknown type stays, and is refused with the event's shape. */
-  #readEvent(draft: Draft, word: string | null, statements: Statement[], others: Others): Draft {
+  /** @param word the meaning of the event's type; null if unknown, which the shape check refuses */
+  #readEvent(
+    draft: Draft,
+    word: string | null,
+    endingFields: EndingField[],
+    others: UnusedValues,
+  ): Draft {
     const { type, f } = draft as { type: string; f: string };
     if (word === null) return draft;
     const isKnown = this.#reading.outcomes.has(toText(type)) || TYPES.includes(type.toLowerCase());
@@ -190,12 +213,12 @@ export class Interpreter {
     draft.type = word;
     if (word === 'invoke') return draft;
     if (!TYPES.includes(word) && word !== 'return') {
-      statements.push({ name: 'type', kind: 'status', value: type });
+      endingFields.push({ name: 'type', kind: 'status', value: type });
     }
-    const read = word === 'fail' || word === 'info' ? tellEnding : readEnding;
-    const ending = read(f, statements, this.#reading);
+    const read = word === 'fail' || word === 'info' ? readDeclaredEnding : readEnding;
+    const ending = read(f, endingFields, this.#reading);
     if (ending === null) {
-      if (word === 'fail') draft.error ??= this.#findError(statements, others);
+      if (word === 'fail') draft.error ??= this.#findError(endingFields, others);
       return draft;
     }
     const outcome = this.#decide(f, ending);
@@ -204,10 +227,10 @@ export class Interpreter {
     return draft;
   }
 
-  /** What another field of a `fail` says about the object, such as `reason: "NotFound"`. */
-  #findError(statements: readonly Statement[], others: Others): unknown {
-    const stated = statements.find(({ value }) => findingIn(toText(value)) !== null);
-    if (stated !== undefined || isOfJepsen(this.#format)) return stated?.value;
+  /** Finds a known error in another field of a failed operation, such as `reason: "NotFound"`. */
+  #findError(endingFields: readonly EndingField[], others: UnusedValues): unknown {
+    const stated = endingFields.find(({ value }) => findingIn(toText(value)) !== null);
+    if (stated !== undefined || isJepsenFormat(this.#format)) return stated?.value;
     const [name, error] =
       [...others].find(([, one]) => typeof one === 'string' && findingIn(one)) ?? [];
     if (name === undefined) return undefined;
@@ -216,42 +239,43 @@ export class Interpreter {
     return error;
   }
 
-  #readOperation(draft: Draft, statements: Statement[], others: Others): Draft[] {
+  #readOperation(draft: Draft, endingFields: EndingField[], others: UnusedValues): Draft[] {
     const { type = null, f, key, input, output, callAt } = draft as Draft & { f: string };
     const word = typeof type === 'string' ? type.toLowerCase() : type;
-    if (TYPES.includes(word)) statements.unshift({ name: 'type', kind: 'outcome', value: word });
+    if (TYPES.includes(word)) endingFields.unshift({ name: 'type', kind: 'outcome', value: word });
     else if (classifyStatus(type) !== null || this.#reading.outcomes.has(toText(type))) {
-      statements.unshift({ name: 'type', kind: 'status', value: type });
+      endingFields.unshift({ name: 'type', kind: 'status', value: type });
     } else if (type !== null) others.set('type', type);
-    const ending = readEnding(f, statements, this.#reading);
-    // A zero is a time that was never set, unless the call was at zero too.
-    const isNever = draft.returnAt === 0 ? callAt !== 0 : NEVER.test(toText(draft.returnAt ?? ''));
+    const ending = readEnding(f, endingFields, this.#reading);
+    // A return time of 0 means that it was never set, unless the call was at time 0 too.
+    const isNever =
+      draft.returnAt === 0 ? callAt !== 0 : NO_RETURN_TIME.test(toText(draft.returnAt ?? ''));
     if (isNever && (ending.outcome === 'ok' || ending.outcome === 'mismatch')) {
       throw new SyntaxError(`expected returnAt to be set, because it is ${ending.outcome}`);
     }
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
-    if (isNever && outcome === undefined) countWord(this.#timeouts, ending.error ?? 'no returnAt');
-    // An answer counts only if it is known when it came.
-    const found = outcome === 'fail' ? this.#findError(statements, others) : undefined;
+    if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
+    // Without a return time, an error such as "not found" cannot serve as an answer.
+    const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
     const operation = { f, key, input, output, callAt, returnAt, process, outcome, error };
     const events = eventsOf(operation as TimedOperation, this.#list.count) as unknown as Draft[];
-    if (this.#reading.places.get('time') === '') for (const event of events) event.time = undefined;
+    if (this.#reading.paths.get('time') === '') for (const event of events) event.time = undefined;
     return events;
   }
 
-  /** Without an outcome, the error decides. One that is not known counts as a timeout. */
+  /** Derives a missing outcome from the error. An unknown error counts as a timeout. */
   #decide(f: string, { outcome, error }: Ending) {
     if (outcome !== undefined) return outcome;
     const decided = outcomeAfter(f, error);
     if (error !== undefined && (decided === 'info' || findingIn(error) === null))
-      countWord(this.#timeouts, error);
+      countError(this.#timeouts, error);
     return decided;
   }
 
-  /** Makes text of keys and errors, and leaves out those that are null. A time may stay text. */
+  /** Validates an event, after converting its key and error to strings and dropping null fields. */
   #checkShape(event: Draft): void {
     event.index ??= this.#list.count;
     for (const name of ['key', 'error', 'time']) {
@@ -274,7 +298,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Only the first event can lead to a guess.
+    // Stop guessing the time if the first event gave no guess, or if the guess proved wrong.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

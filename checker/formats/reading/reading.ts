@@ -1,26 +1,26 @@
-import { objectIn } from '../records/log/json-in-text.ts';
+import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
-/** How the records of a file become events. `--fields` is its text, and what it leaves open has the usual names. */
+/** The parsed `--fields` option: how records become events. Unlisted fields keep standard names. */
 export interface Reading {
-  /** The place of a field, such as `args.value`; empty if there is none. */
-  readonly places: ReadonlyMap<string, string>;
-  /** The operation that a word names, such as `write` for `SET`. */
+  /** The path of each field, such as `args.value`. An empty path means that the file lacks it. */
+  readonly paths: ReadonlyMap<string, string>;
+  /** Maps the file's operation names to standard ones, such as `SET` to `write`. */
   readonly operations: ReadonlyMap<string, string>;
-  /** The type or error that a word stands for, such as `mismatch` for `412`. A `*` in a word matches any text. */
+  /** Maps the file's words to types or errors, such as `412` to `mismatch`. `*` is a wildcard. */
   readonly outcomes: ReadonlyMap<string, string>;
-  /** Places whose values do not matter. */
+  /** The paths to ignore. */
   readonly ignored: readonly string[];
-  /** Fields that are null where a record has none, because the program left a null out. */
+  /** Fields that default to null, for programs that omit null values. */
   readonly optional: readonly string[];
-  /** The values that stand for null; null to detect them. */
+  /** The strings that stand for null. If this is null, they are detected. */
   readonly nulls: readonly string[] | null;
-  /** The unit of times that do not show theirs. */
+  /** The unit of times whose field name does not state one. */
   readonly unit: Unit | undefined;
 }
 
 export type Unit = 's' | 'ms' | 'us' | 'ns';
-export type Members = Readonly<Record<string, unknown>>;
+export type Properties = Readonly<Record<string, unknown>>;
 
 export const FIELD_NAMES: readonly string[] = [
   ...['process', 'type', 'f', 'key', 'value', 'error', 'time', 'recorder'],
@@ -29,85 +29,89 @@ export const FIELD_NAMES: readonly string[] = [
 const UNITS: readonly Unit[] = ['s', 'ms', 'us', 'ns'];
 const OUTCOMES = ['invoke', 'ok', 'fail', 'info', ...Object.values(ERRORS)];
 
-export const NO_READING: Reading = parseFields(undefined);
+export const DEFAULT_READING: Reading = parseFields(undefined);
 
 /**
- * Reads `f=op,value=args.new,write=SET`: the place of each field, and what stands for a word.
+ * Parses the value of `--fields`, such as `f=op,value=args.new,write=SET`.
  *
- * @throws RangeError if it is something else
+ * @throws RangeError if an entry is malformed or has an unknown name
  */
 export function parseFields(text: string | undefined): Reading {
-  const [places, operations, outcomes] = [new Map<string, string>(), new Map(), new Map()];
+  const [paths, operations, outcomes] = [new Map<string, string>(), new Map(), new Map()];
   const [ignored, optional] = [[] as string[], [] as string[]];
   let [nulls, unit]: [string[] | null, Unit | undefined] = [null, undefined];
   for (const part of text?.split(',') ?? []) {
     const [, name = '', word = ''] = /^\s*([^=\s]*)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
     if (name === '') throw new RangeError(`expected fields like f=op,value=arg, got '${part}'`);
-    // Keywords of EDN may keep their colon.
+    // The user may write an EDN keyword with its colon.
     const given = word.replace(/^:(?=\w)/, '');
-    if (places.has(name)) throw new RangeError(`the field ${name} has two places`);
-    if (FIELD_NAMES.includes(name)) places.set(name, given);
+    if (paths.has(name)) throw new RangeError(`the field ${name} has two places`);
+    if (FIELD_NAMES.includes(name)) paths.set(name, given);
     else if (ALL_OPERATIONS.includes(name)) operations.set(given, name);
     else if (OUTCOMES.includes(name)) outcomes.set(given, name);
     else if (name === 'ignore') ignored.push(given);
-    else if (name === 'optional') optional.push(oneOf(FIELD_NAMES, name, given));
+    else if (name === 'optional') optional.push(parseChoice(FIELD_NAMES, name, given));
     else if (name === 'null') nulls = [...(nulls ?? []), word];
-    else if (name === 'unit') unit = oneOf(UNITS, name, given);
+    else if (name === 'unit') unit = parseChoice(UNITS, name, given);
     else {
       const known = `a field (${FIELD_NAMES.join(', ')}), a type or an error (${OUTCOMES.join(', ')}), an operation, ignore, optional, null or unit`;
       throw new RangeError(`expected ${known} before the =, got '${name}'`);
     }
   }
-  return { places, operations, outcomes, ignored, optional, nulls, unit };
+  return { paths, operations, outcomes, ignored, optional, nulls, unit };
 }
 
-function oneOf<T extends string>(choices: readonly T[], name: string, word: string): T {
+function parseChoice<T extends string>(choices: readonly T[], name: string, word: string): T {
   const choice = choices.find((one) => one === word);
   if (choice !== undefined) return choice;
   throw new RangeError(`expected one of ${choices.join(', ')} after ${name}=, got '${word}'`);
 }
 
-/** Adds to the text of `--fields`. A field that is in both gets the new place. */
+/** Appends entries to a `--fields` value. A new path for a field replaces the old one. */
 export function addFields(text: string | undefined, more: string): string {
-  const { places } = parseFields(more);
-  const kept = text?.split(',').filter((part) => !places.has(part.split('=')[0]?.trim() ?? ''));
+  const { paths } = parseFields(more);
+  const kept = text?.split(',').filter((part) => !paths.has(part.split('=')[0]?.trim() ?? ''));
   return [...(kept ?? []), more].join(',');
 }
 
-/** The places that an expression may name: itself, or two with a sign between them. Names may have hyphens themselves. */
-export function splitPlace(expression: string): string[] {
-  const places = expression.replace(/:(?:ns|us|ms|s)$/, '');
-  const pairs = [...places.matchAll(/[+-]/g)].flatMap(({ index }) => {
-    return [places.slice(0, index).trim(), places.slice(index + 1).trim()];
+/**
+ * Lists every path that an expression such as `start+took` may refer to. Names can contain hyphens,
+ * so the result has the whole expression, followed by both sides of each sign.
+ */
+export function splitExpression(expression: string): string[] {
+  const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');
+  const pairs = [...paths.matchAll(/[+-]/g)].flatMap(({ index }) => {
+    return [paths.slice(0, index).trim(), paths.slice(index + 1).trim()];
   });
   return [expression, ...pairs];
 }
 
 /**
- * Finds a value by its path, such as `op.kind`. Names may have dots themselves. Text on the way is read as JSON.
+ * Looks up a dotted path such as `op.kind`. Property names may contain dots themselves, and strings
+ * along the path are parsed as JSON.
  *
- * @returns undefined if the record has no such place; else the value, and its name in the object that has it
+ * @returns the value and its property name, or undefined if the path does not exist
  */
-export function findPlace(
+export function findByPath(
   record: unknown,
   path: string,
 ): { value: unknown; name: string } | undefined {
-  const holder = typeof record === 'string' ? objectIn(record) : record;
-  if (!isObject(holder)) return undefined;
-  if (Object.hasOwn(holder, path)) return { value: holder[path], name: path };
+  const parent = typeof record === 'string' ? findFirstObject(record) : record;
+  if (!isObject(parent)) return undefined;
+  if (Object.hasOwn(parent, path)) return { value: parent[path], name: path };
   for (let dot = path.indexOf('.'); dot > 0; dot = path.indexOf('.', dot + 1)) {
     const name = path.slice(0, dot);
-    const found = Object.hasOwn(holder, name) && findPlace(holder[name], path.slice(dot + 1));
+    const found = Object.hasOwn(parent, name) && findByPath(parent[name], path.slice(dot + 1));
     if (found) return found;
   }
   return undefined;
 }
 
-/** The own name of a field at a path such as `attributes.ok`. */
-export function lastName(path: string): string {
+/** Returns the last segment of a path: `ok` for `attributes.ok`. */
+export function getLastName(path: string): string {
   return path.slice(path.lastIndexOf('.') + 1);
 }
 
-export function isObject(value: unknown): value is Members {
+export function isObject(value: unknown): value is Properties {
   return typeof value === 'object' && value !== null;
 }

@@ -1,27 +1,27 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { areSteps } from '../../history/steps.ts';
 import { findingIn } from '../../models/failures.ts';
-import { unitSince1970 } from '../values/time-units.ts';
+import { detectUnitSince1970 } from '../values/time-units.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import { asTime } from './time-fields.ts';
-import { ERRORS, isNoError, LOCKS, READS, toTruth, WRITES } from './vocabulary.ts';
+import { toSortableTime } from './time-fields.ts';
+import { ERRORS, isNoError, LOCKS, parseBoolean, READS, WRITES } from './vocabulary.ts';
 
-/** What an unused field has in the whole file. */
-export class Column {
+/** Statistics about one unused field, over the whole file. */
+export class ColumnStats {
   first: unknown;
   varies = false;
-  /** Whether it is a number or a date wherever it appears; the last of these; and whether one is below the one before. */
+  /** Whether every value is a number or a date. `falls` is set if these values ever decrease. */
   areTimes = true;
   last = 0;
   falls = false;
-  /** In operations that count as `ok`: how many have it, its first few values, and what in them sounds like errors. */
+  /** The number of `ok` operations with this field. `words` counts their first distinct values. */
   answers = 0;
   readonly words: Map<string, number> = new Map();
   readonly errorWords: Set<string> = new Set();
 }
 
-/** One of the first operations, with the text of the field; that is empty if it has none. */
+/** A sampled operation, with the field's text at its call and its end. Empty means absent. */
 interface Row {
   readonly call: HistoryEvent;
   readonly end: HistoryEvent | undefined;
@@ -31,26 +31,26 @@ interface Row {
   readonly isWhole: boolean;
 }
 
-/** What the history has without its unused fields. */
+/** Facts about the history, as read without its unused fields. */
 export interface HistoryFacts {
   readonly answers: number;
   readonly hasInputs: boolean;
   readonly hasOutputs: boolean;
   readonly isUnnamed: boolean;
-  readonly keyPlace: string;
-  /** Whether other files may have other values. */
+  readonly keyPath: string;
+  /** Whether the file is one of several. A field that is constant here may vary between files. */
   readonly isPart: boolean;
 }
 
-/** More different words are no outcomes. */
-export const MAX_WORDS = 8;
-/** With fewer operations, it may be chance that a history is valid. */
-const CONVINCING = 20;
+/** A field with more distinct values than this is not a status. */
+export const MAX_OUTCOME_WORDS = 8;
+/** A history with fewer operations may be valid by chance. */
+const MIN_CONVINCING_OPERATIONS = 20;
 
-/** What an unused field may be, by its contents. Its name never counts. */
-export function suspect(
+/** Lists the roles that an unused field may have, judging by its values and never by its name. */
+export function suspectField(
   name: string,
-  column: Column,
+  column: ColumnStats,
   rows: readonly Row[],
   history: HistoryFacts,
 ): Doubt[] {
@@ -69,7 +69,7 @@ export function suspect(
     history,
   );
   const keys = suspectKey(name, column, rows, history);
-  // The likelier one is named first.
+  // Put the likelier role first, because the error message names the first one that matters.
   const isLikelier = column.errorWords.size > 0 || column.words.has('false') || rows[0]?.call.key;
   return [
     ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
@@ -80,12 +80,15 @@ export function suspect(
   ];
 }
 
-/** A key is in each call, stays the same until the completion, and reads find the values that were written under it. */
+/**
+ * Tests whether the field may be the key: each call has it, the completion does not change it, and
+ * reads return values that were written with the same field value.
+ */
 function suspectKey(
   name: string,
-  { varies }: Column,
+  { varies }: ColumnStats,
   rows: readonly Row[],
-  { keyPlace, isPart }: HistoryFacts,
+  { keyPath, isPart }: HistoryFacts,
 ): Doubt[] {
   if (!varies && !isPart) return [];
   const doubt = { role: 'key', fields: `key=${name}`, claim: `${name} is the key` };
@@ -94,7 +97,7 @@ function suspectKey(
   const { size } = new Set(rows.map(({ atCall }) => atCall));
   const crossings = countCrossings(rows);
   if (rows.some(({ atCall }) => atCall === '')) {
-    // Go leaves out a key that is 0.
+    // Some calls lack the field. That is still possible for a key: Go omits one that is 0.
     const fields = `${doubt.fields},optional=key`;
     return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
   }
@@ -102,20 +105,21 @@ function suspectKey(
     const part: Doubt = {
       ...doubt,
       claim: `${name} is a part of the key`,
-      fields: `${doubt.fields}+${keyPlace}`,
+      fields: `${doubt.fields}+${keyPath}`,
       only: 'violation',
     };
     if (crossings > 0 || size === rows.length) return [];
-    return [rows.length < CONVINCING ? { ...part, otherwise: undefined } : part];
+    return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // A long history of several keys in turn is hardly valid on one object. Nor has each operation a key of its own.
+  // The field is an unlikely key if a long history alternates between its values and is still valid
+  // as one object, or if every operation has a value of its own.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
-  const isLong = rows.length >= CONVINCING && turns >= CONVINCING / 2;
+  const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
   return [isUnlikely ? { ...doubt, only: 'violation' } : doubt];
 }
 
-/** How many reads show a value that was written, but only where the field has another text. */
+/** Counts reads of a value that was written only by operations with a different field value. */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
   for (const { call, atCall } of rows.filter(({ call }) => WRITES.includes(call.f))) {
@@ -129,22 +133,28 @@ function countCrossings(rows: readonly Row[]): number {
   }).length;
 }
 
-/** A time is in each event, and never falls in a client. A client that numbers its events has no clock. */
+/**
+ * Whether the field may be the time: every event has it, and it never decreases within a process. A
+ * field that grows in steps of 1 is a sequence number instead.
+ */
 function isLikeTime(rows: readonly Row[]): boolean {
   const last = new Map<unknown, number>();
   let [takesTime, isCounter] = [false, true];
   for (const { call, end, atCall, atEnd } of rows) {
-    const [callAt, before] = [asTime(atCall) ?? -1, last.get(call.process) ?? 0];
-    const returnAt = end === undefined ? callAt : (asTime(atEnd) ?? -1);
+    const [callAt, before] = [toSortableTime(atCall) ?? -1, last.get(call.process) ?? 0];
+    const returnAt = end === undefined ? callAt : (toSortableTime(atEnd) ?? -1);
     if (call.time !== undefined || callAt < before || returnAt < callAt) return false;
     isCounter &&= callAt - before <= 1 && returnAt - callAt <= 1;
-    takesTime ||= returnAt > callAt || unitSince1970(atCall) !== null;
+    takesTime ||= returnAt > callAt || detectUnitSince1970(atCall) !== null;
     last.set(call.process, returnAt);
   }
   return takesTime && !isCounter;
 }
 
-/** An answer comes with the completion of a read, and either only there or with a value that was written. */
+/**
+ * Whether the field may be the result of reads: it appears when a read completes, and either other
+ * operations lack it or it holds a written value.
+ */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
   const others = rows.filter(({ call }) => !READS.includes(call.f));
@@ -159,10 +169,13 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   });
 }
 
-/** An outcome is not known at the call, and is a flag, a code, one of a few words, or text that sounds like an error. */
+/**
+ * Tests whether the field may be the outcome: it is unknown at the call, and holds a flag, a status
+ * code, one of a few words, or text that looks like an error.
+ */
 function suspectOutcome(
   doubt: Doubt,
-  column: Column,
+  column: ColumnStats,
   rows: readonly Row[],
   history: HistoryFacts,
 ): Doubt[] {
@@ -171,59 +184,61 @@ function suspectOutcome(
   const isOfCall =
     ended.length > 0 && ended.every((row) => !row.isWhole && row.atCall === row.atEnd);
   const all = [...words.keys()];
-  const areFew = all.length <= MAX_WORDS;
+  const areFew = all.length <= MAX_OUTCOME_WORDS;
   const areCodes = areFew && all.every((word) => /^(?:\D.*|0|20\d|[45][0-2]\d)$/.test(word));
   const isSparse = answers < history.answers || (history.isPart && areCodes);
   const isConstant = !column.varies && !isSparse && !all.some(findingIn);
   if (answers === 0 || isOfCall || isConstant) return [];
-  const sounding = [
+  const errorLike = [
     ...(areCodes ? all.filter(findingIn) : []),
     ...[...errorWords].map((word) => `*${word}*`),
   ];
-  if (sounding.length > 0) return [withFailures(doubt, sounding, 'info')];
+  if (errorLike.length > 0) return [declareFailures(doubt, errorLike, 'info')];
   const isRowNumber = column.areTimes && !column.falls && all.length === answers && words.has('0');
   if (!areFew || (isRowNumber && answers > 1)) return [];
   return listFailures(all, isSparse).flatMap((bad) => {
     const hit = ended.filter(({ atEnd }) => bad.includes(atEnd));
-    const isFlag = bad.length === 1 && (toTruth(bad[0]) === false || bad[0] === '409');
+    const isFlag = bad.length === 1 && (parseBoolean(bad[0]) === false || bad[0] === '409');
     if (
       isFlag &&
       hit.length > 0 &&
       hit.every(({ call }) => call.f === 'cas' || LOCKS.includes(call.f))
     ) {
-      return [withFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
+      return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // If many operations were in doubt, nearly any history would be valid. Nor does an outcome follow from the name.
+    // Treat these values as timeouts only if they are rare, since many timeouts make almost any
+    // history valid. Also skip values that merely follow from the operation's name.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
-    const isRare = share <= (history.answers < CONVINCING ? 0.5 : 0.2) || history.answers < 2;
+    const isRare =
+      share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
     const names = new Set(hit.map(({ call }) => call.f));
     const others = rows.some(
       (row) => names.has(row.call.f) && row.end?.type === 'ok' && !hit.includes(row),
     );
-    return isRare && (others || hit.length < 2) ? [withFailures(doubt, bad, 'info')] : [];
+    return isRare && (others || hit.length < 2) ? [declareFailures(doubt, bad, 'info')] : [];
   });
 }
 
-/** Which of a few words may be the failures. */
+/** Returns the candidate sets of values that may mean failure. */
 function listFailures(all: readonly string[], isSparse: boolean): string[][] {
-  const areBits = all.every((word) => toTruth(word) !== undefined);
+  const areBits = all.every((word) => parseBoolean(word) !== undefined);
   const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
   const bad = all.filter((word) => (/^\d+$/.test(word) ? !success.test(word) : !isNoError(word)));
   if (!areBits && bad.length < all.length) return bad.length === 0 ? [] : [bad];
-  // Nothing tells which word means success. Other numbers than codes are sizes or counts.
+  // No value clearly means success. A single value that only some operations have may be an error.
   if (!areBits && isSparse && all.length === 1) return [[...all]];
-  const falseFirst = all.toSorted((a, b) => Number(!!toTruth(a)) - Number(!!toTruth(b)));
+  const falseFirst = all.toSorted((a, b) => Number(!!parseBoolean(a)) - Number(!!parseBoolean(b)));
   return areBits || all.every((word) => /^\D+$/.test(word)) ? falseFirst.map((one) => [one]) : [];
 }
 
-/** The reading in which these words are errors, and all others mean success. */
-function withFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
+/** Extends a doubt so that the values in `bad` are failures, and all other values mean success. */
+function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
     const finding = findingIn(word);
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // Operations in doubt explain more, so they cannot make a valid history a violation.
+  // Timeouts only allow more orders, so they cannot turn a valid history into a violation.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

@@ -1,43 +1,49 @@
-import { hasZone, nanosecondsOf, timeOf, toTime, unitSince1970 } from '../values/time-units.ts';
-import { findPlace, type Members, splitPlace, type Unit } from './reading.ts';
+import {
+  detectUnitSince1970,
+  formatTime,
+  hasZone,
+  toNanoseconds,
+  toTime,
+} from '../values/time-units.ts';
+import { findByPath, type Properties, splitExpression, type Unit } from './reading.ts';
 
-/** What a name says about the unit of its number: `start_ms`, `startMs` or `Start (ms)`. */
+/** Matches the unit at the end of a field name: `start_ms`, `startMs` or `Start (ms)`. */
 const UNIT_IN_NAME = /[_ (]([mnuµμ]?s|millis|micros|nanos?|secs?|seconds)\)?$/;
 const NUMBER = /^\d+(?:\.\d+)?$/;
-/** A duration, with its unit if it names one: `5.2ms`. */
+/** Matches a duration with an optional unit: `5.2ms`. */
 const DURATION = /^(\d+(?:\.\d+)?(?:e-\d+)?)(ns|[uµμ]s|ms|s)?$/;
-/** A date with a time, as loggers write it. Go's has slashes. */
+/** Matches the date and time in a log prefix. Go's logger writes the date with slashes. */
 const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
-/** A time and a duration were added as if they had the same unit, although only one of them, or none, names it. */
+/** Records that a time and a duration were added on the assumption that they have the same unit. */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
-  /** That of the duration, if the time may be seconds instead. */
+  /** The duration's unit. Set only if the time has a fraction, and so may be in seconds instead. */
   readonly doubted: Unit | undefined;
 }
 
-/** The last date in text, which is the time of the record behind it; undefined if there is none. */
+/** Returns the last date in a log prefix in ISO format, or undefined if it has none. */
 export function findDate(text: string): string | undefined {
   const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
   return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
 }
 
-/** A number that orders like the time in a value; null if it has none. */
-export function asTime(value: unknown): number | null {
-  return toTime(withDay(value));
+/** Converts a number, date or time of day to a sortable number. Returns null for other values. */
+export function toSortableTime(value: unknown): number | null {
+  return toTime(addDate(value));
 }
 
-/** Makes a date of text that has only the time of day, as in syslog. */
-function withDay(value: unknown): unknown {
+/** Turns a time of day, as syslog writes it, into a full date. Other values stay as they are. */
+function addDate(value: unknown): unknown {
   if (typeof value !== 'string' || !value.includes(':') || toTime(value) !== null) return value;
   const time = /\b\d\d:\d\d:\d\d(?:[.,]\d{1,9})?/.exec(value)?.[0];
   return time === undefined ? value : (findDate(value) ?? `2000-01-01T${time}`);
 }
 
-/** The unit that a name ends with. */
-export function unitInName(name: string): Unit | undefined {
+/** Returns the unit at the end of a field name, such as `ms` for `start_ms`. */
+export function parseUnitSuffix(name: string): Unit | undefined {
   const word = UNIT_IN_NAME.exec(name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase())?.[1];
   return word === undefined ? undefined : toUnit(word);
 }
@@ -48,43 +54,44 @@ function toUnit(word: string): Unit {
 }
 
 /**
- * Makes a function that finds a time in a record: at one place; or as a sum such as `start+took`, or `time-took:ms`.
- * Times since the start of the test become nanoseconds if their unit is known. Times since 1970 stay as they are.
+ * Creates a function that reads a time from a record. `expression` is a path, or a sum such as
+ * `start+took` or `time-took:ms`. Relative times are converted to nanoseconds if their unit is
+ * known. Times since 1970 stay as they are.
  *
- * @param unit that of times whose name has none
- * @returns a function that throws a SyntaxError if it finds no time and duration that can be added
+ * @param unit the unit of times whose field name does not state one
+ * @returns a function that throws a SyntaxError if the time and the duration cannot be added
  */
-export function timeFinder(
+export function createTimeFinder(
   expression: string,
   unit: Unit | undefined,
   assume: (assumed: AssumedUnit) => void,
-): (record: Members) => unknown {
-  const [, ...places] = splitPlace(expression);
-  const units = new Map([expression, ...places].map((place) => [place, unitInName(place)]));
+): (record: Properties) => unknown {
+  const [, ...paths] = splitExpression(expression);
+  const units = new Map([expression, ...paths].map((path) => [path, parseUnitSuffix(path)]));
   const given = /:(ns|us|ms|s)$/.exec(expression)?.[1];
   const signs = expression.match(/[+-]/g) ?? [];
   return (record) => {
-    const found = findPlace(record, expression);
+    const found = findByPath(record, expression);
     if (found !== undefined)
-      return inNanoseconds(withDay(found.value), units.get(expression) ?? unit);
+      return normalizeTime(addDate(found.value), units.get(expression) ?? unit);
     for (const [at, sign] of signs.entries()) {
-      const [start = '', length = ''] = places.slice(2 * at);
+      const [start = '', length = ''] = paths.slice(2 * at);
       const [time, duration] = [start, length].map(
-        (place) => findPlace(record, place)?.value ?? null,
+        (path) => findByPath(record, path)?.value ?? null,
       );
       if (time === null || duration === null) continue;
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // 1,500,000,000 may be a moment in 2017, but beside nanoseconds it is 1.5 s after the start.
+      // Next to a duration in ns, a 10-digit time is more likely ns too than seconds since 1970.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
-      const since1970 = epochUnit(text, timeUnit);
+      const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
       const known = since1970 ?? timeUnit;
       if (number !== undefined && own !== undefined && known !== undefined) {
-        const ns = nanosecondsOf(text, known) + factor * nanosecondsOf(number, own);
+        const ns = toNanoseconds(text, known) + factor * toNanoseconds(number, own);
         if (since1970 === null) return Number(ns);
-        return timeOf(ns, since1970) + (since1970 === 'iso' && hasZone(text) ? 'Z' : '');
+        return formatTime(ns, since1970) + (since1970 === 'iso' && hasZone(text) ? 'Z' : '');
       }
       if (number === undefined || stated !== undefined || since1970 === 'iso') {
         const fix =
@@ -99,24 +106,29 @@ export function timeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // The places of nanoseconds keep every digit, whatever the unit is.
-      const sum = nanosecondsOf(text, 's') + factor * nanosecondsOf(number, 's');
-      const exact = timeOf(sum, 's').replace(/\.?0*$/, '');
-      return inNanoseconds(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
+      // Add as if both were seconds: nine decimal places keep every digit, whatever the real unit
+      // is.
+      const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
+      const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
+      return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
     }
     return signs.length === 0 ? undefined : null;
   };
 }
 
-/** The unit in which a time counts from 1970. A name such as `start_us` shows that 1,500,000,000 is not such a time. */
-function epochUnit(time: string | number, named: Unit | undefined) {
-  const unit = unitSince1970(time);
+/**
+ * Detects the unit of a time since 1970. If the field name states a smaller unit, as `start_us`
+ * does, then 1,500,000,000 is a relative time and not a date in 2017.
+ */
+function detectEpochUnit(time: string | number, named: Unit | undefined) {
+  const unit = detectUnitSince1970(time);
   return unit === 's' && (named ?? 's') !== 's' ? null : unit;
 }
 
-function inNanoseconds(time: unknown, unit: Unit | undefined): unknown {
+function normalizeTime(time: unknown, unit: Unit | undefined): unknown {
   const isNumber =
     typeof time === 'number' ? time >= 0 : typeof time === 'string' && NUMBER.test(time);
-  if (unit === undefined || !isNumber || epochUnit(time as number, unit) !== null) return time;
-  return Number(nanosecondsOf(time as number, unit));
+  if (unit === undefined || !isNumber || detectEpochUnit(time as number, unit) !== null)
+    return time;
+  return Number(toNanoseconds(time as number, unit));
 }

@@ -15,8 +15,8 @@ const SEED = 20_261_224;
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-unread-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The verdict for a file, or why it is refused. */
-async function verdictOf(text: string, model: string, fields?: string): Promise<string> {
+/** Returns the verdict for a file, or the error message if it is refused. */
+async function getVerdict(text: string, model: string, fields?: string): Promise<string> {
   const file = join(folder, 'history');
   writeFileSync(file, text);
   try {
@@ -47,7 +47,7 @@ const FORMS: readonly ((lines: readonly Line[]) => readonly [text: string, field
   },
 ];
 
-/** What programs call an answer or an outcome; and names that nobody knows. */
+/** Common names for an answer or an outcome, and some names that no list contains. */
 const NAMES = [
   ...['result', 'answer', 'returned', 'reply', 'got', 'seen', 'data', 'out', 'response', 'payload'],
   ...[
@@ -73,7 +73,7 @@ function randomHistory(chance: Chance, model: string): HistoryEvent[] {
   return randomRun({ ...smallPlan(model, chance, 8), merged: false }, chance);
 }
 
-/** The same history, whose answers are in a member with another name. */
+/** Moves the answers of a history into a property with the given name. */
 function withAnswersIn(name: string, history: readonly HistoryEvent[]): Line[] {
   return history.map(({ process, type, f, value = null, error }) => {
     const isAnswer = type === 'ok' && f === 'read';
@@ -88,7 +88,9 @@ function withAnswersIn(name: string, history: readonly HistoryEvent[]): Line[] {
   });
 }
 
-/** The same history, in which operations that failed returned like others, with a flag that says so. */
+/**
+ * Rewrites a history so that failed operations return normally, with a flag that marks the failure.
+ */
 function withFlag(name: string, history: readonly HistoryEvent[]): Line[] {
   return history.map(({ process, type, f, value = null, error }) => {
     const isFailed = type === 'fail' && error === undefined;
@@ -121,10 +123,10 @@ test.each([
       const name = randomName(chance);
       const lines = write(name, history);
       const [text, fields] = chance.pick(FORMS)(lines);
-      const verdict = await verdictOf(text, model, fields);
+      const verdict = await getVerdict(text, model, fields);
       if (/^(?:valid|violation)$/.test(verdict)) understood += 1;
       const expected = check(history, model).verdict;
-      // After some flags, nobody knows whether the operation happened, so a violation may stay unseen.
+      // Some flags mean that the outcome is unknown, which can hide a violation.
       const isRight = verdict === expected || (write === withFlag && verdict === 'valid');
       expect(
         isRight || verdict.includes(name),
@@ -166,28 +168,28 @@ test.each<[string, readonly Line[]]>([
   ['fifo-queue', [operation('dequeue', 1, { output: null, found: false })]],
   ['kv', [operation('get', 1, { output: '', found: false })]],
 ])('%s: valid, because a flag says that an operation did not work: %j', async (model, lines) => {
-  expect(await verdictOf(jsonl(lines), model)).toBe('valid');
+  expect(await getVerdict(jsonl(lines), model)).toBe('valid');
 });
 
 test('a flag that says what a cas or a get found is an answer', async () => {
   const cas = operation('cas', 3, { input: [1, 6], swapped: false });
-  expect(await verdictOf(jsonl([WROTE, cas]), 'cas-register')).toBe('violation');
+  expect(await getVerdict(jsonl([WROTE, cas]), 'cas-register')).toBe('violation');
   const missing = [
     operation('put', 1, { input: 1 }),
     operation('get', 3, { output: '', found: false }),
   ];
-  expect(await verdictOf(jsonl(missing), 'kv')).toBe('violation');
+  expect(await getVerdict(jsonl(missing), 'kv')).toBe('violation');
 });
 
 test('a member that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
-  expect(await verdictOf(text, 'lock')).toBe(
+  expect(await getVerdict(text, 'lock')).toBe(
     " the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields 'outcome=ours,fail=false,ok=*' if so, or --fields ignore=ours if not",
   );
-  expect(await verdictOf(text, 'lock', 'outcome=ours')).toBe('valid');
-  expect(await verdictOf(text, 'lock', 'ignore=ours')).toBe('violation');
+  expect(await getVerdict(text, 'lock', 'outcome=ours')).toBe('valid');
+  expect(await getVerdict(text, 'lock', 'ignore=ours')).toBe('violation');
   const words = text.replaceAll('true', '"won"').replaceAll('false', '"lost"');
-  expect(await verdictOf(words, 'lock', 'outcome=ours,ok=won,fail=lost')).toBe('valid');
+  expect(await getVerdict(words, 'lock', 'outcome=ours,ok=won,fail=lost')).toBe('valid');
 });
 
 test('a member that may hold errors is named as such first', async () => {
@@ -198,9 +200,9 @@ test('a member that may hold errors is named as such first', async () => {
   ];
   const text = jsonl([write, late, read]);
   const fields = 'outcome=rpc,info=*Reset*,ok=*';
-  expect(await verdictOf(text, 'register')).toContain(`pass --fields '${fields}' if so`);
-  expect(await verdictOf(text, 'register', fields)).toBe('valid');
-  expect(await verdictOf(text, 'register', 'error=rpc')).toBe('valid');
+  expect(await getVerdict(text, 'register')).toContain(`pass --fields '${fields}' if so`);
+  expect(await getVerdict(text, 'register', fields)).toBe('valid');
+  expect(await getVerdict(text, 'register', 'error=rpc')).toBe('valid');
 });
 
 test.each([
@@ -221,20 +223,20 @@ test.each([
       `f,input,expected,new,callAt,returnAt\nwrite,1,,,1,2\ncas,,${from},2,3,4\n`,
       jsonl(events),
     ];
-    for (const text of texts) expect(await verdictOf(text, 'cas-register')).toBe(verdict);
+    for (const text of texts) expect(await getVerdict(text, 'cas-register')).toBe(verdict);
   },
 );
 
 test('a cas with three values is refused', async () => {
   const text = jsonl([operation('cas', 3, { expected: 1, new: 2, input: 5 })]);
-  expect(await verdictOf(text, 'cas-register')).toContain(
+  expect(await getVerdict(text, 'cas-register')).toContain(
     'expected the value of a cas to be [from, to], got 5',
   );
 });
 
 test('a field of an operation may be its argument or its answer', async () => {
   const adds = [1, 2].map((amount) => operation('add', 2 * amount, { amount }));
-  expect(await verdictOf(jsonl(adds), 'counter')).toContain(
+  expect(await getVerdict(jsonl(adds), 'counter')).toContain(
     '(not used: amount); if amount is the argument, add input=amount to --fields',
   );
 });
@@ -242,7 +244,7 @@ test('a field of an operation may be its argument or its answer', async () => {
 test('a list in logfmt may have quotes, because of its commas', async () => {
   const line = (type: string, value: string) => `process=0 type=${type} f=read value=${value}\n`;
   const text = line('invoke', 'null') + line('ok', '"[\\"a\\",\\"b\\"]"');
-  expect(await verdictOf(text, 'set')).toBe('violation');
+  expect(await getVerdict(text, 'set')).toBe('violation');
 });
 
 test('an answer may stand beside the argument', async () => {
@@ -253,12 +255,12 @@ test('an answer may stand beside the argument', async () => {
     '2,invoke,read,,',
   ];
   const text = [...table, '2,ok,read,,7', ''].join('\n');
-  expect(await verdictOf(text, 'register')).toContain(
+  expect(await getVerdict(text, 'register')).toContain(
     'got 7; write what was answered as output, or pass --fields output=result',
   );
   for (const fields of ['output=result', 'f=f,input=value,output=result']) {
-    expect(await verdictOf(text, 'register', fields)).toBe('valid');
-    expect(await verdictOf(text.replace(',,7', ',,8'), 'register', fields)).toBe('violation');
+    expect(await getVerdict(text, 'register', fields)).toBe('valid');
+    expect(await getVerdict(text.replace(',,7', ',,8'), 'register', fields)).toBe('violation');
   }
 });
 
@@ -275,6 +277,6 @@ test('what loggers, tracers and clients add says nothing about the object', asyn
     ...{ host: `n${at}`, took: `${at}ms`, latency_us: at, attempt: at, leader: `n${at}`, seq: at },
     ...{ run: 17, cloud: 'eu', meta: { span_id: at, node: { id: at } } },
   }));
-  expect(await verdictOf(jsonl(lines), 'register')).toBe('valid');
-  expect(await verdictOf(jsonl(lines.toReversed().slice(0, 1)), 'register')).toBe('violation');
+  expect(await getVerdict(jsonl(lines), 'register')).toBe('valid');
+  expect(await getVerdict(jsonl(lines.toReversed().slice(0, 1)), 'register')).toBe('violation');
 });

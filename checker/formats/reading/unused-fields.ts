@@ -1,32 +1,32 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import type { Others } from './fields.ts';
+import type { UnusedValues } from './fields.ts';
 import type { Reading } from './reading.ts';
-import { Column, type HistoryFacts, MAX_WORDS, suspect } from './suspect.ts';
-import { asTime } from './time-fields.ts';
+import { ColumnStats, type HistoryFacts, MAX_OUTCOME_WORDS, suspectField } from './suspect.ts';
+import { toSortableTime } from './time-fields.ts';
 import { findErrorWord, isNoError, READS, WRITES } from './vocabulary.ts';
 
 /** An operation, with the unused fields of its call and its completion. */
-interface Sampled {
+interface SampledOperation {
   readonly call: HistoryEvent;
-  readonly ofCall: Others;
+  readonly callValues: UnusedValues;
   end?: HistoryEvent;
-  ofEnd?: Others;
+  endValues?: UnusedValues;
 }
 
-/** So many operations show how a field behaves. */
-const MAX_SAMPLED = 2_000;
-/** More fields are the entries of a map, not the fields of a record. */
+/** How many operations to sample when guessing the role of an unused field. */
+const MAX_SAMPLED_OPERATIONS = 2_000;
+/** A file with more distinct fields probably has a map whose keys are data. */
 const MAX_COLUMNS = 200;
 
-/** Collects what the fields hold that a reading does not use. */
-export class Leftovers {
-  /** Whether there are such fields. Until then, `count` can take the place of `add`. */
+/** Collects statistics about the fields that the current reading does not use. */
+export class UnusedFields {
+  /** Whether an unused field has been seen. Until then, callers may use the faster `count`. */
   isActive = false;
-  readonly #columns = new Map<string, Column>();
-  readonly #sample: Sampled[] = [];
-  readonly #open = new Map<unknown, Sampled>();
+  readonly #columns = new Map<string, ColumnStats>();
+  readonly #sample: SampledOperation[] = [];
+  readonly #open = new Map<unknown, SampledOperation>();
   readonly #history = { answers: 0, hasInputs: false, hasOutputs: false };
 
   get names(): string[] {
@@ -41,8 +41,8 @@ export class Leftovers {
     history.hasOutputs ||= value !== null && READS.includes(f);
   }
 
-  /** @param isOperation whether its call and its completion are one record */
-  add(event: HistoryEvent, values: Others, isOperation: boolean): void {
+  /** @param isOperation whether the call and the completion come from one record */
+  add(event: HistoryEvent, values: UnusedValues, isOperation: boolean): void {
     const { process, type } = event;
     this.count(event);
     if (process === 'nemesis') return;
@@ -52,10 +52,10 @@ export class Leftovers {
     }
     const call = this.#open.get(process);
     if (call !== undefined) {
-      [call.end, call.ofEnd] = [event, values];
+      [call.end, call.endValues] = [event, values];
       this.#open.delete(process);
-    } else if (type === 'invoke' && this.#sample.length < MAX_SAMPLED) {
-      const sampled = { call: event, ofCall: values };
+    } else if (type === 'invoke' && this.#sample.length < MAX_SAMPLED_OPERATIONS) {
+      const sampled = { call: event, callValues: values };
       this.#sample.push(sampled);
       this.#open.set(process, sampled);
     }
@@ -65,51 +65,54 @@ export class Leftovers {
     let column = this.#columns.get(name);
     if (column === undefined) {
       if (this.#columns.size === MAX_COLUMNS) return;
-      column = new Column();
+      column = new ColumnStats();
       this.#columns.set(name, column);
       this.isActive = true;
     }
     const plain = typeof value === 'object' ? toText(value) : value;
     column.first ??= plain;
     column.varies ||= plain !== column.first;
-    const time = column.areTimes ? asTime(plain) : null;
+    const time = column.areTimes ? toSortableTime(plain) : null;
     if (time === null) column.areTimes = false;
     else [column.falls, column.last] = [column.falls || time < column.last, time];
     if (!isAnswer) return;
     column.answers += 1;
     const { words, errorWords } = column;
-    if (typeof plain === 'number' && words.size > MAX_WORDS) return;
+    if (typeof plain === 'number' && words.size > MAX_OUTCOME_WORDS) return;
     const text = String(plain);
     const count = words.get(text);
-    if (count !== undefined || words.size <= MAX_WORDS) words.set(text, (count ?? 0) + 1);
+    if (count !== undefined || words.size <= MAX_OUTCOME_WORDS) words.set(text, (count ?? 0) + 1);
     const errorWord =
-      count === undefined && errorWords.size < MAX_WORDS ? findErrorWord(text) : undefined;
+      count === undefined && errorWords.size < MAX_OUTCOME_WORDS ? findErrorWord(text) : undefined;
     if (errorWord !== undefined && !isNoError(text)) errorWords.add(errorWord);
   }
 
-  /** The other readings that the contents of these fields suggest. */
-  doubts({ places }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
+  /** Lists the alternative readings in which an unused field has a role. */
+  doubts({ paths }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,
       isUnnamed,
       isPart,
-      keyPlace: places.get('key') ?? 'key',
+      keyPath: paths.get('key') ?? 'key',
     };
-    // `--fields` cannot name a place with a comma.
+    // `--fields` cannot name a path that contains a comma.
     const names = this.names.filter((name) => !name.includes(','));
     const doubts = names.flatMap((name) => {
-      const rows = this.#sample.map(({ call, end, ofCall, ofEnd }) => {
-        const [atCall, atEnd] = [toText(ofCall.get(name) ?? ''), toText(ofEnd?.get(name) ?? '')];
-        return { call, end, atCall, atEnd, isWhole: ofCall === ofEnd };
+      const rows = this.#sample.map(({ call, end, callValues, endValues }) => {
+        const [atCall, atEnd] = [
+          toText(callValues.get(name) ?? ''),
+          toText(endValues?.get(name) ?? ''),
+        ];
+        return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // In Jepsen's files, the order of the lines counts.
+      // In Jepsen's files, line order takes precedence, so `time` never causes a refusal.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
-      const found = suspect(name, this.#columns.get(name) as Column, rows, history);
+      const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));
     });
-    // The user has settled these.
+    // Drop doubts about fields that the user has already decided in `--fields`.
     return doubts.filter(({ role }) =>
-      role === 'outcome' ? !places.has(role) : places.get(role) !== '',
+      role === 'outcome' ? !paths.has(role) : paths.get(role) !== '',
     );
   }
 }

@@ -3,20 +3,27 @@ import { sameJson } from '../../history/json.ts';
 import { areSteps, TXN } from '../../history/steps.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
-import type { Draft, Others } from './fields.ts';
-import { isObject, lastName, type Reading } from './reading.ts';
-import { CAS_NAMES, LOCKS, PLACEHOLDERS, READS, registerOperation, WRITES } from './vocabulary.ts';
+import type { Draft, UnusedValues } from './fields.ts';
+import { getLastName, isObject, type Reading } from './reading.ts';
+import {
+  CAS_NAMES,
+  LOCKS,
+  PLACEHOLDERS,
+  READS,
+  toRegisterOperation,
+  WRITES,
+} from './vocabulary.ts';
 
 const CAPITALS = /^[A-Z_-]+$/;
 
-/** Reads what an operation asked for, and what it was answered. */
-export class Values {
-  /** Another file of the history may have written a word that is null here. */
+/** Reads the name, key, argument and result of an operation from a draft. */
+export class ValueReader {
+  /** Placeholders such as `NA` that were read as null, but that another file may have written. */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #guesses: Set<string>;
-  /** Whether a word like `NA` was written as a value, or read as null. */
+  /** For each placeholder such as `NA`: true if it was first written as a value, false if null. */
   readonly #placeholders = new Map<unknown, boolean>();
   /** The key of each client's last call. */
   readonly #keys = new Map<unknown, unknown>();
@@ -27,16 +34,16 @@ export class Values {
     this.#guesses = guesses;
   }
 
-  /** Gives an event its `f`, `key` and `value`, or an operation its `input` and `output`. */
-  read(draft: Draft, others: Others, isOperation: boolean, isCall: boolean): void {
+  /** Sets `f`, `key` and `value` of an event, or `input` and `output` of a whole operation. */
+  read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;
-    // Constants of a program are in capitals: `WRITE`.
+    // Programs may log enum constants in capitals, such as `WRITE`.
     const isConstant = CAPITALS.test(toText(word)) && (isOperation || CAPITALS.test(toText(type)));
     const f =
       this.#reading.operations.get(toText(word)) ?? (isConstant ? `${word}`.toLowerCase() : word);
     draft.f = f;
-    // Loggers may name the key only in the call.
-    if (this.#reading.places.has('key') && !isOperation) {
+    // Some loggers write the key only in the call, so copy it to the completion.
+    if (this.#reading.paths.has('key') && !isOperation) {
       if (isCall) this.#keys.set(process, draft.key);
       else draft.key ??= this.#keys.get(process);
     }
@@ -50,22 +57,22 @@ export class Values {
       draft[name] = value.Ok;
       if ('Err' in value) draft.error ??= value.Err ?? 'error';
     }
-    // PostgreSQL writes truth values like this.
+    // PostgreSQL writes booleans as `t` and `f`.
     const isTruth = this.#isLog && (draft.output === 't' || draft.output === 'f');
     if (isTruth && ['contains', 'cas', ...LOCKS].includes(f)) draft.output = draft.output === 't';
     if (isOperation && draft.value !== undefined) {
-      // Loggers may repeat the answer of a read in place of its argument.
+      // In a read, `value` is the result and must not become the input.
       if (draft.input === undefined && !READS.includes(f)) draft.input = draft.value;
       if (draft.output === undefined) draft.output = draft.value;
     } else if (!isOperation) {
       const value = isCall ? draft.input : draft.output;
       if (value !== undefined) draft.value = value ?? draft.value ?? null;
     }
-    const isCas = others.size > 0 && registerOperation(toText(f)) === 'cas';
+    const isCas = others.size > 0 && toRegisterOperation(toText(f)) === 'cas';
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
   }
 
-  /** A word like `NA` in a table is null, unless a client has written it. */
+  /** A placeholder such as `NA` in a table means null, unless a client wrote it as a value. */
   #isNull(text: string, isWritten: boolean): boolean {
     const { nulls } = this.#reading;
     if (nulls !== null) return nulls.includes(text) && text !== '';
@@ -83,20 +90,23 @@ export class Values {
     throw new SyntaxError(`${problem}; pass --fields null= if it is a value, else null=${text}`);
   }
 
-  /** Makes `[from, to]` of a cas that has its two values in members of their own, as far as these are clear. */
-  #pairCas(draft: Draft, others: Others, place: string): void {
+  /**
+   * Builds `[from, to]` for a cas whose two values are in separate properties, if that is
+   * unambiguous.
+   */
+  #pairCas(draft: Draft, others: UnusedValues, field: string): void {
     const [[from, ...moreFrom] = [], [to, ...moreTo] = []] = CAS_NAMES.map((names) => {
-      return [...others.keys()].filter((name) => names.test(lastName(name)));
+      return [...others.keys()].filter((name) => names.test(getLastName(name)));
     });
-    const value = draft[place] ?? null;
+    const value = draft[field] ?? null;
     const isClear =
       moreFrom.length + moreTo.length === 0 && (to === undefined) !== (value === null);
     if (from === undefined || !isClear || Array.isArray(value)) return;
     const next = (to === undefined ? value : (others.get(to) ?? null)) as Json;
-    draft[place] = [others.get(from) ?? null, next];
-    // It may repeat the value of the call.
+    draft[field] = [others.get(from) ?? null, next];
+    // An output that only echoes the new value is not an answer.
     if (sameJson((draft.output ?? null) as Json, next)) draft.output = undefined;
-    this.#guesses.add(`cas from ${from} to ${to ?? place}`);
+    this.#guesses.add(`cas from ${from} to ${to ?? field}`);
     for (const name of [from, to ?? from]) others.delete(name);
   }
 }

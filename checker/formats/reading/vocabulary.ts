@@ -1,16 +1,19 @@
 import { type Finding, findingIn } from '../../models/failures.ts';
 
 /**
- * The words and names that are understood without `--fields`, in every format. A file is never read with one of them
- * unnoticed, and what is not here is judged by its contents: see `suspect.ts`. So these lists need not grow.
+ * The words and field names that every format understands without `--fields`. Each guess based on
+ * them is reported in the notes. `suspect.ts` judges all other fields by their values, so these
+ * lists need not grow.
  */
 
-/** What a word says about an operation. `return`: it has ended. `unclear`: its error decides. */
+/**
+ * The meaning of a type or status. `return`: completed. `unclear`: the error decides the outcome.
+ */
 export type WordKind = 'invoke' | 'return' | 'ok' | 'fail' | 'info' | 'mismatch' | 'unclear';
 
 type Lookup<T> = (word: string) => T | undefined;
 
-const WORDS = byWord<WordKind>({
+const WORDS = createLookup<WordKind>({
   invoke:
     'invoke invoked invocation call called begin start started request requested req send sent issue',
   return: 'return returned end ended response reply completion',
@@ -23,21 +26,29 @@ const WORDS = byWord<WordKind>({
     permissiondenied resourceexhausted failedprecondition outofrange unimplemented dataloss unauthenticated`,
 });
 
-/** What stores call their operations, by the names that the models of registers have for them. */
-export const registerOperation: Lookup<string> = byWord({
+/** Maps common operation names, such as `get` or `set`, to those of the register models. */
+export const toRegisterOperation: Lookup<string> = createLookup({
   read: 'read get load fetch select lookup query',
   write: 'write put set store insert update save upsert',
   cas: 'cas compareandswap compareandset',
   delete: 'delete del',
 });
 
-/** The table of errors, as `--fields` names them. */
+/** The name that `--fields` uses for each known kind of error. */
 export const ERRORS: Readonly<Record<Finding, string>> = {
-  ...{ 'other value': 'mismatch', empty: 'empty', 'not found': 'not-found', exists: 'exists' },
-  ...{ 'other version': 'ErrVersion', maybe: 'ErrMaybe', locked: 'locked', 'not held': 'not-held' },
+  'other value': 'mismatch',
+  empty: 'empty',
+  'not found': 'not-found',
+  exists: 'exists',
+  'other version': 'ErrVersion',
+  maybe: 'ErrMaybe',
+  locked: 'locked',
+  'not held': 'not-held',
 };
 
-/** The operations of all models. Reads have no argument; writes have one that a later answer can show. */
+/**
+ * The operations of all models. `READS` take no argument; `WRITES` take one that a read can show.
+ */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
 export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
 export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
@@ -46,73 +57,77 @@ export const ALL_OPERATIONS: readonly unknown[] = [
   ...[...READS, ...WRITES, ...LOCKS, 'delete', 'remove', 'contains'],
 ];
 
-/** What R, pandas and spreadsheets write for a missing value. Unlike `NULL`, these may be values too. */
+/** R, pandas and spreadsheets write these for a missing value. They could also be real values. */
 export const PLACEHOLDERS: ReadonlySet<unknown> = new Set(
   'NA N/A n/a #N/A <NA> NaN nan NaT -'.split(' '),
 );
 
-/** What loggers call the time of a record. */
+/** Common names of a log record's timestamp. */
 export const TIME_NAME: RegExp = /^(?:@?(?:time|timestamp|ts)|@t)$/i;
-/** What programs call the value that a cas expects, and the one that it writes. */
+/** Common names of a cas's expected value (first pattern) and of its new value (second pattern). */
 export const CAS_NAMES: readonly RegExp[] = [
   /^(?:expect(?:ed)?|from|old|prev(?:ious)?|compare|current|before)(?:_?value)?$/i,
   /^(?:to|new|next|desired|update|replacement|swap|set|after)(?:_?value)?$/i,
 ];
 
-/** How a field says how an operation ended. An `answer` is the answer itself, such as whether a lock was acquired. */
+/** The kinds of field that say how an operation ended. `answer` is a result such as `acquired`. */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
-/** What a field with this name says about the end of an operation, whatever its value is. */
-export const classifyField: Lookup<EndingKind> = byWord({
+/**
+ * Classifies field names that describe the end of an operation regardless of their value's type.
+ */
+export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
   status: 'status result code statuscode httpstatus',
   flag: 'ok success',
   error: 'error err errormessage errorcode exception failure failed timedout',
 });
-const FLAG_NAMES = byWord<EndingKind>({
+const FLAG_NAMES = createLookup<EndingKind>({
   flag: 'ok success successful succeeded acked acknowledged committed',
   answer:
     'acquired granted obtained won swapped exchanged matched replaced updated changed modified applied found',
 });
 
-/** How programs write that there was no error. HTTP has 200 to 299. `{}` is an error that lost its text in JSON. */
+/**
+ * Matches values that mean "no error". `{}` is not one: it is an error that lost its text in JSON.
+ */
 const NO_ERROR =
   /^(?:|0|2\d\d(?: [a-z ]+)?|false|f|no?|none|nil|<nil>|null|undefined|no.?error|\[(?:null|"")?\])$/i;
 const LIKE_ERROR =
   /err(?:or)?(?![a-z])|exception|fail|timed?.?out|exceeded|refused|reset|denied|unavailable|cancel|abort|closed|lost|exhausted|invalid|unreachable|interrupted|conflict|reject/i;
 
-/** What a type or a status says; null if it is not known. */
+/** Classifies the value of a type or status field. Returns null if the word is unknown. */
 export function classifyWord(word: unknown): WordKind | null {
   if (typeof word !== 'string') return null;
   return WORDS(word) ?? (findingIn(word) === null ? null : 'unclear');
 }
 
-/** What it says if it is true or false, as `isUnknown` or `acked`. A `timeout` of 5000 is only a setting. */
+/** Classifies names such as `isUnknown` or `acked`, which count only if their value is boolean. */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);
 }
 
-/** A flag as databases and spreadsheets write it; undefined if it is none. */
-export function toTruth(value: unknown): boolean | undefined {
+/** Parses a boolean as databases and spreadsheets write it. Returns undefined for other values. */
+export function parseBoolean(value: unknown): boolean | undefined {
   const [word, yes] =
     /^(?:(1|t|true|y|yes)|0|f|false|n|no)$/i.exec(typeof value === 'object' ? '' : `${value}`) ??
     [];
   return word === undefined ? undefined : yes !== undefined;
 }
 
-/** Whether the text in a field for errors says that there was none. */
+/** Whether the value of an error field means "no error". */
 export function isNoError(text: string): boolean {
   return NO_ERROR.test(text) || PLACEHOLDERS.has(text) || WORDS(text) === 'ok';
 }
 
-/** The part of a text that seems to say that something went wrong, as `Reset` in `ConnectionReset`. */
+/** Finds the part of a text that suggests an error, such as `Reset` in `ConnectionReset`. */
 export function findErrorWord(text: string): string | undefined {
   return LIKE_ERROR.exec(text)?.[0] ?? (WORDS(text) === 'unclear' ? text : undefined);
 }
 
-/** Makes a lookup in which case, spaces, hyphens and underscores do not count. */
-function byWord<T extends string>(lists: Partial<Record<T, string>>): Lookup<T> {
+/** Creates a word lookup that ignores case, spaces, hyphens and underscores. */
+function createLookup<T extends string>(lists: Partial<Record<T, string>>): Lookup<T> {
   const map = new Map<string, T>();
   for (const [meaning, words] of Object.entries<string | undefined>(lists)) {
     for (const word of words?.split(/\s+/) ?? []) map.set(word, meaning as T);

@@ -3,11 +3,11 @@ import type { Reading } from '../reading/reading.ts';
 import { EdnRecords } from './jepsen/edn-records.ts';
 import { isJepsenLine, isJepsenOperation, JepsenLogRecords } from './jepsen/jepsen-log.ts';
 import { JsonRecords } from './json/json-records.ts';
-import type { Cells } from './log/cell.ts';
-import { LogRecords, listedIn } from './log/log-records.ts';
-import { headerIn } from './log/table.ts';
+import type { CellParser } from './log/cell.ts';
+import { findListedObjects, LogRecords } from './log/log-records.ts';
+import { parseHeader } from './log/table.ts';
 import { hasTypedValues } from './log/typed-values.ts';
-import type { Records } from './records.ts';
+import type { RecordReader } from './records.ts';
 import { END_OF_OBJECT } from './unsupported-forms.ts';
 
 /**
@@ -21,30 +21,30 @@ import { END_OF_OBJECT } from './unsupported-forms.ts';
  */
 export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log';
 
-/** Every format by its name. */
+/** The names of all formats. */
 export const formatNames: readonly FormatName[] = ['jsonl', 'edn', 'jepsen-log', 'log'];
 
-/** JSON that is read as it is. */
+/** Matches the start of plain JSON, without a log prefix. */
 const JSON_LINE = /^[[{\s]*(?:[[{]\s*"|$)/;
-/** How an object begins that JavaScript or Python printed. */
+/** Matches the start of an object printed by JavaScript or Python. */
 const PRINTED = /^[[{\s]*\{\s*(?:'[^']*'\s*:|\w+: )/;
-/** A comment, a tag, or a map with a keyword. Ruby has `{:f=>`. */
+/** Matches an EDN comment, tag, or map with a keyword key, but not Ruby's `{:f=>`. */
 const SURELY_EDN = /^\s*(?:;|#[\w.]+\s*\{|#_|[[(\s]*\{\s*:[\w./?-]+(?![\w./?-]|\s*=>))/;
-/** Text that is no beginning of JSON, EDN or a comment. */
+/** Matches a line that does not start like JSON, EDN or a comment. */
 const TEXT = /^\s*[^\s[({;#'\uFEFF]/;
 
-/** Whether this is a format of Jepsen. Their fields have fixed names, and the order of their lines counts. */
-export function isOfJepsen(format: FormatName | undefined): boolean {
+/** In Jepsen's formats, fields have fixed names and line order defines the order of events. */
+export function isJepsenFormat(format: FormatName | undefined): boolean {
   return format === 'edn' || format === 'jepsen-log';
 }
 
 /**
- * Detects the format from the first lines of a file. A log or a table may begin with lines about other things.
+ * Detects the format from the first lines of a file. A log or table may start with unrelated lines.
  *
- * @param lines those that are not blank
- * @param isLast whether to decide now, because no more lines will be looked at
- * @param hasFields whether the user has named fields. Then all that is not Jepsen's is a log.
- * @returns null if the next line may tell
+ * @param lines the non-blank lines so far
+ * @param isLast whether the format must be decided now, without waiting for more lines
+ * @param hasFields whether the user passed `--fields`. If so, any non-Jepsen file is a `log`.
+ * @returns null if more lines are needed
  */
 export function detectFormat(
   lines: readonly string[],
@@ -68,14 +68,16 @@ export function detectFormat(
   return /^[;#]/.test(text) ? 'edn' : 'jsonl';
 }
 
-/** Whether a line has an event behind other text, in logfmt or as a program printed it; or the names of columns. */
+/**
+ * Whether a line is a table header, or an event in logfmt, as a printed object or after a prefix.
+ */
 function isLog(text: string, countsJson: boolean): boolean {
-  if (PRINTED.test(text) || hasEventFields(headerIn(text)?.columns ?? [])) return true;
+  if (PRINTED.test(text) || hasEventFields(parseHeader(text)?.columns ?? [])) return true;
   if (!countsJson && JSON_LINE.test(text) && !hasTypedValues(text)) return false;
   try {
     const object =
       new LogRecords(() => false).add({ text, number: 1, ended: true })[0]?.object ?? {};
-    return [object, ...listedIn(object)].some((one) => hasEventFields(Object.keys(one)));
+    return [object, ...findListedObjects(object)].some((one) => hasEventFields(Object.keys(one)));
   } catch (error) {
     if (error instanceof SyntaxError) return error instanceof LimitError;
     throw error;
@@ -90,12 +92,12 @@ export function createRecords(
   format: FormatName,
   file: string,
   reading: Reading,
-  cells?: Cells,
-): Records {
+  cells?: CellParser,
+): RecordReader {
   if (format === 'jsonl') return new JsonRecords(file);
   if (format === 'edn') return new EdnRecords(file);
   if (format === 'jepsen-log') return new JepsenLogRecords();
-  const places = ['f', 'type', 'callAt'].map((field) => reading.places.get(field) ?? field);
-  const isF = (column: string) => column === places[0] || (places[0] === 'f' && column === 'F');
-  return new LogRecords(({ columns }) => columns.some(isF), cells, places);
+  const paths = ['f', 'type', 'callAt'].map((field) => reading.paths.get(field) ?? field);
+  const isF = (column: string) => column === paths[0] || (paths[0] === 'f' && column === 'F');
+  return new LogRecords(({ columns }) => columns.some(isF), cells, paths);
 }

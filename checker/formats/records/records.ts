@@ -1,43 +1,45 @@
 import type { Line } from '../bytes/lines.ts';
 
-/** What a file holds at one place, before anybody asks what it means. */
+/** One parsed object or row of a file, before its fields are interpreted. */
 export interface FileRecord {
-  /** Null if it is only text. */
+  /** Null for a line of plain text. */
   readonly object: object | null;
-  /** Where it begins, from 1. */
+  /** The record's first line, counted from 1. */
   readonly line: number;
-  /** The text before the object. */
+  /** The log prefix before the object. */
   readonly text?: string;
-  /** Text between the pairs of logfmt. It may belong to a value that has no quotes. */
+  /** Text between logfmt pairs, which suggests that a value with spaces was not quoted. */
   readonly stray?: string;
 }
 
-/** An incomplete end of a file. Anywhere else in the file it would be an error. */
-export interface Cut {
-  /** What `--allow-truncated` leaves out. */
+/** An incomplete line or event at the end of a file. */
+export interface Truncation {
+  /** The unit that `--allow-truncated` drops. */
   readonly what: 'line' | 'event';
-  /** From 1. */
+  /** Counts from 1. */
   readonly line: number;
   readonly problem: string;
 }
 
-/** The syntax of a format: finds the records in the lines of a file. */
-export interface Records {
-  /** What a file of this format holds, for error messages. */
+/** Parses the lines of one file format into records. */
+export interface RecordReader {
+  /** A description of this format's records, for error messages. */
   readonly expected: string;
   /**
    * @returns the records that end on this line
-   * @throws SyntaxError if the line does not fit the format; or FileFormatError, if the fault is in an earlier line
+   * @throws SyntaxError if this line is malformed, or FileFormatError if an earlier line is
    */
   add(line: Line): readonly FileRecord[];
-  /** A faster way to add many complete lines. @returns an object for each; null to get them one by one */
+  /**
+   * Fast path for many complete lines. Returns one object per line, or null to fall back to `add`.
+   */
   addAll?(text: string): readonly object[] | null;
-  /** Call it after the last line. @returns the incomplete end of the file, or null */
-  end(): Cut | null;
+  /** Call this after the last line. Returns the incomplete end of the file, if there is one. */
+  end(): Truncation | null;
 }
 
-/** The last line has no line break, and a part of it may be missing. */
-export function cutLine(line: number): Cut {
+/** Describes a last line that has no newline, and so may be cut off. */
+export function reportCutLine(line: number): Truncation {
   const problem =
     'expected a newline at the end of the last line (add one if the line is complete)';
   return { what: 'line', line, problem };

@@ -1,11 +1,13 @@
-/** A form that is not read: what it is, what is near its beginning, and how its program writes one that is read. */
+/**
+ * An unsupported kind of file: its description, a pattern for its start, and advice for the user.
+ */
 type Form = readonly [what: string, beginning: RegExp, fix: string];
 
 const TYPE = `["']?:?invoke["']?`;
-/** In characters. */
-const BEGINNING = 4_000;
+/** How many characters at the start of a file are matched against the patterns. */
+const MAX_SEARCHED_LENGTH = 4_000;
 
-/** What is left of an object that began in another file, as after `split`. To skip it would lose an event. */
+/** Matches the tail of an object that began in another file. Skipping it would lose an event. */
 export const END_OF_OBJECT: RegExp = /^[^{\n]*\}/;
 
 const FORMS: readonly Form[] = [
@@ -33,7 +35,7 @@ const FORMS: readonly Form[] = [
   ],
   [
     'YAML',
-    // A list of maps, also as a member; or several documents.
+    // Matches a list of maps, at the top level or under a key, or several documents.
     /^(?:(?:---)?[ \t\r]*\n|#[^\n]*\n)*(?:["']?\w+["']?:(?:[ \t][^\n]*)?\r?\n(?:[^\n]*\n)*?[ \t]*)?(?:-\s+\{?\s*["']?\w+["']?:\s|(?<=\n)---\s*\n)/,
     "write JSON, as yq -o json '.' does",
   ],
@@ -70,13 +72,13 @@ const FORMS: readonly Form[] = [
 ];
 
 /**
- * Says what a file is in which no event was found, and what to do.
+ * Builds the error message for a file without events, if its kind can be recognized.
  *
- * @param all how it begins
- * @returns null if its form is not known
+ * @param all the start of the file
+ * @returns null if no pattern matches
  */
-export function unreadForm(all: string): string | null {
-  const text = all.slice(0, BEGINNING);
+export function describeUnsupportedForm(all: string): string | null {
+  const text = all.slice(0, MAX_SEARCHED_LENGTH);
   const [what, , fix] = FORMS.find(([, beginning]) => beginning.test(text)) ?? [];
   return what === undefined ? null : `expected a history, got ${what}; ${fix}`;
 }

@@ -7,10 +7,10 @@ import { checkFile } from '../files/check-file.ts';
 import { checkEachFile } from '../files/check-files.ts';
 import type { CheckFilesOptions, FileResult } from '../index.ts';
 
-/** A folder for the files of a test file, which must call `afterAll(removeFiles)`. */
+/** A temporary folder. Each test file that uses it must call `afterAll(removeFiles)`. */
 export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
 
-/** Test files may share this module. A hook in it would count only for the first of them. */
+/** Test files may share this module, so an `afterAll` here would run only for the first of them. */
 export function removeFiles(): void {
   rmSync(folder, { recursive: true, force: true });
 }
@@ -21,29 +21,29 @@ export type Line = Omit<HistoryEvent, 'index' | 'time' | 'key'> & {
   readonly key?: string | undefined;
 };
 
-export function fileOf(name: string, lines: readonly Line[]): string {
+export function writeHistory(name: string, lines: readonly Line[]): string {
   const file = join(folder, name);
   mkdirSync(dirname(file), { recursive: true });
-  // Quotes around digits are for times that do not fit into a number.
+  // Tests pass times too large for a number as strings. Write them to the file as numbers.
   const texts = lines.map((line) => JSON.stringify(line).replace(/"time":"(\d+)"/, '"time":$1'));
   writeFileSync(file, texts.map((text) => `${text}\n`).join(''));
   return file;
 }
 
-export function linesOf(text: string, changes: Partial<Line> = {}): Line[] {
+export function parseLines(text: string, changes: Partial<Line> = {}): Line[] {
   return historyOf(text).map(({ index: _, ...event }) => ({ ...event, ...changes }));
 }
 
-export async function resultsOf(
+export async function getResults(
   paths: readonly string[],
   options: CheckFilesOptions = {},
 ): Promise<FileResult[]> {
   return (await checkEachFile(paths, options, checkFile)).map(({ result }) => result);
 }
 
-export async function verdictsOf(
+export async function getVerdicts(
   files: readonly string[],
   options: CheckFilesOptions = {},
 ): Promise<FileResult['verdict'][]> {
-  return (await resultsOf(files, options)).map(({ verdict }) => verdict);
+  return (await getResults(files, options)).map(({ verdict }) => verdict);
 }

@@ -1,16 +1,16 @@
 import type { HistoryEvent } from '../../history/event.ts';
 import { EventList } from '../reading/event-list.ts';
 import { Interpreter } from '../reading/interpreter.ts';
-import { NO_READING, parseFields } from '../reading/reading.ts';
+import { DEFAULT_READING, parseFields } from '../reading/reading.ts';
 import { createRecords, type FormatName } from '../records/format.ts';
 
 /**
- * The events in a text, without a file.
+ * Parses a text into events, without using a file.
  *
- * @throws Error with the line, if the text is refused
+ * @throws Error with the line number if the text is refused
  */
 export function interpret(text: string, format: FormatName, fields?: string): HistoryEvent[] {
-  const reading = fields === undefined ? NO_READING : parseFields(fields);
+  const reading = fields === undefined ? DEFAULT_READING : parseFields(fields);
   const list = new EventList('history');
   const interpreter = new Interpreter(list, reading, format);
   const records = createRecords(format, 'history', reading);
@@ -29,7 +29,7 @@ export function interpret(text: string, format: FormatName, fields?: string): Hi
   return list.events;
 }
 
-/** The events of a file with these objects as JSON Lines. */
+/** Parses objects into events, as if they were the lines of a JSON Lines file. */
 export function interpretObjects(objects: readonly unknown[], fields?: string): HistoryEvent[] {
   const text = objects.map((object) => JSON.stringify(object)).join('\n');
   return interpret(text, fields === undefined ? 'jsonl' : 'log', fields);

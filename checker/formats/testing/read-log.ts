@@ -6,7 +6,7 @@ import type { CheckVerdict } from '../../result.ts';
 import type { HistoryFileOptions } from '../event-stream.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 
-/** What a log says, and whether it is linearizable. */
+/** How a log was read, and its verdict. */
 interface Read extends Pick<FilePart, 'format'> {
   readonly verdict: CheckVerdict;
   readonly skipped: number;
@@ -14,7 +14,7 @@ interface Read extends Pick<FilePart, 'format'> {
   readonly why: string | undefined;
 }
 
-/** Writes these lines to a file, reads it, and checks what it says. */
+/** Writes the lines to a temporary file, reads it, and checks the history. */
 export async function read(
   lines: readonly string[],
   options: HistoryFileOptions = {},
@@ -32,7 +32,7 @@ export async function read(
   }
 }
 
-/** 7 is written, then null is read: a violation, unless the times say that both overlap. */
+/** A write, then a read of null. This is a violation unless times make the two overlap. */
 export const EVENTS: readonly Record<string, unknown>[] = [
   { process: 0, type: 'invoke', f: 'write', key: "it's", value: 'a, b' },
   { process: 0, type: 'ok', f: 'write', key: "it's", value: 'a, b' },

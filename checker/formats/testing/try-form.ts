@@ -12,7 +12,7 @@ import { readOperations } from '../history-file.ts';
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** One step of a drawn history, in nanoseconds. It is exact in every unit. */
+/** The time between steps of a random history. Every time unit represents it exactly. */
 const STEP_NS = 250_000_000n;
 const START_NS = 1_790_000_000_000_000_000n;
 
@@ -41,16 +41,19 @@ const ENCODINGS: readonly ((text: string) => Uint8Array)[] = [
   (text) => Buffer.from(Uint32Array.from(text, (one) => one.codePointAt(0) ?? 0).buffer),
 ];
 
-/** Forms of logs and tables, with the names of `renamed` or not, and the option that they need. */
+/** Functions that format records as a log or table. Each also returns the `--fields` it needs. */
 const LOGS: readonly ((lines: readonly Line[]) => readonly [text: string, fields?: string])[] = [
   (lines) => [lines.map((line) => `INFO 2026 op ${JSON.stringify(line)} done\n`).join('')],
   (lines) => [`${inspect(lines, { depth: 9, maxArrayLength: null, maxStringLength: null })}\n`],
   (lines) => [lines.map((line) => `${inspect(line, { depth: 9 })}\n`).join('')],
-  (lines) => [lines.map(pairsOf).join('')],
-  (lines) => [tableOf(lines, ',')],
-  (lines) => [tableOf(lines, '\t').replaceAll('\n', '\r\n')],
-  (lines) => [tableOf(lines.map(renamed), ';'), RENAMED],
-  (lines) => [lines.map((line) => `${JSON.stringify(renamed(line))}\nGET /\n`).join(''), RENAMED],
+  (lines) => [lines.map(formatLogfmt).join('')],
+  (lines) => [formatTable(lines, ',')],
+  (lines) => [formatTable(lines, '\t').replaceAll('\n', '\r\n')],
+  (lines) => [formatTable(lines.map(renameFields), ';'), RENAMED],
+  (lines) => [
+    lines.map((line) => `${JSON.stringify(renameFields(line))}\nGET /\n`).join(''),
+    RENAMED,
+  ],
   (lines) => [JSON.stringify({ hits: lines.map((line) => ({ it: line })) }, null, 1), 'f=it.f'],
   (lines) => [
     lines.map((log) => `${JSON.stringify({ log: JSON.stringify(log) })}\n`).join(''),
@@ -59,21 +62,21 @@ const LOGS: readonly ((lines: readonly Line[]) => readonly [text: string, fields
 ];
 const RENAMED = 'f=op,process=client';
 
-function renamed({ f, process, ...line }: Line): Line {
+function renameFields({ f, process, ...line }: Line): Line {
   return { ...line, op: f, client: process };
 }
 
-function pairsOf(line: Line): string {
+function formatLogfmt(line: Line): string {
   const pairs = Object.entries(line).filter(([, value]) => value !== undefined);
-  return `level=info ${pairs.map(([name, value]) => `${name}=${wordOf(value)}`).join(' ')}\n`;
+  return `level=info ${pairs.map(([name, value]) => `${name}=${formatWord(value)}`).join(' ')}\n`;
 }
 
-function wordOf(value: unknown): string {
+function formatWord(value: unknown): string {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   return /^[\w.:[\],-]+$/.test(text) && !text.endsWith(',') ? text : JSON.stringify(text);
 }
 
-function tableOf(lines: readonly Line[], delimiter: string): string {
+function formatTable(lines: readonly Line[], delimiter: string): string {
   const names = [...new Set(lines.flatMap((line) => Object.keys(line)))];
   const rows = lines.map((line) => {
     const cells = names.map((name) => {
@@ -87,19 +90,20 @@ function tableOf(lines: readonly Line[], delimiter: string): string {
 }
 
 /**
- * Writes a random history in a random form, and reads it again. Then changes a few bytes.
+ * Writes a random history in a random format and reads it back. Then corrupts a few bytes and reads
+ * it again.
  *
- * @throws Error if the verdict is another one, or if nonsense is not refused as such
+ * @throws Error if the verdict changes, or if corruption causes anything but a FileFormatError
  */
 export async function tryForm(chance: Chance, folder: string): Promise<void> {
   const events = randomRun(registersPlan(chance), chance).map(({ time, index, ...event }) => {
     return { ...event, recorder: 'a', index, time: Number(STEP_NS) * (time ?? index) };
   });
-  const timeOf = chance.pick(TIMES);
+  const formatTime = chance.pick(TIMES);
   const lines =
     chance.int(2) === 0
-      ? eventLines(events, chance.pick(TIME_NAMES), timeOf)
-      : operationLines(events, timeOf);
+      ? toEventLines(events, chance.pick(TIME_NAMES), formatTime)
+      : toOperationLines(events, formatTime);
   const isLog = chance.int(2) === 0;
   const [content, fields] = isLog ? chance.pick(LOGS)(lines) : [chance.pick(LAYOUTS)(lines)];
   const options = fields === undefined ? {} : { fields };
@@ -121,25 +125,28 @@ export async function tryForm(chance: Chance, folder: string): Promise<void> {
   });
 }
 
-/** With a recorder, only times count, so the lines may be in any order. */
-function eventLines(
+/** Formats one record per event. The events have a recorder, so only their times order them. */
+function toEventLines(
   events: readonly HistoryEvent[],
   timeName: string,
-  timeOf: (typeof TIMES)[number],
+  formatTime: (typeof TIMES)[number],
 ): Line[] {
   return events.map(({ index: _, time = 0, ...event }) => ({
     ...event,
-    [timeName]: timeOf(BigInt(time)),
+    [timeName]: formatTime(BigInt(time)),
   }));
 }
 
-function operationLines(events: readonly HistoryEvent[], timeOf: (typeof TIMES)[number]): Line[] {
+function toOperationLines(
+  events: readonly HistoryEvent[],
+  formatTime: (typeof TIMES)[number],
+): Line[] {
   return toOperations(events).operations.map((operation) => {
     const { id: _, callAt, returnAt, ...rest } = operation;
     const hasReturned = returnAt !== Number.POSITIVE_INFINITY;
     const times = {
-      callAt: timeOf(BigInt(callAt)),
-      returnAt: hasReturned ? timeOf(BigInt(returnAt)) : null,
+      callAt: formatTime(BigInt(callAt)),
+      returnAt: hasReturned ? formatTime(BigInt(returnAt)) : null,
     };
     return { ...rest, ...times };
   });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainDecimal } from './decimal.ts';
+import { normalizeDecimal } from './decimal.ts';
 
 test.each([
   ['7', '7'],
@@ -12,7 +12,7 @@ test.each([
   ['1e9999', '1e9999'],
   ['0.100e-9999', '1e-10000'],
 ])('%s is written as %s', (number, plain) => {
-  expect(plainDecimal(number)).toBe(plain);
+  expect(normalizeDecimal(number)).toBe(plain);
 });
 
 test('any way to write a number has the same plain text, which has the same value', () => {
@@ -22,9 +22,9 @@ test('any way to write a number has the same plain text, which has the same valu
       const text = `${number}`.padStart(places + 1, '0');
       const at = text.length - places;
       const withPoint = `${text.slice(0, at)}.${text.slice(at)}${'0'.repeat(zeros)}`;
-      const plain = plainDecimal(`${number}e-${places}`);
-      expect(plainDecimal(withPoint)).toBe(plain);
-      expect(plainDecimal(plain)).toBe(plain);
+      const plain = normalizeDecimal(`${number}e-${places}`);
+      expect(normalizeDecimal(withPoint)).toBe(plain);
+      expect(normalizeDecimal(plain)).toBe(plain);
       expect(Number(plain)).toBe(Number(withPoint));
     }),
     { seed: 20_261_224, numRuns: 500 },

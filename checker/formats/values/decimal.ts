@@ -1,13 +1,13 @@
-/** Sign, whole part, fraction and exponent. */
+/** Captures the sign, integer part, fraction and exponent. */
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
-/** A number with a larger exponent keeps it. */
+/** A number that would need more zeros than this keeps its exponent. */
 const MAX_ZEROS = 400;
 
 /**
- * Writes a decimal number without an exponent and without zeros that add nothing, so that equal
- * numbers have equal texts. Nothing is rounded.
+ * Rewrites a decimal number without an exponent or redundant zeros, so that equal numbers have
+ * equal text. Nothing is rounded.
  */
-export function plainDecimal(number: string): string {
+export function normalizeDecimal(number: string): string {
   const [, sign = '', whole = '', fraction = '', exponent = '0'] = DECIMAL.exec(number) ?? [];
   const digits = `${whole}${fraction}`.replace(/^0+/, '');
   const significant = digits.replace(/0+$/, '');

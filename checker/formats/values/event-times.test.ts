@@ -5,7 +5,7 @@ import type { RawTime } from './time-units.ts';
 
 function read(times: readonly RawTime[], others: readonly ClockStart[] = []) {
   const reader = new EventTimes(others);
-  for (const time of times) if (!reader.isKnown) reader.see(time);
+  for (const time of times) if (!reader.isKnown) reader.observe(time);
   reader.end();
   return { unit: reader.unit, times: times.map((time) => reader.convert(time)) };
 }

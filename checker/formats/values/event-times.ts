@@ -1,19 +1,19 @@
 import {
+  detectUnitSince1970,
   hasZone,
-  nanosecondsOf,
   type RawTime,
-  secondsOf,
   type TimeUnit,
-  unitSince1970,
+  toNanoseconds,
+  toSeconds,
 } from './time-units.ts';
 
-/** The unit is known when this many events had another time than the event before them. */
-const ENOUGH_STEPS = 8;
-/** A history has an event more often than this, on average, also that of one client with long timeouts. */
-const LONGEST_STEP_S = 100;
-/** And less often than this. */
-const SHORTEST_STEP_NS = 1_000;
-const LONGEST_TEST_NS = 1e18;
+/** The unit is decided after the time has changed this many times. */
+const MIN_STEPS = 8;
+/** The average gap between events is at most this, even for one client with long timeouts. */
+const MAX_STEP_S = 100;
+/** The average gap between events is at least this. */
+const MIN_STEP_NS = 1_000;
+const MAX_TEST_NS = 1e18;
 const DAY_S = 86_400;
 const NAMES = {
   iso: 'a date',
@@ -24,73 +24,85 @@ const NAMES = {
   elapsed: 'seconds since the start of the test',
 } as const;
 
-/** When a file begins whose clock is known, in seconds. */
+/** The time of a file's first event, in seconds. */
 export interface ClockStart {
   readonly seconds: number;
-  /** Whether they count from 1970. */
+  /** Whether `seconds` counts from 1970, as opposed to the start of the test. */
   readonly isSince1970: boolean;
 }
 
 /**
- * Finds out in which unit a file has its times, and converts them to nanoseconds.
+ * Detects the unit of a file's times, and converts them to nanoseconds.
  *
- * Large numbers and dates count from 1970. They are converted to the time since the first event,
- * because JavaScript would round them. Other numbers are nanoseconds since the start of the test, or seconds
- * if they are small and have a fraction. But 1,500,000,000 can be 1.5 s after the start, or a moment in 2017. The
- * next events tell: 300,000 later is the next operation, or the next week. So does another file of the same day.
+ * Dates and large numbers count from 1970. They are made relative to the first event, so that
+ * JavaScript does not round them. Small numbers with a fraction are seconds since the start of the
+ * test, and all others are nanoseconds since the start.
+ *
+ * Some numbers are ambiguous: 1,500,000,000 may be 1.5 s in nanoseconds, or a date in 2017 in
+ * seconds. The gaps between the first events decide that, or the times of related files.
  */
 export class EventTimes {
-  /** Null if events have no times, and while it is not known. */
+  /** Null until the unit is known, and if events have no times. */
   unit: TimeUnit | null = null;
-  /** The first event's time in nanoseconds, if it is subtracted from all times; else null. */
+  /**
+   * The first event's time in nanoseconds, if all times are made relative to it. Otherwise null.
+   */
   origin: bigint | null = null;
-  /** Whether the unit is final. */
+  /** Whether the unit has been decided. */
   isKnown = false;
   #first: RawTime | undefined;
   #last: number | null = null;
   #steps = 0;
   #distance = 0;
   #hasFraction = false;
-  /** Whether two events had the same time, which a clock of nanoseconds never shows twice. */
+  /** Whether two consecutive events had the same time, which is unlikely with nanoseconds. */
   #isCoarse = false;
-  readonly #others: readonly ClockStart[];
+  readonly #clockStarts: readonly ClockStart[];
 
-  /** @param others files that may belong to the same history */
-  constructor(others: readonly ClockStart[] = []) {
-    this.#others = others;
+  /** @param clockStarts the start times of files that may belong to the same history */
+  constructor(clockStarts: readonly ClockStart[] = []) {
+    this.#clockStarts = clockStarts;
   }
 
-  /** Null if times are nanoseconds since the start of the test, as far as the file shows; known at the end. */
+  /** Null if the times seem to be nanoseconds since the start of the test. */
   get clockStart(): ClockStart | null {
     if (this.origin === null) return null;
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
   }
 
-  /** Whether times are dates without a time zone. They count as UTC, which matters only next to other files. */
+  /**
+   * Whether times are dates without a zone. They are read as UTC, which matters only for merging.
+   */
   get isLocal(): boolean {
     return this.unit === 'iso' && !hasZone(String(this.#first));
   }
 
-  /** The unit, if it was told from the size of the numbers: `milliseconds since 1970`. Known at the end. */
+  /**
+   * Describes the unit if it was guessed from the size of the numbers: `milliseconds since 1970`.
+   */
   get detected(): string | null {
     return this.unit === null || this.unit === 'ns' || this.unit === 'iso'
       ? null
       : NAMES[this.unit];
   }
 
-  /** Takes the time of the next event, until the unit is known. */
-  see(time: RawTime | undefined): void {
+  /** Call this with the time of each event until `isKnown` is true. */
+  observe(time: RawTime | undefined): void {
     if (time === undefined) return this.#settle(null);
     this.#first ??= time;
-    const [first, unit, number] = [unitSince1970(this.#first), unitSince1970(time), Number(time)];
+    const [first, unit, number] = [
+      detectUnitSince1970(this.#first),
+      detectUnitSince1970(time),
+      Number(time),
+    ];
     if (!Number.isInteger(number)) this.#hasFraction = true;
     const isNs =
       first === null &&
       !this.#hasFraction &&
-      number >= SHORTEST_STEP_NS &&
-      !this.#isBeside(number, false);
+      number >= MIN_STEP_NS &&
+      !this.#isNearOtherFile(number, false);
     if (first === 'ns' || first === 'iso' || isNs) return this.#settle(first);
-    // The unit has changed: `convert` refuses this time.
+    // The unit changed within the file. Keep the first one, so that `convert` refuses this time.
     if (first !== null && unit !== null && unit !== first) return this.#settle(first);
     if (number === this.#last) this.#isCoarse = true;
     else if (this.#last !== null) {
@@ -98,42 +110,42 @@ export class EventTimes {
       this.#distance += Math.abs(number - this.#last);
     }
     this.#last = number;
-    if (this.#steps === ENOUGH_STEPS) this.end();
+    if (this.#steps === MIN_STEPS) this.end();
   }
 
-  /** Decides with the times that were seen. Call it after the last event. */
+  /** Decides the unit from the times seen so far. Call this after the last event at the latest. */
   end(): void {
     if (this.isKnown || this.#first === undefined) return;
-    const unit = unitSince1970(this.#first);
+    const unit = detectUnitSince1970(this.#first);
     const step = this.#distance / this.#steps;
-    const isCoarse = this.#isCoarse && Number(this.#first) % SHORTEST_STEP_NS !== 0;
+    const isCoarse = this.#isCoarse && Number(this.#first) % MIN_STEP_NS !== 0;
     const isSince1970 =
       unit !== null &&
-      ((this.#steps === 0 ? isCoarse : secondsOf(step, unit) <= LONGEST_STEP_S) ||
-        this.#isBeside(secondsOf(Number(this.#first), unit), true));
+      ((this.#steps === 0 ? isCoarse : toSeconds(step, unit) <= MAX_STEP_S) ||
+        this.#isNearOtherFile(toSeconds(Number(this.#first), unit), true));
     const isElapsed =
-      (this.#hasFraction && step < SHORTEST_STEP_NS) ||
-      (!(step >= SHORTEST_STEP_NS) && this.#isBeside(Number(this.#first), false));
+      (this.#hasFraction && step < MIN_STEP_NS) ||
+      (!(step >= MIN_STEP_NS) && this.#isNearOtherFile(Number(this.#first), false));
     this.#settle(isSince1970 ? unit : isElapsed ? 'elapsed' : null);
   }
 
-  /** @throws SyntaxError if the time has another unit than the first event */
+  /** @throws SyntaxError if the time has a different unit than the first event */
   convert(time: RawTime): number {
     const { unit, origin } = this;
     if (origin === null) {
-      // Nearly every time ends here.
-      if (typeof time === 'number' && time < LONGEST_TEST_NS) return time;
-      if (Number(time) < LONGEST_TEST_NS) return Number(time);
-    } else if (unit !== null && unit === (unitSince1970(time) ?? 'elapsed')) {
-      return Number(nanosecondsOf(time, unit) - origin);
+      // Fast path: the time is already in nanoseconds since the start of the test.
+      if (typeof time === 'number' && time < MAX_TEST_NS) return time;
+      if (Number(time) < MAX_TEST_NS) return Number(time);
+    } else if (unit !== null && unit === (detectUnitSince1970(time) ?? 'elapsed')) {
+      return Number(toNanoseconds(time, unit) - origin);
     }
     const expected =
       origin === null ? 'nanoseconds since the start of the test' : NAMES[unit ?? 'ns'];
     throw new SyntaxError(`expected time to be ${expected}, as in earlier events, got ${time}`);
   }
 
-  #isBeside(seconds: number, isSince1970: boolean): boolean {
-    return this.#others.some((other) => {
+  #isNearOtherFile(seconds: number, isSince1970: boolean): boolean {
+    return this.#clockStarts.some((other) => {
       return other.isSince1970 === isSince1970 && Math.abs(other.seconds - seconds) < DAY_S;
     });
   }
@@ -143,6 +155,6 @@ export class EventTimes {
     this.isKnown = true;
     if (this.#first === undefined) return;
     this.unit = unit ?? 'ns';
-    if (unit !== null) this.origin = nanosecondsOf(this.#first, unit);
+    if (unit !== null) this.origin = toNanoseconds(this.#first, unit);
   }
 }

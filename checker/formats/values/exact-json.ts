@@ -1,25 +1,25 @@
-import { plainDecimal } from './decimal.ts';
+import { normalizeDecimal } from './decimal.ts';
 
-/** A time since 1970 with all its nanoseconds, also as loggers call it: the only long number that is common. */
+/** Matches a timestamp property with too many digits for a double. This case gets a fast path. */
 const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;
-/** What may be a number with many digits or an exponent. */
+/** Matches text that may contain a number with many digits or an exponent. */
 const MAYBE_LONG = /(?:^|[\s:,[])-?\d(?:[\d.]{15}|[\d.]*[eE]\+?\d)/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** In a table, a number may begin with zeros. */
-const WRITTEN = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** Numbers with fewer characters are exact, unless they have an exponent. */
-const SHORT = 16;
-/** Enough for every double. */
+/** Unlike JSON, a table allows leading zeros in a number. */
+const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+/** Numbers with fewer characters are always exact, unless they have an exponent. */
+const MIN_INEXACT_LENGTH = 16;
+/** Every double can be printed with this many significant digits. */
 const MAX_DIGITS = 17;
-/** A decimal number with more digits may be a double that is written differently. */
+/** A decimal with up to this many digits survives a round trip through a double. */
 const EXACT_DIGITS = 15;
 
 /**
- * Like `JSON.parse`, but a number that JavaScript would round becomes a string: an integer from
- * 2^53 on, and a fraction of more than 17 digits. Otherwise two different keys or values could
- * become one. Equal numbers become equal strings.
+ * Like `JSON.parse`, but numbers that JavaScript would round become strings: integers from 2^53 up,
+ * and fractions with more than 17 digits. Rounding could make two different keys or values equal.
+ * Equal numbers give equal strings.
  *
  * @throws SyntaxError if the text is not JSON
  */
@@ -28,15 +28,15 @@ export function parseExactJson(text: string): unknown {
   return JSON.parse(MAYBE_LONG.test(timed) ? timed.replace(STRING_OR_NUMBER, quoteLong) : timed);
 }
 
-/** Programs write all nine decimal places, also if the last ones are zeros. */
-function quoteTime(member: string, name: string, time: string): string {
-  const plain = time.includes('.') ? plainDecimal(time) : time;
-  return plain.length > EXACT_DIGITS + 1 ? `${name}"${plain}"` : member;
+/** Quotes a timestamp that would lose digits. Trailing zeros in its fraction do not count. */
+function quoteTime(property: string, name: string, time: string): string {
+  const plain = time.includes('.') ? normalizeDecimal(time) : time;
+  return plain.length > EXACT_DIGITS + 1 ? `${name}"${plain}"` : property;
 }
 
 function quoteLong(token: string): string {
-  if ((token.length < SHORT && !/e/i.test(token)) || !NUMBER.test(token)) return token;
-  const plain = plainDecimal(token);
+  if ((token.length < MIN_INEXACT_LENGTH && !/e/i.test(token)) || !NUMBER.test(token)) return token;
+  const plain = normalizeDecimal(token);
   const isExact = plain.includes('.')
     ? plain.replace(/^-?0?\.?0*/, '').replace('.', '').length <= MAX_DIGITS
     : Number.isSafeInteger(Number(plain));
@@ -44,23 +44,25 @@ function quoteLong(token: string): string {
 }
 
 /**
- * A number in text that does not say whether it is one, such as a cell of CSV. If writing the number again gives another
- * text, it stays text: `1.10` may be a version, which is not `1.1`. So may `007`, `5.0`, `12e4` and `+5`.
+ * Parses untyped text, such as a CSV cell, as a number only if printing the number gives the same
+ * text. So `1.10` stays a string: it may be a version that differs from `1.1`. The same goes for
+ * `007`, `5.0`, `12e4` and `+5`.
  */
-export function writtenNumber(text: string): number | string {
+export function parseVerbatimNumber(text: string): number | string {
   const number = Number(text);
   const isExact = !Number.isInteger(number) || Number.isSafeInteger(number);
-  return WRITTEN.test(text) && isExact && String(number) === text ? number : text;
+  return CELL_NUMBER.test(text) && isExact && String(number) === text ? number : text;
 }
 
 /**
- * Like `JSON.parse`, but its numbers are read by the same rule: the cas `[1.10,2]` expects what the write `1.10` wrote.
+ * Like `JSON.parse`, but applies `parseVerbatimNumber` to each number. So the cas `[1.10,2]`
+ * expects the same value that a write of `1.10` wrote.
  *
  * @throws SyntaxError if the text is not JSON
  */
-export function parseWrittenJson(text: string): unknown {
+export function parseVerbatimJson(text: string): unknown {
   const quoted = text.replace(STRING_OR_NUMBER, (token) => {
-    return WRITTEN.test(token) && writtenNumber(token) === token ? `"${token}"` : token;
+    return CELL_NUMBER.test(token) && parseVerbatimNumber(token) === token ? `"${token}"` : token;
   });
   return JSON.parse(quoted);
 }

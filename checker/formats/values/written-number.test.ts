@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseWrittenJson, writtenNumber } from './exact-json.ts';
+import { parseVerbatimJson, parseVerbatimNumber } from './exact-json.ts';
 
 test('text is a number only if the number is written like this', () => {
   for (const number of [0, 7, -7, 1.5, -0.25, 9_007_199_254_740_991]) {
-    expect(writtenNumber(String(number))).toBe(number);
+    expect(parseVerbatimNumber(String(number))).toBe(number);
   }
   const texts = [
     '1.10',
@@ -20,17 +20,17 @@ test('text is a number only if the number is written like this', () => {
     '',
   ];
   for (const text of [...texts, '9007199254740993', 'Infinity']) {
-    expect(writtenNumber(text)).toBe(text);
+    expect(parseVerbatimNumber(text)).toBe(text);
   }
 });
 
 test('numbers in JSON are read alike', () => {
-  expect(parseWrittenJson('[1.10, 1.1, {"1.10": 007}, "a 1.10 \\" 5.0", -3]')).toEqual([
+  expect(parseVerbatimJson('[1.10, 1.1, {"1.10": 007}, "a 1.10 \\" 5.0", -3]')).toEqual([
     '1.10',
     1.1,
     { '1.10': '007' },
     'a 1.10 " 5.0',
     -3,
   ]);
-  expect(() => parseWrittenJson('[1-2]')).toThrow(SyntaxError);
+  expect(() => parseVerbatimJson('[1-2]')).toThrow(SyntaxError);
 });

@@ -2,21 +2,21 @@ import type { OperationTable } from '../../history/table/table.ts';
 import type { Version, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
-/** Versions of a key that follow each other without a gap. */
+/** A run of versions of one key that are known to follow each other directly. */
 export interface Chain {
   readonly key: number;
-  /** The writers of the first and of the last version. */
+  /** The rows that wrote the first and the last version. */
   readonly first: number;
   readonly last: number;
-  /** Those of the last version. */
+  /** The rows that read the last version. */
   readonly readers: readonly number[];
 }
 
 /**
  * Adds the edges that the reads of one key prove.
  *
- * @param hasSnapshots as for `addReads`. If not, a read may be of any earlier version
- * @returns the chains that follow the first one, in an order that no read shows
+ * @param hasSnapshots false under read committed, where a read may return any earlier version
+ * @returns the chains whose order no read shows. They all follow the chain of the initial version.
  */
 export function addKeyEdges(
   graph: Graph,
@@ -38,10 +38,10 @@ export function addKeyEdges(
   const known = initial.chain().pop() as Version;
   const junction = graph.addJunction();
   if (hasSnapshots)
-    for (const row of known.readers) graph.add(graph.snapshotOf(row), junction, RW, key);
+    for (const row of known.readers) graph.add(graph.snapshotNode(row), junction, RW, key);
   for (const { first } of chains) {
     graph.add(junction, first, ONWARD);
-    if (known !== initial) graph.add(known.row, graph.snapshotOf(first), WW, key);
+    if (known !== initial) graph.add(known.row, graph.snapshotNode(first), WW, key);
   }
   return chains;
 }
@@ -52,21 +52,21 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Unless a list shows it, the next writer is known only because it is among the readers.
+  // Add a ww edge only if a list read shows it. Otherwise the wr edge below covers the next writer.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
-    graph.add(row, graph.snapshotOf(next.row), WW, key);
+    graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {
-    if (row >= 0) graph.add(row, graph.snapshotOf(reader), WR, key);
+    if (row >= 0) graph.add(row, graph.snapshotNode(reader), WR, key);
     if (hasSnapshots && next !== null && next.row !== reader)
-      graph.add(graph.snapshotOf(reader), next.row, RW, key);
+      graph.add(graph.snapshotNode(reader), next.row, RW, key);
   }
 }
 
 /**
- * Orders the transactions of each process.
+ * Adds edges between consecutive transactions of each process.
  *
- * @param byCall the committed rows
- * @param hasRealTime whether the graph gets the order of time, which includes nearly all of these edges
+ * @param byCall the committed rows, sorted by call time
+ * @param hasRealTime whether real-time edges are added too, which imply most of these edges
  */
 export function addProcessEdges(
   graph: Graph,
@@ -85,7 +85,10 @@ export function addProcessEdges(
   }
 }
 
-/** Orders transactions that do not overlap, by a chain of junctions: one between any answer and the next call. */
+/**
+ * Orders transactions that do not overlap in time. A chain of junction nodes, one between each
+ * return and the next call, keeps the number of edges linear.
+ */
 export function addRealTimeEdges(
   graph: Graph,
   { callsAt, returnsAt }: OperationTable,

@@ -1,24 +1,25 @@
 import type { Edge } from '../anomalies.ts';
 
-/** The kinds of edge by their numbers. Of two edges between the same nodes, the lower one is the worse anomaly. */
+/** The edge kinds, indexed by the constants below. A lower number indicates a worse anomaly. */
 const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'rw', 'process', 'realtime'];
 export const WW = 0;
 export const WR = 1;
 export const RW = 2;
 export const PROCESS = 3;
 export const REALTIME = 4;
-/** Continues another edge: from a transaction's snapshot to its commit, or out of a junction. */
+/** A helper edge that is not a dependency: from a snapshot to its commit, or out of a junction. */
 export const ONWARD = 5;
 
-/** Each edge has its source, the next edge with the same target, and its key and kind in one number. */
-const FIELDS = 3;
+/** An edge is stored as its source, the next edge to the same target, and its key and kind. */
+const INTS_PER_EDGE = 3;
 const KIND_BITS = 3;
 
 /**
- * What must happen before what. The commit of a transaction is the node with its row. Under snapshot isolation, its
- * snapshot is a node of its own. A junction is a node that connects many with many by few edges.
+ * The dependency graph of transactions. Node n is the commit of row n. Under snapshot isolation,
+ * each transaction has a second node for its snapshot. Junction nodes connect many sources to many
+ * targets with few edges.
  *
- * Each node lists the edges that lead to it, and the last edge can be taken back.
+ * Each node has a linked list of its incoming edges. The newest edge can be removed again.
  */
 export class Graph {
   nodeCount: number;
@@ -28,19 +29,19 @@ export class Graph {
   readonly #firstEdges: Int32Array;
   #edges: Int32Array;
 
-  /** @param junctions how many there will be at most */
+  /** @param junctions the maximum number of junction nodes */
   constructor(rows: number, hasSnapshotNodes: boolean, junctions: number) {
     this.#rows = rows;
     this.#snapshotOffset = hasSnapshotNodes ? rows : 0;
     this.nodeCount = rows + this.#snapshotOffset;
     this.#firstEdges = new Int32Array(this.nodeCount + junctions).fill(-1);
-    this.#edges = new Int32Array(FIELDS * 8 * (rows + 1));
+    this.#edges = new Int32Array(INTS_PER_EDGE * 8 * (rows + 1));
     if (!hasSnapshotNodes) return;
-    for (let row = 0; row < rows; row++) this.add(this.snapshotOf(row), row, ONWARD);
+    for (let row = 0; row < rows; row++) this.add(this.snapshotNode(row), row, ONWARD);
   }
 
-  /** The node at which a transaction reads. */
-  snapshotOf(row: number): number {
+  /** Returns the node at which a transaction reads. Without snapshot nodes, this is its commit. */
+  snapshotNode(row: number): number {
     return row + this.#snapshotOffset;
   }
 
@@ -49,7 +50,7 @@ export class Graph {
   }
 
   add(from: number, to: number, kind: number, key = -1): number {
-    const at = FIELDS * this.edgeCount;
+    const at = INTS_PER_EDGE * this.edgeCount;
     if (at === this.#edges.length) {
       const larger = new Int32Array(2 * at);
       larger.set(this.#edges);
@@ -62,40 +63,40 @@ export class Graph {
     return this.edgeCount++;
   }
 
-  /** @param to the target of the last edge */
+  /** Removes the newest edge, whose target must be `to`. */
   removeLast(to: number): void {
     this.#firstEdges[to] = this.nextEdge(--this.edgeCount);
   }
 
-  /** -1 if there is none, as for `nextEdge`. */
+  /** Returns the node's first incoming edge, or -1. Follow `nextEdge` for the others. */
   firstEdgeTo(node: number): number {
     return this.#firstEdges[node] as number;
   }
 
   nextEdge(edge: number): number {
-    return this.#edges[FIELDS * edge + 1] as number;
+    return this.#edges[INTS_PER_EDGE * edge + 1] as number;
   }
 
-  sourceOf(edge: number): number {
-    return this.#edges[FIELDS * edge] as number;
+  edgeSource(edge: number): number {
+    return this.#edges[INTS_PER_EDGE * edge] as number;
   }
 
-  kindOf(edge: number): number {
-    return (this.#edges[FIELDS * edge + 2] as number) & ((1 << KIND_BITS) - 1);
+  edgeKind(edge: number): number {
+    return (this.#edges[INTS_PER_EDGE * edge + 2] as number) & ((1 << KIND_BITS) - 1);
   }
 
   /**
-   * A cycle of edges as one of transactions.
+   * Converts a cycle of graph edges to dependencies between transactions, without helper edges.
    *
-   * @param firstInferred the number of the first edge that does not come from reads alone
+   * @param firstInferred edges from this number on were added by the search, not proven by reads
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
-    const own = cycle.filter((edge) => this.kindOf(edge) !== ONWARD);
+    const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);
     return own.map((edge, at) => ({
-      from: this.sourceOf(edge) % this.#rows,
-      to: this.sourceOf(own[(at + 1) % own.length] as number) % this.#rows,
-      kind: KINDS[this.kindOf(edge)] as Edge['kind'],
-      key: (this.#edges[FIELDS * edge + 2] as number) >> KIND_BITS,
+      from: this.edgeSource(edge) % this.#rows,
+      to: this.edgeSource(own[(at + 1) % own.length] as number) % this.#rows,
+      kind: KINDS[this.edgeKind(edge)] as Edge['kind'],
+      key: (this.#edges[INTS_PER_EDGE * edge + 2] as number) >> KIND_BITS,
       isInferred: edge >= firstInferred,
     }));
   }

@@ -1,25 +1,27 @@
 import { type Graph, ONWARD } from './graph.ts';
 
-/** After so many edges, the shortest cycle so far is good enough. It takes about a second. */
-const MAX_EFFORT = 30_000_000;
+/** The search for a shorter cycle stops after this many edges, which takes about a second. */
+const MAX_VISITED_EDGES = 30_000_000;
 
 interface Components {
-  /** The roots and all that must precede them. Without cycles, every edge leads forward in it. */
+  /** The roots and all their predecessors. This is a topological order if there is no cycle. */
   readonly order: Int32Array;
-  /** By node: a number from 1 that all nodes of a cycle share; 0 if it is on none. */
-  readonly tangles: Int32Array;
+  /**
+   * For each node, the id (from 1) of its strongly connected component, or 0 if it is on no cycle.
+   */
+  readonly componentIds: Int32Array;
   readonly hasCycle: boolean;
 }
 
-/** The rank of a node that is in the order. */
+/** The rank of a node whose component is complete. */
 const DONE = 0x7fff_ffff;
 
-/** Searches backwards for paths through the fewest transactions. */
+/** Finds paths through the fewest transactions, by breadth-first search along incoming edges. */
 export class Paths {
-  /** How many edges all searches have followed. */
-  effort = 0;
+  /** The total number of edges followed by all searches. */
+  visitedEdges = 0;
   readonly #graph: Graph;
-  /** For each node, the last search that reached it, and the edge and node that lead on from it. */
+  /** For each node, the last search that reached it. `#edges` and `#targets` hold its next hop. */
   readonly #searches: Int32Array;
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
@@ -32,12 +34,12 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
-  /** Whether the last search found a path from this node. */
+  /** Whether the last search found a path from this node to its target. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }
 
-  /** The edges of a shortest path that is not empty; null if there is none within these nodes and this length. */
+  /** Returns the edges of a shortest non-empty path, or null if there is none within the limits. */
   find(
     from: number,
     to: number,
@@ -46,19 +48,19 @@ export class Paths {
   ): number[] | null {
     const graph = this.#graph;
     this.#search += 1;
-    // Pairs of an edge and its target. Edges that only continue others do not make a path longer.
+    // Both queues hold (edge, target) pairs. Helper edges add no length, so they go into `now`.
     let [now, next]: [number[], number[]] = [[], []];
     const expand = (node: number) => {
       for (let edge = graph.firstEdgeTo(node); edge >= 0; edge = graph.nextEdge(edge)) {
-        this.effort += 1;
-        if (isAllowed(graph.sourceOf(edge)))
-          (graph.kindOf(edge) === ONWARD ? now : next).push(edge, node);
+        this.visitedEdges += 1;
+        if (isAllowed(graph.edgeSource(edge)))
+          (graph.edgeKind(edge) === ONWARD ? now : next).push(edge, node);
       }
     };
     expand(to);
     for (let length = 0; length <= maxLength && now.length + next.length > 0; length++) {
       for (let at = 0; at < now.length; at += 2) {
-        const source = graph.sourceOf(now[at] as number);
+        const source = graph.edgeSource(now[at] as number);
         if (this.hasReached(source)) continue;
         this.#searches[source] = this.#search;
         this.#edges[source] = now[at] as number;
@@ -81,69 +83,73 @@ export class Paths {
 }
 
 /**
- * The edges of a cycle through the fewest transactions. Of equally short ones, that with the earliest root.
+ * Returns the edges of a cycle through the fewest transactions. On a tie, the earlier root wins.
  *
- * @param tangles of `findComponents`. They are used up
+ * @param componentIds the result of `findComponents`. This function modifies it.
  */
-export function shortestCycle(graph: Graph, tangles: Int32Array, roots: Int32Array): number[] {
+export function findShortestCycle(
+  graph: Graph,
+  componentIds: Int32Array,
+  roots: Int32Array,
+): number[] {
   const paths = new Paths(graph);
   let [best, length] = [[] as number[], Number.POSITIVE_INFINITY];
   for (const root of roots) {
-    const tangle = tangles[root];
-    if (tangle === 0) continue;
-    const cycle = paths.find(root, root, (node) => tangles[node] === tangle, length - 1);
+    const componentId = componentIds[root];
+    if (componentId === 0) continue;
+    const cycle = paths.find(root, root, (node) => componentIds[node] === componentId, length - 1);
     if (cycle !== null) [best, length] = [cycle, graph.describe(cycle).length];
-    if (length === 2 || paths.effort > MAX_EFFORT) break;
-    tangles[root] = 0;
+    if (length === 2 || paths.visitedEdges > MAX_VISITED_EDGES) break;
+    componentIds[root] = 0;
   }
   return best.map((edge, at) =>
-    worstBeside(graph, edge, graph.sourceOf(best[(at + 1) % best.length] as number)),
+    findWorstParallelEdge(graph, edge, graph.edgeSource(best[(at + 1) % best.length] as number)),
   );
 }
 
-/** Of the edges between the same two nodes, the one that says most about the database. */
-function worstBeside(graph: Graph, edge: number, to: number): number {
+/** Among the edges between the same two nodes, returns the one that shows the worst anomaly. */
+function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
   let worst = edge;
   for (let other = graph.firstEdgeTo(to); other >= 0; other = graph.nextEdge(other)) {
-    const isParallel = graph.sourceOf(other) === graph.sourceOf(edge);
-    if (isParallel && graph.kindOf(other) < graph.kindOf(worst)) worst = other;
+    const isParallel = graph.edgeSource(other) === graph.edgeSource(edge);
+    if (isParallel && graph.edgeKind(other) < graph.edgeKind(worst)) worst = other;
   }
   return worst;
 }
 
 /**
- * Tarjan's strongly connected components, without recursion.
+ * Finds strongly connected components with Tarjan's algorithm, without recursion.
  *
- * @param roots in the order that they should keep where the edges allow it
+ * @param roots the start nodes. The result keeps their order wherever the edges allow it.
  */
 export function findComponents(graph: Graph, roots: Int32Array): Components {
   const column = () => new Int32Array(graph.nodeCount);
-  const [order, tangles, ranks] = [column(), column(), column()];
-  /** Nodes whose component is not complete. The rank of each is its position here, from 1. */
+  const [order, componentIds, ranks] = [column(), column(), column()];
+  /** Tarjan's stack. A node's rank is its position on this stack, counted from 1. */
   const open: number[] = [];
   const path: { readonly node: number; edge: number; lowest: number }[] = [];
-  let [placed, tangleCount] = [0, 0];
+  let [orderLength, componentCount] = [0, 0];
   const enter = (node: number) => {
     ranks[node] = open.push(node);
     path.push({ node, edge: graph.firstEdgeTo(node), lowest: open.length });
   };
   const close = (rank: number) => {
-    const tangle = open.length > rank ? ++tangleCount : 0;
+    const componentId = open.length > rank ? ++componentCount : 0;
     while (open.length >= rank) {
       const node = open.pop() as number;
       ranks[node] = DONE;
-      tangles[node] = tangle;
-      order[placed++] = node;
+      componentIds[node] = componentId;
+      order[orderLength++] = node;
     }
   };
   const step = (top: (typeof path)[number]) => {
     for (; top.edge >= 0; top.edge = graph.nextEdge(top.edge)) {
-      const source = graph.sourceOf(top.edge);
+      const source = graph.edgeSource(top.edge);
       if (ranks[source] === 0) return enter(source);
       top.lowest = Math.min(top.lowest, ranks[source] as number);
     }
     path.pop();
-    // The node that entered this one looks at its rank next.
+    // Either close the component, or store the low link as the rank for the parent to pick up.
     if (top.lowest === ranks[top.node]) close(top.lowest);
     else ranks[top.node] = top.lowest;
   };
@@ -151,5 +157,5 @@ export function findComponents(graph: Graph, roots: Int32Array): Components {
     if (ranks[root] === 0) enter(root);
     while (path.length > 0) step(path[path.length - 1] as (typeof path)[number]);
   }
-  return { order: order.subarray(0, placed), tangles, hasCycle: tangleCount > 0 };
+  return { order: order.subarray(0, orderLength), componentIds, hasCycle: componentCount > 0 };
 }

@@ -1,7 +1,8 @@
-// The methods `filter`, `map` and `sort` of a typed array need several times its memory, and more time.
+// These helpers replace `filter` and `sort` of typed arrays, which are slow and use much more
+// memory.
 
-/** The rows from 0 to `count` that match. */
-export function rowsWhere(count: number, matches: (row: number) => boolean): Int32Array {
+/** Returns the rows below `count` that match. */
+export function findRows(count: number, matches: (row: number) => boolean): Int32Array {
   const rows = new Int32Array(count);
   let length = 0;
   for (let row = 0; row < count; row++) if (matches(row)) rows[length++] = row;
@@ -18,9 +19,9 @@ export function select(rows: Int32Array, matches: (row: number) => boolean): Int
 }
 
 /**
- * A merge sort that moves only rows that are out of order. Answers come nearly in the order of their calls.
+ * Sorts rows by time. This stable merge sort is fast for nearly sorted input, such as return times.
  *
- * @param times by row. Rows with equal times keep their order
+ * @param times the time of each row
  */
 export function sortRows(rows: Int32Array, times: Float64Array): Int32Array {
   const sorted = rows.slice();
@@ -32,7 +33,7 @@ export function sortRows(rows: Int32Array, times: Float64Array): Int32Array {
   return sorted;
 }
 
-/** Merges the sorted runs of this width before and after `middle`. */
+/** Merges the two sorted runs of length `width` that meet at `middle`. */
 function merge(
   rows: Int32Array,
   spare: Int32Array,

@@ -3,33 +3,34 @@ import type { Chain } from './dependencies.ts';
 import { type Graph, RW, WW } from './graph.ts';
 import type { NodeOrder } from './node-order.ts';
 
-/** One chain of versions comes before another. */
+/** A decision that one chain of versions comes before another. */
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
-  /** Why the opposite is impossible; null for a guess. */
+  /** The conflict that rules out the opposite order. Null if this choice is a guess. */
   readonly reason: Conflict | null;
 }
 
-/** A cycle, and the choices that made its edges. */
+/** A cycle, together with the choices that added its edges. */
 interface Conflict {
   readonly edges: readonly Edge[];
   readonly reasons: readonly Conflict[];
-  /** The positions of the guesses that it depends on. */
+  /** The indices in `#choices` of the guesses that this cycle depends on. */
   readonly guesses: Set<number>;
 }
 
 /**
- * Searches for an order of the writes that no read has ordered. This is NP-complete, but the order of the answers is
- * mostly right. So only chains that overlap in the current order get edges. After a cycle, the search jumps back to the
- * last guess that the cycle depends on.
+ * Searches for an order of the writes that no read has ordered. The problem is NP-complete, but the
+ * order of returns is usually almost right. So the search adds edges only between chains that
+ * overlap in the current order. On a cycle, it backjumps to the last guess that the cycle depends
+ * on.
  */
 export class WriteOrders {
   readonly #graph: Graph;
   readonly #order: NodeOrder;
   readonly #firstEdge: number;
   readonly #choices: Choice[] = [];
-  /** The edges that choices have added. */
+  /** The edges added by choices, kept so that they can be undone. */
   readonly #added: { readonly to: number; readonly choice: number }[] = [];
 
   constructor(graph: Graph, order: NodeOrder) {
@@ -45,7 +46,7 @@ export class WriteOrders {
    * @returns a cycle if there is no such order
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // At first only what is certain counts. Otherwise guesses elsewhere could keep the search from a plain violation.
+    // Make only forced choices at first, so that unrelated guesses cannot delay a simple violation.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -54,14 +55,14 @@ export class WriteOrders {
         if (!hasTime()) return 'late';
         isSettled = false;
         const conflict = mayGuess ? this.#separate(early, late) : this.#probe(early, late);
-        if (conflict !== null) return this.#proofOf(conflict);
+        if (conflict !== null) return this.#buildProof(conflict);
       }
       mayGuess ||= this.#choices.length === known;
     }
     return 'found';
   }
 
-  /** Like `#separate`, but keeps an order only if the opposite is impossible. */
+  /** Like `#separate`, but keeps an order only if the opposite order is impossible. */
   #probe(early: Chain, late: Chain): Conflict | null {
     const at = this.#choices.length;
     for (const [one, other] of [
@@ -77,11 +78,11 @@ export class WriteOrders {
   }
 
   *#overlaps(keys: readonly Chain[][]): Generator<readonly [Chain, Chain]> {
-    const byPlace = (a: Chain, b: Chain) =>
-      this.#order.placeOf(a.first) - this.#order.placeOf(b.first);
+    const byPosition = (a: Chain, b: Chain) =>
+      this.#order.getPosition(a.first) - this.#order.getPosition(b.first);
     for (const chains of keys) {
       if (this.#areInOrder(chains)) continue;
-      chains.sort(byPlace);
+      chains.sort(byPosition);
       for (let at = 1; at < chains.length; at++) {
         const [one, next] = [chains[at - 1] as Chain, chains[at] as Chain];
         if (!this.#isBefore(one, next) && !this.#isBefore(next, one)) yield [one, next];
@@ -99,12 +100,15 @@ export class WriteOrders {
   #isBefore({ last, readers }: Chain, { first }: Chain): boolean {
     const graph = this.#graph;
     const order = this.#order;
-    const place = order.placeOf(first);
-    for (const row of readers) if (order.placeOf(graph.snapshotOf(row)) >= place) return false;
-    return order.placeOf(last) < order.placeOf(graph.snapshotOf(first));
+    const position = order.getPosition(first);
+    for (const row of readers)
+      if (order.getPosition(graph.snapshotNode(row)) >= position) return false;
+    return order.getPosition(last) < order.getPosition(graph.snapshotNode(first));
   }
 
-  /** @returns a conflict that depends on no guess, if there is one */
+  /**
+   * Orders two chains, and backjumps on conflicts. Returns a conflict if no guess is left to flip.
+   */
   #separate(early: Chain, late: Chain): Conflict | null {
     let conflict = this.#choose({ early, late, reason: null });
     while (conflict !== null && conflict.guesses.size > 0) {
@@ -121,8 +125,9 @@ export class WriteOrders {
     const { key, last, readers } = choice.early;
     const { first } = choice.late;
     this.#choices.push(choice);
-    let conflict = this.#add(last, this.#graph.snapshotOf(first), WW, key);
-    for (const row of readers) conflict ??= this.#add(this.#graph.snapshotOf(row), first, RW, key);
+    let conflict = this.#add(last, this.#graph.snapshotNode(first), WW, key);
+    for (const row of readers)
+      conflict ??= this.#add(this.#graph.snapshotNode(row), first, RW, key);
     return conflict;
   }
 
@@ -130,10 +135,10 @@ export class WriteOrders {
     const path = this.#order.putBefore(from, to);
     const edge = this.#graph.add(from, to, kind, key);
     this.#added.push({ to, choice: this.#choices.length - 1 });
-    return path && this.#conflictOf([edge, ...path]);
+    return path && this.#toConflict([edge, ...path]);
   }
 
-  #conflictOf(cycle: readonly number[]): Conflict {
+  #toConflict(cycle: readonly number[]): Conflict {
     const reasons: Conflict[] = [];
     const guesses = new Set<number>();
     for (const edge of cycle) {
@@ -154,8 +159,10 @@ export class WriteOrders {
     }
   }
 
-  /** Both orders of the last two chains have a cycle. Readers expect the order that was tried first. */
-  #proofOf(last: Conflict): Cycle {
+  /**
+   * Both orders of the last two chains give a cycle. Show the first one tried, which reads best.
+   */
+  #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);
     for (const { reasons } of conflicts) for (const reason of reasons) conflicts.add(reason);
     const { edges } = this.#choices.at(-1)?.reason ?? last;

@@ -3,14 +3,14 @@ import type { Operation } from '../../history/operation.ts';
 import type { Step } from '../../history/steps.ts';
 import type { Consistency } from '../consistency.ts';
 
-/** Each key has all that was written or appended to it. */
+/** Maps each key to all values written or appended to it. */
 type State = ReadonlyMap<Json, readonly Json[]>;
 
 /**
- * Tries every order of the commits, and every earlier state that a transaction may read: the definitions of Crooks et
- * al., "Seeing is Believing" (2017). It shares nothing with the checker.
+ * Tries every commit order, and every earlier state that a transaction may read. This follows the
+ * definitions of Crooks et al., "Seeing is Believing" (2017), and shares no code with the checker.
  *
- * @param isRegister by key
+ * @param isRegister whether a key is a register rather than a list
  */
 export function hasExecution(
   operations: readonly Operation[],
@@ -30,7 +30,9 @@ export function hasExecution(
       const all = valuesAfter(state, key, steps, at);
       if (isRegister(key)) return step[2] === (all.at(-1) ?? null);
       const list = (step[2] ?? []) as readonly Json[];
-      return list.length === all.length && list.every((element, place) => element === all[place]);
+      return (
+        list.length === all.length && list.every((element, position) => element === all[position])
+      );
     };
     if (consistency === 'read-committed') {
       return steps.every((step, at) => states.some((state) => fits(state, step, at)));
@@ -39,18 +41,19 @@ export function hasExecution(
     return snapshots.some((state) => steps.every((step, at) => fits(state, step, at)));
   };
 
-  const goOn = (left: readonly Operation[], states: readonly State[]): boolean =>
+  const canContinue = (left: readonly Operation[], states: readonly State[]): boolean =>
     left.every(({ outcome }) => outcome !== 'ok') ||
     left.some((next) => {
       const steps = (next.output ?? next.input) as readonly Step[];
       if (left.some((other) => other.outcome === 'ok' && precedes(other, next))) return false;
       const rest = left.filter((other) => other !== next && !precedes(other, next));
       return (
-        canRun(next, steps, states) && goOn(rest, [...states, after(states.at(-1) as State, steps)])
+        canRun(next, steps, states) &&
+        canContinue(rest, [...states, after(states.at(-1) as State, steps)])
       );
     });
 
-  return goOn(
+  return canContinue(
     operations.filter(({ outcome }) => outcome !== 'fail'),
     [new Map()],
   );
@@ -64,7 +67,7 @@ function after(state: State, steps: readonly Step[]): State {
   return next;
 }
 
-/** What a key has after so many of the steps. */
+/** Returns the values of a key after the first `count` steps. */
 function valuesAfter(
   state: State,
   key: Json,

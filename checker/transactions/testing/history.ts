@@ -4,10 +4,10 @@ import type { Step } from '../../history/steps.ts';
 const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 'r' };
 
 /**
- * Transactions that run one after the other, each in a process of its own: T0, T2, T4 and so on. In `x+1 y=2 x?[1] fail`,
- * one appends, writes, reads and fails.
+ * Builds sequential transactions T0, T2, T4 and so on, each in its own process. The text
+ * `x+1 y=2 x?[1] fail` appends 1 to x, writes 2 to y, reads [1] from x, and then fails.
  */
-export function transactionsOf(...texts: readonly string[]): RecordedEvent[] {
+export function parseTransactions(...texts: readonly string[]): RecordedEvent[] {
   return texts.flatMap((text, process): RecordedEvent[] => {
     const steps = [...text.matchAll(/(\w+)([+=?])(\S+)/g)].map(
       ([, key = '', sign = '', value = '']): Step => [NAMES[sign] ?? '', key, JSON.parse(value)],

@@ -5,31 +5,32 @@ import type { Chance } from '../../testing/histories/chance.ts';
 export interface Plan {
   readonly transactions: number;
   readonly clients: number;
-  /** How many keys are in use at a time, and after how many writes a new one replaces each. */
+  /** The number of keys in use at a time. A new key replaces each after `writesPerKey` writes. */
   readonly keys: number;
   readonly writesPerKey: number;
   readonly isRegister: (key: Json) => boolean;
   /** How many commits old a snapshot may be. With 0, the database is strictly serializable. */
   readonly lag: number;
   /**
-   * Who gets old snapshots. `readers`: transactions that only read, which is serializable. `checked`: all, but they fail
-   * after a conflict, which is snapshot isolation. `unchecked`: they do not fail. `steps`: each read has its own.
+   * Which transactions get stale snapshots. `readers`: read-only ones (serializable). `checked`:
+   * all, and write conflicts abort (snapshot isolation). `unchecked`: all, without aborts. `steps`:
+   * every single read gets its own snapshot.
    */
   readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
   readonly unknownPercent: number;
 }
 
-/** No transaction is so slow that it still uses a key after so many have replaced it. */
+/** A key's data is freed after this many replacements, when no transaction can still use it. */
 const KEPT_GENERATIONS = 1000;
 
 interface Running {
   readonly process: number;
   readonly steps: readonly Step[];
-  /** Null if it failed; undefined until it has run. */
+  /** Null if the transaction failed; undefined until it has run. */
   answer?: readonly Step[] | null;
 }
 
-/** The history of clients that run random transactions on a database with this behaviour. */
+/** Generates the history of clients that run random transactions on a simulated database. */
 export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent> {
   const database = new ToyDatabase(chance, plan);
   const processes = Array.from({ length: plan.clients }, (_, client) => client);
@@ -66,7 +67,7 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
 class ToyDatabase {
   readonly #chance: Chance;
   readonly #plan: Plan;
-  /** How many writes were drawn for each of the keys in use, and those that it replaced. */
+  /** For each key slot, the number of writes generated so far, including those of replaced keys. */
   readonly #drawn: number[] = [];
   readonly #writes = new Map<Json, { readonly value: Json; readonly commit: number }[]>();
   #commits = 0;

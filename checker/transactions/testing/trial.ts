@@ -12,11 +12,11 @@ import { type Plan, toyHistory } from './toy-database.ts';
 const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (key) => key === 0];
 
 /**
- * Compares the checker with brute force on one small history, for each consistency. The transactions of an explanation
- * must be a violation even if nobody knows what became of the others.
+ * Compares the checker with brute force on one small history, at every consistency level. Also
+ * verifies that the culprits remain a violation if all other outcomes are unknown.
  *
- * @returns for each consistency the name of the anomaly, or the verdict
- * @throws Error if they disagree
+ * @returns for each level, the name of the anomaly or else the verdict
+ * @throws Error if the checker and brute force disagree
  */
 export function tryTransactions(seed: number): readonly string[] {
   const chance = new Chance(seed);
@@ -53,8 +53,13 @@ function unknown(operation: Operation): Operation {
 
 function randomHistory(chance: Chance, isRegister: Plan['isRegister']): RecordedEvent[] {
   const plan: Plan = {
-    ...{ transactions: 2 + chance.int(5), clients: 1 + chance.int(4), keys: 1 + chance.int(4) },
-    ...{ writesPerKey: 100, isRegister, lag: chance.int(5), unknownPercent: chance.pick([0, 10]) },
+    transactions: 2 + chance.int(5),
+    clients: 1 + chance.int(4),
+    keys: 1 + chance.int(4),
+    writesPerKey: 100,
+    isRegister,
+    lag: chance.int(5),
+    unknownPercent: chance.pick([0, 10]),
     lagging: chance.pick(['readers', 'checked', 'checked', 'unchecked', 'steps']),
   };
   const wrongPercent = chance.pick([0, 0, 10, 30]);
@@ -62,7 +67,7 @@ function randomHistory(chance: Chance, isRegister: Plan['isRegister']): Recorded
     ...([f, key] as const),
     f === 'r' && chance.percent(wrongPercent) ? wrongRead(chance, value) : value,
   ];
-  // A coarse clock of several recorders makes times equal.
+  // Sometimes simulate several recorders with a coarse clock, which produces equal times.
   const isCoarse = chance.percent(20);
   return [...toyHistory(chance, plan)].map((event, index) => ({
     ...event,

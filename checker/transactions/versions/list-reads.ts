@@ -4,20 +4,25 @@ import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
 import type { Version, Writes } from './writes.ts';
 
-const SHOWN_ELEMENTS = 6;
+const MAX_SHOWN_ELEMENTS = 6;
 
-/** A list for a sentence. Of a long one, only the elements before `end`. */
-export function listText(list: readonly Json[], end: number = list.length): string {
-  const start = Math.max(0, end - SHOWN_ELEMENTS);
-  const shown = list.slice(start, start + SHOWN_ELEMENTS).map(valueText);
+/** Formats a list for an explanation. A long list is cut to the few elements before `end`. */
+export function formatList(list: readonly Json[], end: number = list.length): string {
+  const start = Math.max(0, end - MAX_SHOWN_ELEMENTS);
+  const shown = list.slice(start, start + MAX_SHOWN_ELEMENTS).map(valueText);
   return `[${start > 0 ? '…, ' : ''}${shown.join(', ')}${start + shown.length < list.length ? ', …' : ''}]`;
 }
 
-/** Finds the versions that reads of one list saw. The longest read gives their order; all others must be prefixes. */
+/**
+ * Maps the reads of one list to versions. The longest read defines the order of the versions, and
+ * every other read must be a prefix of it.
+ */
 export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
-  /** By length of the list: the version that has appended its last element. */
+  /**
+   * Entry n is the version that appended the list's nth element. Entry 0 is the initial version.
+   */
   readonly #owners: Version[];
 
   constructor(writes: Writes) {
@@ -25,8 +30,8 @@ export class ListReads {
     this.#owners = [writes.initial];
   }
 
-  /** @param own what this transaction has appended before the read */
-  versionOf(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
+  /** @param own the elements that this transaction appended before the read */
+  findVersion(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
     const writes = this.#writes;
     const list = value ?? [];
     if (!isList(list)) {
@@ -35,7 +40,7 @@ export class ListReads {
     }
     const length = list.length - own.length;
     if (length < 0 || !hasAt(list, length, own)) {
-      const why = `it had just appended ${listText(own)} itself`;
+      const why = `it had just appended ${formatList(own)} itself`;
       return this.#wrong('internal inconsistency', row, list, list.length, why);
     }
     const wrong = this.#compare(row, list, length) ?? this.#extend(row, list, length);
@@ -53,7 +58,7 @@ export class ListReads {
     for (let at = 0; at < shared; at++) {
       if (!sameJson(list[at] as Json, longest[at] as Json)) {
         const other = (owners.at(-1) as Version).seenBy;
-        const why = `${this.#writes.history.nameOf(other)} read ${listText(longest, at + 1)}`;
+        const why = `${this.#writes.history.formatName(other)} read ${formatList(longest, at + 1)}`;
         return this.#wrong('incompatible orders', row, list, at + 1, why, other);
       }
       if ((owners[at + 1] as Version).row === row) return this.#early(row, list, at);
@@ -64,7 +69,7 @@ export class ListReads {
   #extend(row: number, list: readonly Json[], length: number): WrongRead | null {
     const owners = this.#owners;
     for (let at = owners.length - 1; at < length; at = owners.length - 1) {
-      const version = this.#writes.writerOf(list[at] as Json);
+      const version = this.#writes.findWriter(list[at] as Json);
       if (version === undefined || version.seenBy >= 0) return this.#wrongElement(row, list);
       if (version.row === row) return this.#early(row, list, at);
       if (!hasAt(list, at, version.values)) return this.#partial(row, list, at, length);
@@ -81,11 +86,11 @@ export class ListReads {
     return this.#wrong('internal inconsistency', row, list, at + 1, why);
   }
 
-  /** The appends of the transaction that wrote this element are not all there, or not in a row. */
+  /** Reports that the appends of one transaction are incomplete or not contiguous in the list. */
   #partial(row: number, list: readonly Json[], at: number, length: number): WrongRead {
-    const { row: writer, values } = this.#writes.writerOf(list[at] as Json) as Version;
+    const { row: writer, values } = this.#writes.findWriter(list[at] as Json) as Version;
     const isCut = !list.some((element) => sameJson(element, values.at(-1) as Json));
-    const why = `${this.#writes.history.nameOf(writer)} appended ${listText(values)} in one transaction`;
+    const why = `${this.#writes.history.formatName(writer)} appended ${formatList(values)} in one transaction`;
     const end = Math.min(length, at + values.length + 1);
     return this.#wrong(
       isCut ? 'intermediate read (G1b)' : 'dirty write (G0)',
@@ -97,7 +102,7 @@ export class ListReads {
     );
   }
 
-  /** A wrong element is the better explanation, because it also spoils the order. */
+  /** Reports a wrong read. An invalid element takes precedence, because it breaks the order too. */
   #wrong(
     name: WrongRead['name'],
     row: number,
@@ -108,7 +113,7 @@ export class ListReads {
   ): WrongRead {
     return (
       this.#wrongElement(row, list) ??
-      this.#writes.wrong(name, row, listText(list, end), why, other)
+      this.#writes.reportWrongRead(name, row, formatList(list, end), why, other)
     );
   }
 
@@ -116,11 +121,17 @@ export class ListReads {
     const writes = this.#writes;
     const earlier = new Set<JsonKey>();
     for (const element of list) {
-      const writer = writes.writerOf(element)?.row;
-      if (writer === undefined) return writes.withoutWriter(row, element);
+      const writer = writes.findWriter(element)?.row;
+      if (writer === undefined) return writes.reportUnwritten(row, element);
       if (earlier.has(jsonKey(element))) {
-        const why = `${writes.history.nameOf(writer)} appended it only once`;
-        return writes.wrong('duplicate append', row, `${valueText(element)} twice`, why, writer);
+        const why = `${writes.history.formatName(writer)} appended it only once`;
+        return writes.reportWrongRead(
+          'duplicate append',
+          row,
+          `${valueText(element)} twice`,
+          why,
+          writer,
+        );
       }
       earlier.add(jsonKey(element));
     }

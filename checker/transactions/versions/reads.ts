@@ -5,16 +5,17 @@ import { INFO } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
 import type { Key, Transactions } from '../transactions.ts';
-import { ListReads, listText } from './list-reads.ts';
+import { formatList, ListReads } from './list-reads.ts';
 import { Version, Writes } from './writes.ts';
 
 const NOTHING: readonly Json[] = [];
 
 /**
- * Adds to the versions of a key who read them, and what that says about their order.
+ * Records the readers of each version of a key, and the version order that their reads imply.
  *
- * @param hasSnapshots whether a transaction sees one state, and may only change keys that nobody has changed since
- * @returns what is wrong with this key alone
+ * @param hasSnapshots whether a transaction reads from one snapshot and may not overwrite newer
+ *   data
+ * @returns an anomaly that this key shows by itself, or null
  */
 export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null {
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
@@ -38,12 +39,18 @@ export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null 
       own.push(value);
       continue;
     }
-    const version = lists?.versionOf(row, value, own) ?? registerVersion(writes, row, value, own);
+    const version =
+      lists?.findVersion(row, value, own) ?? findRegisterVersion(writes, row, value, own);
     if (version === null || version === before) continue;
     if (!(version instanceof Version)) return version;
     if (before !== null && hasSnapshots) {
-      const why = `then ${readText(writes, value)}, which its own writes do not explain`;
-      return writes.wrong('non-repeatable read', row, readText(writes, beforeValue), why);
+      const why = `then ${formatRead(writes, value)}, which its own writes do not explain`;
+      return writes.reportWrongRead(
+        'non-repeatable read',
+        row,
+        formatRead(writes, beforeValue),
+        why,
+      );
     }
     version.readers.push(row);
     before = version;
@@ -52,12 +59,14 @@ export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null 
   return hasSnapshots ? addUpdates(writes) : null;
 }
 
-function readText(writes: Writes, value: Json): string {
-  return writes.isList ? listText(isList(value) ? value : NOTHING) : valueText(value);
+function formatRead(writes: Writes, value: Json): string {
+  return writes.isList ? formatList(isList(value) ? value : NOTHING) : valueText(value);
 }
 
-/** Null if the transaction read its own write. */
-function registerVersion(
+/**
+ * Finds the version that a register read saw. Returns null if the transaction read its own write.
+ */
+function findRegisterVersion(
   writes: Writes,
   row: number,
   value: Json,
@@ -68,18 +77,18 @@ function registerVersion(
   if (written !== undefined) {
     if (sameJson(value, written)) return null;
     const why = `it had just written ${valueText(written)} itself`;
-    return writes.wrong('internal inconsistency', row, valueText(value), why);
+    return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key that nobody changes may also be a list.
+  // A key that is never written may be a list, so an empty list is a valid read.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&
     (value !== null || history.hasLists);
   if (isEmptyList || sameJson(value, history.initialValue)) return initial;
-  const version = writes.writerOf(value);
-  if (version === undefined) return writes.withoutWriter(row, value);
+  const version = writes.findWriter(value);
+  if (version === undefined) return writes.reportUnwritten(row, value);
   if (version.row === row) {
-    return writes.wrong(
+    return writes.reportWrongRead(
       'internal inconsistency',
       row,
       valueText(value),
@@ -88,14 +97,23 @@ function registerVersion(
   }
   const last = version.values.at(-1) as Json;
   if (!sameJson(value, last)) {
-    const why = `${history.nameOf(version.row)} replaced that by ${valueText(last)} before it committed`;
-    return writes.wrong('intermediate read (G1b)', row, valueText(value), why, version.row);
+    const why = `${history.formatName(version.row)} replaced that by ${valueText(last)} before it committed`;
+    return writes.reportWrongRead(
+      'intermediate read (G1b)',
+      row,
+      valueText(value),
+      why,
+      version.row,
+    );
   }
   version.seenBy = row;
   return version;
 }
 
-/** A transaction that read a version and changed the key made the next version. Two of them are a lost update. */
+/**
+ * Links each version to the write of a transaction that read it. Two such writers are a lost
+ * update.
+ */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;
   for (const version of [initial, ...versions]) {
@@ -115,10 +133,10 @@ function addUpdates(writes: Writes): Cycle | null {
 }
 
 /**
- * A transaction with an unknown outcome has committed if somebody read one of its writes. Otherwise the history is
- * easiest to explain without it.
+ * Finds the transactions with an unknown outcome that must have committed, because another one read
+ * their writes. All others are treated as aborted, which is always easiest to explain.
  *
- * @returns such a reader, by the row of the writer
+ * @returns a map from the row of each such writer to the row of a reader
  */
 export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
   const { table, firstSteps, keyNumbers } = history;

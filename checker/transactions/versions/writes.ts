@@ -7,17 +7,17 @@ import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
-/** What a key holds after one transaction has changed it. */
+/** The state of a key after one transaction has changed it. */
 export class Version {
-  /** The writer; -1 for the initial state. */
+  /** The writer's row; -1 for the initial state. */
   readonly row: number;
-  /** What it wrote or appended, in order. */
+  /** The values that the transaction wrote or appended, in order. */
   readonly values: Json[];
   /** The transactions that read exactly this version. */
   readonly readers: number[] = [];
   /** A transaction whose read shows these writes; -1 if there is none. */
   seenBy = -1;
-  /** The versions directly before and after it, if reads show them. */
+  /** The adjacent versions, if reads reveal them. */
   previous: Version | null = null;
   next: Version | null = null;
 
@@ -31,7 +31,7 @@ export class Version {
     next.previous = this;
   }
 
-  /** This version, and all that are known to follow without a gap. */
+  /** Returns this version and all that are known to follow it directly. */
   chain(): Version[] {
     const chain: Version[] = [this];
     for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
@@ -45,9 +45,9 @@ export class Writes {
   readonly key: number;
   readonly isList: boolean;
   readonly initial: Version;
-  /** In the order of the rows, also those of failed transactions. */
+  /** Sorted by row. Includes the versions of failed transactions. */
   readonly versions: Version[] = [];
-  /** A value that does not tell who wrote it. */
+  /** A value that was written more than once, so that a read of it does not identify the writer. */
   repeated: Json | undefined = undefined;
   readonly #writers = new Map<JsonKey, Version>();
 
@@ -75,7 +75,7 @@ export class Writes {
     return this.history.keyName(this.key);
   }
 
-  /** Undefined if this transaction does not change the key. */
+  /** Returns the version that this transaction wrote, or undefined if it does not write the key. */
   versionBy(row: number): Version | undefined {
     const { versions } = this;
     const version =
@@ -83,46 +83,48 @@ export class Writes {
     return version?.row === row ? version : undefined;
   }
 
-  /** Undefined if no transaction that may have committed wrote this value. */
-  writerOf(value: Json): Version | undefined {
+  /** Returns the version that contains a value, ignoring failed transactions. */
+  findWriter(value: Json): Version | undefined {
     const version = this.#writers.get(jsonKey(value));
     return version === undefined || this.#hasFailed(version) ? undefined : version;
   }
 
-  /** For a read of a value that has no `writerOf`. */
-  withoutWriter(row: number, value: Json): WrongRead {
+  /** Reports a read of a value that was never written, or was written by a failed transaction. */
+  reportUnwritten(row: number, value: Json): WrongRead {
     const failed = this.#writers.get(jsonKey(value));
     if (failed === undefined) {
-      const why = `no transaction wrote that${this.#twinText(value)}`;
-      return this.wrong('unwritten value', row, valueText(value), why);
+      const why = `no transaction wrote that${this.#describeTwin(value)}`;
+      return this.reportWrongRead('unwritten value', row, valueText(value), why);
     }
-    const why = `${this.history.nameOf(failed.row)}, which wrote that, failed`;
-    return this.wrong('aborted read (G1a)', row, valueText(value), why, failed.row);
+    const why = `${this.history.formatName(failed.row)}, which wrote that, failed`;
+    return this.reportWrongRead('aborted read (G1a)', row, valueText(value), why, failed.row);
   }
 
-  /** `T5 read … from x, but …` */
-  wrong(
+  /** Builds a finding with a sentence of the form `T5 read … from x, but …`. */
+  reportWrongRead(
     name: WrongRead['name'],
     row: number,
     read: string,
     why: string,
     other: number = row,
   ): WrongRead {
-    const sentence = `${this.history.nameOf(row)} read ${read} from ${this.keyName}, but ${why}.`;
+    const sentence = `${this.history.formatName(row)} read ${read} from ${this.keyName}, but ${why}.`;
     return { name, sentence, rows: [row, other] };
   }
 
-  #twinText(value: Json): string {
+  #describeTwin(value: Json): string {
     const twin = twinOf(value);
-    const writer = twin === undefined ? undefined : this.writerOf(twin);
+    const writer = twin === undefined ? undefined : this.findWriter(twin);
     if (writer === undefined) return '';
-    return `. ${this.history.nameOf(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
+    return `. ${this.history.formatName(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
   }
 
-  /** A client may try a value again after it certainly failed. */
+  /**
+   * Registers the writer of a value. Retrying a value after a definite failure is not a duplicate.
+   */
   #add(value: Json, version: Version): void {
     const isTaken =
-      this.writerOf(value) !== undefined ||
+      this.findWriter(value) !== undefined ||
       (!this.isList && sameJson(value, this.history.initialValue));
     if (!isTaken) this.#writers.set(jsonKey(value), version);
     else if (!this.#hasFailed(version)) this.repeated = value;

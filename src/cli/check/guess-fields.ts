@@ -1,40 +1,48 @@
-import { linesOf, readLines } from '../../../checker/formats/bytes/lines.ts';
+import { readLines, splitLines } from '../../../checker/formats/bytes/lines.ts';
 import { spellField } from '../../../checker/formats/reading/fields.ts';
 import { isObject } from '../../../checker/formats/reading/reading.ts';
-import { findDate, unitInName } from '../../../checker/formats/reading/time-fields.ts';
+import { findDate, parseUnitSuffix } from '../../../checker/formats/reading/time-fields.ts';
 import * as vocabulary from '../../../checker/formats/reading/vocabulary.ts';
-import { objectIn } from '../../../checker/formats/records/log/json-in-text.ts';
-import { LogRecords, listedIn } from '../../../checker/formats/records/log/log-records.ts';
+import { findFirstObject } from '../../../checker/formats/records/log/json-in-text.ts';
+import { findListedObjects, LogRecords } from '../../../checker/formats/records/log/log-records.ts';
 import { isTimeText } from '../../../checker/formats/values/time-units.ts';
 
-const { ALL_OPERATIONS, classifyWord, findErrorWord, isNoError, registerOperation } = vocabulary;
+const {
+  ALL_OPERATIONS,
+  classifyWord,
+  findErrorWord,
+  isNoError,
+  toRegisterOperation: registerOperation,
+} = vocabulary;
 
-/** What to pass so that a file can be read. This only proposes a command: no verdict rests on it. */
+/**
+ * Flags that may make a refused file readable. They are only suggested, and never affect a verdict.
+ */
 export interface Guess {
-  /** For `--fields`. */
+  /** The value for `--fields`. */
   readonly fields: string;
   /** The model that the operations need, if it is not the default. */
   readonly model: string | null;
-  /** What is missing in `fields`, because nobody can guess it. */
+  /** Descriptions of the entries that could not be guessed, which the user must add to `fields`. */
   readonly unclear: readonly string[];
 }
 
-/** What the records of a file have at one place. `holder` is the path of the object that it is in, with its dot. */
-interface Place {
+/** The values seen at one path of the records. `parent` is the path's prefix, including the dot. */
+interface FieldSample {
   readonly path: string;
-  readonly holder: string;
+  readonly parent: string;
   readonly name: string;
-  /** Its first different values that are not null. */
+  /** The first distinct non-null values. */
   readonly values: unknown[];
-  /** Whether a read has something here. */
+  /** Whether any read operation has a value at this path. */
   isRead: boolean;
 }
 
-/** The members of a record, also of objects in it and in its texts. */
-type Paths = (readonly [holder: string, name: string, value: unknown])[];
+/** All properties of a record, including those of nested objects and of JSON inside strings. */
+type Paths = (readonly [parent: string, name: string, value: unknown])[];
 
-const [MAX_RECORDS, MAX_VALUES, MAX_DEPTH] = [100_000, 40, 5];
-/** Stands for any object or list among the values of a place. */
+const [MAX_RECORDS, MAX_SAMPLED_VALUES, MAX_DEPTH] = [100_000, 40, 5];
+/** Replaces any object or list in `FieldSample.values`. */
 const AN_OBJECT = {};
 const F = /^(?:f|op|operation|action|method|command|cmd|verb|func|function|name)$/i;
 const TYPE = /^(?:type|event|status|phase|kind|state|stage|msg|message|outcome)$/i;
@@ -42,15 +50,15 @@ const PROCESS = /^(?:process|proc|client|worker|thread|session|actor)/i;
 const INPUT = /^(?:value|val|v|data|arg|args|argument|input|param)$/i;
 const OUTPUT = /^(?:output|result|response|ret|returned|answer|out|reply)$/i;
 const DURATION = /^(?:dur$|duration|latency|elapsed|took|rtt|response_?time)/i;
-/** What the model `kv` calls operations, if it is another name. */
-const OF_KV: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
+/** The `kv` model's names for the register operations. */
+const KV_NAMES: Readonly<Record<string, string>> = { read: 'get', write: 'put' };
 
 /**
- * Guesses where files have the fields of events.
+ * Guesses the paths of the event fields in some files.
  *
- * @param source the files; or the beginning of one that cannot be read again
- * @param model that the caller has chosen
- * @returns null if they do not seem to be about operations
+ * @param source the files, or the first lines of a pipe that cannot be read again
+ * @param model the model that the user chose, if any
+ * @returns null if the records do not seem to describe operations
  */
 export async function guessFields(
   source: readonly string[] | string,
@@ -59,7 +67,7 @@ export async function guessFields(
   const records: Paths[] = [];
   let hasDates = true;
   for (const lines of typeof source === 'string'
-    ? [linesOf(source, true, 0).slice(0, -1)]
+    ? [splitLines(source, true, 0).slice(0, -1)]
     : source.map(readLines)) {
     const log = new LogRecords(({ columns }) => columns.some((column) => F.test(column)));
     for await (const line of lines) {
@@ -80,7 +88,7 @@ export async function guessFields(
   return f === undefined ? null : nameFields(f, collect(records, f.path), hasDates, model);
 }
 
-/** A record about an operation, or those in the lists of an object. */
+/** Returns the object itself if it describes an operation, or else the operations in its lists. */
 function findOperations(object: object, depth: number): Paths[] {
   const paths = listPaths(object, '', 0);
   // `name` is too common: it counts only if its value is a known operation.
@@ -91,48 +99,51 @@ function findOperations(object: object, depth: number): Paths[] {
   if (isAbout) return [paths];
   return depth === MAX_DEPTH
     ? []
-    : listedIn(object).flatMap((one) => findOperations(one, depth + 1));
+    : findListedObjects(object).flatMap((one) => findOperations(one, depth + 1));
 }
 
-function listPaths(object: object, holder: string, depth: number): Paths {
+function listPaths(object: object, parent: string, depth: number): Paths {
   return Object.entries(object).flatMap(([name, value]): Paths => {
-    const inner = typeof value === 'string' && value.includes('{') ? objectIn(value) : value;
+    const inner = typeof value === 'string' && value.includes('{') ? findFirstObject(value) : value;
     const isOpen = isObject(inner) && !Array.isArray(inner) && depth < MAX_DEPTH;
     return [
-      ...(isOpen ? listPaths(inner, `${holder}${name}.`, depth + 1) : []),
-      [holder, name, value],
+      ...(isOpen ? listPaths(inner, `${parent}${name}.`, depth + 1) : []),
+      [parent, name, value],
     ];
   });
 }
 
-/** @param f the path of the operation's name. Other records do not count, unless it is empty. */
-function collect(records: readonly Paths[], f: string): Place[] {
-  const places = new Map<string, Place>();
+/**
+ * @param f the path of the operation's name. Unless it is empty, records without it are skipped.
+ */
+function collect(records: readonly Paths[], f: string): FieldSample[] {
+  const samples = new Map<string, FieldSample>();
   for (const paths of records) {
-    const word = paths.find(([holder, name]) => holder + name === f)?.[2] ?? null;
-    for (const [holder, name, value] of word === null && f !== '' ? [] : paths) {
-      const path = holder + name;
-      const place = places.get(path) ?? { path, holder, name, values: [], isRead: false };
-      places.set(path, place);
+    const word = paths.find(([parent, name]) => parent + name === f)?.[2] ?? null;
+    for (const [parent, name, value] of word === null && f !== '' ? [] : paths) {
+      const path = parent + name;
+      const sample = samples.get(path) ?? { path, parent, name, values: [], isRead: false };
+      samples.set(path, sample);
       if ((value ?? '') === '') continue;
-      place.isRead ||= word === 'dequeue' || registerOperation(`${word}`) === 'read';
+      sample.isRead ||= word === 'dequeue' || registerOperation(`${word}`) === 'read';
       const kept = isObject(value) ? AN_OBJECT : value;
-      if (place.values.length < MAX_VALUES && !place.values.includes(kept)) place.values.push(kept);
+      if (sample.values.length < MAX_SAMPLED_VALUES && !sample.values.includes(kept))
+        sample.values.push(kept);
     }
   }
-  return [...places.values()];
+  return [...samples.values()];
 }
 
 function nameFields(
-  f: Place,
-  places: readonly Place[],
+  f: FieldSample,
+  samples: readonly FieldSample[],
   hasDates: boolean,
   model: string | undefined,
 ): Guess {
-  /** The first place with a fitting name, preferably beside the operation's name. */
-  const find = (names: RegExp, fits: (place: Place) => boolean = () => true) => {
-    const found = places.filter((place) => names.test(place.name) && fits(place));
-    return found.find(({ holder }) => holder === f.holder) ?? found[0];
+  /** Finds a path with a matching name, and prefers one next to the operation's name. */
+  const find = (names: RegExp, fits: (sample: FieldSample) => boolean = () => true) => {
+    const found = samples.filter((sample) => names.test(sample.name) && fits(sample));
+    return found.find(({ parent }) => parent === f.parent) ?? found[0];
   };
   const operations = nameOperations(f.values.map(String), model);
   const unclear = operations
@@ -148,14 +159,14 @@ function nameFields(
   ].map((names) => {
     return type
       ? undefined
-      : find(names, (place) => /^(?:call|return)At$/i.test(place.name) || areTimes(place));
+      : find(names, (sample) => /^(?:call|return)At$/i.test(sample.name) || areTimes(sample));
   });
   const [duration, time] = [find(DURATION, areTimes), find(/time|^ts$|^at$|date/i, areTimes)];
   const sums: string[] = [];
-  const unit = unitInName(duration?.name ?? '');
+  const unit = parseUnitSuffix(duration?.name ?? '');
   const length = `${duration?.path}:${unit ?? '(ns, us, ms or s)'}`;
   if (callAt && !returnAt && duration) {
-    if (unit && unitInName(callAt.name)) sums.push(`returnAt=${callAt.path}+${duration.path}`);
+    if (unit && parseUnitSuffix(callAt.name)) sums.push(`returnAt=${callAt.path}+${duration.path}`);
     else unclear.push(`returnAt=${callAt.path}+${length}, or with the place of returnAt`);
   } else if (!type && !(callAt && returnAt)) {
     const logged =
@@ -166,29 +177,33 @@ function nameFields(
   }
   const [process, input, answer] = [find(PROCESS), find(INPUT), find(OUTPUT)];
   if (type && !process) unclear.push('the place of process');
-  // An answer may be an object with nothing but its value.
-  const [inner, ...more] = places.filter(({ holder }) => holder === `${answer?.path}.`);
+  // If the answer is an object with only a value property, use that property.
+  const [inner, ...more] = samples.filter(({ parent }) => parent === `${answer?.path}.`);
   const output = inner && more.length === 0 && INPUT.test(inner.name) ? inner : answer;
   const isOne = (!output || (input?.isRead && !output.isRead)) && input?.name !== 'input';
   const areLocks = f.values.every((word) => vocabulary.LOCKS.includes(`${word}`.toLowerCase()));
   if (!input && !output && !areLocks) unclear.push('the place of value');
   const hasTime =
     hasDates ||
-    find(vocabulary.TIME_NAME, (one) => areTimes(one) && f.holder.startsWith(one.holder));
+    find(vocabulary.TIME_NAME, (one) => areTimes(one) && f.parent.startsWith(one.parent));
   const named = {
-    ...{ type, callAt, returnAt, process, key: find(/^(?:key|k|object|register|item)$/i) },
+    type,
+    callAt,
+    returnAt,
+    process,
+    key: find(/^(?:key|k|object|register|item)$/i),
     ...(isOne ? { value: input } : { input, output }),
     error:
       find(/^(?:error|err|exception)$/i) ??
       find(/(?:code|status)$/i, (one) => one !== type && areErrors(one)),
     time: type && !hasTime ? time : undefined,
   };
-  const others = Object.entries(named).flatMap(([field, place]) => {
-    const isUsual = place?.holder === f.holder && spellField(field).includes(place.name);
-    return place && !isUsual ? [`${field}=${place.path}`] : [];
+  const others = Object.entries(named).flatMap(([field, sample]) => {
+    const isUsual = sample?.parent === f.parent && spellField(field).includes(sample.name);
+    return sample && !isUsual ? [`${field}=${sample.path}`] : [];
   });
   const fields = [`f=${f.path}`, ...others, ...sums, ...(operations?.words ?? [])].join(',');
-  // Lists may be values with their versions, which other models have.
+  // Suggest no model if the inputs are lists, which may be values with versions for another model.
   return {
     fields,
     unclear,
@@ -196,15 +211,15 @@ function nameFields(
   };
 }
 
-function areTimes({ values }: Place): boolean {
+function areTimes({ values }: FieldSample): boolean {
   return (
     values.length > 0 &&
     values.every((value) => typeof value === 'number' || isTimeText(`${value}`))
   );
 }
 
-/** Whether some of its values are errors, and the others say that there was none. */
-function areErrors({ values }: Place): boolean {
+/** Whether the field has some error words, and all its other values mean "no error". */
+function areErrors({ values }: FieldSample): boolean {
   const errors = values.map(String).filter((word) => !isNoError(word));
   return errors.length > 0 && errors.every(findErrorWord);
 }
@@ -216,7 +231,9 @@ function isOperation(word: unknown): boolean {
   );
 }
 
-/** What `--fields` has to say about the names of operations, and which model they need; null if one is not known. */
+/**
+ * Maps operation names to `--fields` entries, and picks a model. Returns null for unknown names.
+ */
 function nameOperations(all: readonly string[], model: string | undefined) {
   const areOfRegisters = all.every(registerOperation);
   if (!areOfRegisters && !all.some((word) => isOperation(word) && !registerOperation(word)))
@@ -226,7 +243,7 @@ function nameOperations(all: readonly string[], model: string | undefined) {
     (areOfRegisters && all.some((word) => /^(?:put|delete|del)$/i.test(word)));
   const words = all.flatMap((word) => {
     const usual = registerOperation(word) ?? '';
-    const name = areOfRegisters ? (isKv && OF_KV[usual]) || usual : word.toLowerCase();
+    const name = areOfRegisters ? (isKv && KV_NAMES[usual]) || usual : word.toLowerCase();
     return name === word ? [] : [`${name}=${word}`];
   });
   return { words, model: isKv && model === undefined ? 'kv' : null };

@@ -3,16 +3,18 @@ import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
 import { tell } from '../terminal/print.ts';
 
 const MIB = 2 ** 20;
-/** What V8 keeps of its heap for new objects. */
+/** The part of the heap that V8 reserves for its young generation. */
 const YOUNG_BYTES = 48 * MIB;
-/** At its limit, V8 ends the process with a stack trace of C++, and nothing can catch that. */
+/** Stop at this share of the heap. At the limit, V8 aborts with an error that cannot be caught. */
 const REFUSED_SHARE = 0.8;
-/** The check needs memory too, and cannot be interrupted to say so. */
+/**
+ * Warn early, because the check itself needs memory too and cannot be interrupted for a warning.
+ */
 const WARNED_SHARE = 0.5;
 
 /**
- * Makes a function to call before each piece of a file is parsed. It warns once if Node's heap gets full, and throws a
- * HeapError if it is about to run out.
+ * Creates the `beforeParse` hook. It warns once when Node's heap is half full, and throws a
+ * FileFormatError before the heap runs out.
  */
 export function watchHeap(): (file: string, bytes: number) => void {
   const limit = getHeapStatistics().heap_size_limit - YOUNG_BYTES;
@@ -21,7 +23,7 @@ export function watchHeap(): (file: string, bytes: number) => void {
   let hasWarned = false;
   return (file, bytes) => {
     const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
-    // The text of the piece, and objects of about twice its size.
+    // Reserve three times the piece's size: once for its text, and twice for the parsed objects.
     const used = old.reduce((sum, space) => sum + space.space_used_size, 3 * bytes);
     if (used >= REFUSED_SHARE * limit) {
       const problem = `needs more memory than Node's heap of ${mebibytes} MiB has`;

@@ -1,5 +1,5 @@
 import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
-import { isOfJepsen } from '../../../checker/formats/records/format.ts';
+import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { type Counterexample, namedModels } from '../../../checker/index.ts';
 import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
 
@@ -24,7 +24,7 @@ function suggestKnossosModel(
   { format, history, result }: CheckedHistory,
   { violatingOperation }: Violation,
 ): string[] {
-  if (!isOfJepsen(format) || !history || !result.model.endsWith('register')) return [];
+  if (!isJepsenFormat(format) || !history || !result.model.endsWith('register')) return [];
   const { f, output } = history.table.at(history.table.ids.indexOf(violatingOperation));
   if (f !== 'read' || output !== null) return [];
   const why = 'Knossos lets a read of nil fit every state, and would accept this one';

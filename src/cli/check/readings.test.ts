@@ -31,7 +31,7 @@ function tsv(rows: readonly Row[]): string {
 
 const SEED = 20_261_226;
 const SEEDS = Number(process.env.SPLITBRAIN_READINGS ?? 400);
-/** Names that sound harmless, and one that nobody knows. */
+/** Field names that look harmless, and one that no list contains. */
 const NAMES = [
   'id',
   'uuid',
@@ -54,7 +54,7 @@ const NOISE: readonly ((chance: Chance, row: Row, at: number) => unknown)[] = [
   () => 'eu',
 ];
 
-/** One to three keys with a history each, in nanoseconds. No two events have the same time. */
+/** Generates histories for one to three keys. Times are unique and in nanoseconds. */
 function drawEvents(chance: Chance): HistoryEvent[] {
   const all = ['a', 'b', 'c'].slice(0, 1 + chance.int(3)).flatMap((key, at) => {
     const events = randomRun(
@@ -78,7 +78,7 @@ function drawEvents(chance: Chance): HistoryEvent[] {
 function toRows(events: readonly HistoryEvent[], asOperations: boolean): Row[] {
   if (!asOperations) {
     return events.map(({ process, type, f, key, value = null, time, error }) => {
-      // A call that returned with an error is in doubt.
+      // Write a timeout as a normal return with an error, which must still be read as unknown.
       const ending = type === 'info' ? { type: 'ok', error: 'timed out' } : { type, error };
       return { process, f, key, value, time, ...ending };
     });

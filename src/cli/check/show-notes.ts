@@ -5,10 +5,10 @@ const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
 const TIES =
   'some calls have the same time as a return and count as concurrent with it, so a finer clock may show more';
-/** `--json` has all. */
-const MAX_SHOWN = 12;
+/** Longer lists are shortened. `--json` has them in full. */
+const MAX_LISTED_NAMES = 12;
 
-/** How a file was read, as far as anything was guessed or left out. */
+/** Describes what the reader guessed or ignored. */
 export function describeReading({
   notes,
   independent,
@@ -30,7 +30,7 @@ export function describeReading({
   ];
 }
 
-/** What a pass rests on, if that is as it should be. */
+/** For a valid history, says how many answers actually tested the store. */
 export function describeEvidence({ result, evidence }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
   if (result.verdict !== 'valid' || writtenValues + acquisitions === 0) return [];
@@ -38,7 +38,7 @@ export function describeEvidence({ result, evidence }: CheckedHistory): string[]
   return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
 }
 
-/** What weakens a pass. */
+/** Lists the reasons why a history without a violation may prove less than it seems to. */
 export function describeWeakness({ result, evidence, notes }: CheckedHistory): string[] {
   if (result.verdict === 'violation') return [];
   const { answers, writtenValues, acquisitions, order } = evidence;
@@ -67,11 +67,11 @@ export function describeWeakness({ result, evidence, notes }: CheckedHistory): s
 }
 
 function listSome(names: readonly string[]): string {
-  const more = names.length - MAX_SHOWN;
-  return names.slice(0, MAX_SHOWN).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  const more = names.length - MAX_LISTED_NAMES;
+  return names.slice(0, MAX_LISTED_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
-/** The most frequent word comes first. */
+/** Formats counts as `word (count)`, most frequent first. */
 function listCounts(counts: Readonly<Record<string, number>>): string {
   const sorted = Object.entries(counts).sort(([, a], [, b]) => b - a);
   return listSome(sorted.map(([word, count]) => `${word} (${count})`));

@@ -1,6 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { checkHistoryFiles, type FileResult } from '../../../checker/formats/index.ts';
-import { fileOf, linesOf, removeFiles } from '../../../checker/formats/testing/history-files.ts';
+import {
+  parseLines,
+  removeFiles,
+  writeHistory,
+} from '../../../checker/formats/testing/history-files.ts';
 import { check, type Model, paired, withInitialValue } from '../../../checker/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { formatResult } from './show.ts';
@@ -8,7 +12,7 @@ import { formatTable } from './table.ts';
 
 afterAll(removeFiles);
 
-function resultOf(operations: number, partitions: number): FileResult {
+function createResult(operations: number, partitions: number): FileResult {
   const result = {
     ...{ verdict: 'valid', model: 'cas-register', engine: 'zones', durationMs: 3 },
     ...{ operations, partitions, exhausted: null, counterexample: null },
@@ -30,14 +34,14 @@ function resultOf(operations: number, partitions: number): FileResult {
 }
 
 test('uses singular and plural correctly', () => {
-  expect(formatResult(resultOf(1, 1)).at(-1)).toMatch(/^ {2}1 operation on 1 object, model/);
-  expect(formatResult(resultOf(2, 3)).at(-1)).toMatch(/^ {2}2 operations on 3 objects, model/);
-  expect(formatTable([resultOf(1, 1)]).at(-1)).toBe('1 file: 1 valid');
-  expect(formatTable([resultOf(1, 1), resultOf(1, 1)]).at(-1)).toBe('2 files: 2 valid');
+  expect(formatResult(createResult(1, 1)).at(-1)).toMatch(/^ {2}1 operation on 1 object, model/);
+  expect(formatResult(createResult(2, 3)).at(-1)).toMatch(/^ {2}2 operations on 3 objects, model/);
+  expect(formatTable([createResult(1, 1)]).at(-1)).toBe('1 file: 1 valid');
+  expect(formatTable([createResult(1, 1), createResult(1, 1)]).at(-1)).toBe('2 files: 2 valid');
 });
 
 test('a table keeps the names of files in a narrow terminal', () => {
-  const all = [resultOf(1, 1), resultOf(20, 1)];
+  const all = [createResult(1, 1), createResult(20, 1)];
   expect(formatTable(all, 80)[0]).toBe(
     'verdict  operations  objects  read ms  check ms  engine  file',
   );
@@ -52,7 +56,7 @@ test('a read of a value that was never written suggests that keys start with it'
   const linesFor = (seen: string, model: string | Model) => {
     const history = paired(historyOf(`0 1 2 ${model === 'kv' ? 'get' : 'read'} ${seen}`));
     const result = check(history, model);
-    const one = { ...resultOf(1, 1), verdict: result.verdict, result, history };
+    const one = { ...createResult(1, 1), verdict: result.verdict, result, history };
     return formatResult(one as FileResult).join('\n');
   };
   const hint = 'if keys start with 42 in this test, pass --initial-value 42';
@@ -66,7 +70,7 @@ test.each([false, true])(
   'kv: only appended strings suggest the model for strings (stream: %s)',
   async (stream) => {
     const linesFor = async (text: string) => {
-      const results = await checkHistoryFiles([fileOf('kv.jsonl', linesOf(text))], {
+      const results = await checkHistoryFiles([writeHistory('kv.jsonl', parseLines(text))], {
         model: 'kv',
         stream,
       });
@@ -84,7 +88,7 @@ test.each([false, true])(
 
 test('a violation between files of several clients says that it depends on their clocks', () => {
   const result = check(historyOf('0 1 2 write 1 \n 1 3 4 read null'), 'register');
-  const one = { ...resultOf(2, 1), verdict: result.verdict, result } as FileResult;
+  const one = { ...createResult(2, 1), verdict: result.verdict, result } as FileResult;
   const hint = 'this may be a false alarm if the clocks of the clients differ';
   expect(formatResult(one).join('\n')).not.toContain(hint);
   expect(formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult).join('\n')).toContain(hint);

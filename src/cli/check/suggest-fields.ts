@@ -1,7 +1,7 @@
 import { type Line, readLines } from '../../../checker/formats/bytes/lines.ts';
 import {
+  formatConverter,
   isRegularFile,
-  pipedThrough,
   STANDARD_INPUT,
 } from '../../../checker/formats/bytes/standard-input.ts';
 import {
@@ -34,7 +34,9 @@ export interface Invocation {
 
 /** Matches a line with a time. Without times, two different events may have identical lines. */
 const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s*[:=]\s*["']?\d/i;
-/** A suggestion is tried only to see whether the files can be read, so the search gets little time. */
+/**
+ * A suggestion is tried only to see whether the files can be read, so the search gets little time.
+ */
 const TRIAL_TIME_LIMIT_MS = 1_000;
 
 /**
@@ -98,7 +100,7 @@ async function suggestDeduplication({ file, line, problem, facts }: FileFormatEr
   if (first === null || first.number === line) return null;
   return {
     advice: `${problem}; the line is the same as line ${first.number}; to leave out repeated lines, run`,
-    converter: pipedThrough("awk '!seen[$0]++'", file),
+    converter: formatConverter("awk '!seen[$0]++'", file),
   };
 }
 

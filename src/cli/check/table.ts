@@ -3,13 +3,13 @@ import type { PathResult } from './check-files.ts';
 import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';
 
 const COLUMNS = ['verdict', 'operations', 'objects', 'read ms', 'check ms', 'engine', 'file'];
-/** The columns of numbers. */
+/** These columns are right-aligned. */
 const NUMERIC_COLUMNS: ReadonlySet<string> = new Set(COLUMNS.slice(1, 5));
-/** For a narrow terminal. `--json` has the others. */
+/** The columns to keep if the terminal is too narrow for all. */
 const NARROW_COLUMNS: ReadonlySet<string> = new Set(['verdict', 'operations', 'file']);
 
 /**
- * The output for several files: a table, and below it the details of files that are not valid.
+ * Formats the results of several histories as a table, followed by the details of each.
  *
  * @param columns the width of the terminal
  */
@@ -56,7 +56,7 @@ function toRow(one: PathResult): string[] {
   return [one.verdict, ...numbers.map(String), engine, name];
 }
 
-/** How the files were read: once for all, or once for those that were read alike. */
+/** Says why files were merged or checked alone, with one line for each distinct reason. */
 function describeReadings(all: readonly PathResult[]): string[] {
   const alike = new Map<string, PathResult[]>();
   for (const one of all) {
@@ -68,7 +68,7 @@ function describeReadings(all: readonly PathResult[]): string[] {
   });
 }
 
-/** `102 files: 79 violation, 22 valid, 1 refused`. */
+/** Formats a line such as `102 files: 79 violation, 22 valid, 1 refused`. */
 function formatTotals(all: readonly PathResult[]): string {
   const counts = new Map<string, number>();
   for (const { verdict } of all) counts.set(verdict, (counts.get(verdict) ?? 0) + 1);

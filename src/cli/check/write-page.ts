@@ -5,20 +5,23 @@ import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { PathResult } from './check-files.ts';
 import { describeForPage, formatName } from './show.ts';
 
-/** Beside the runs. A page has the name of its file, so a later check of the same file replaces it. */
+/** The default folder for pages. Checking a file again replaces its page. */
 const FOLDER = join('results', 'checks');
 const MAX_NAME_LENGTH = 100;
-/** The page of a longer history would take more memory than its check, and too long to open. */
+/**
+ * The page of a longer history would need more memory than the check, and would load too slowly.
+ */
 const MAX_OPERATIONS = 1_000_000;
 
 /**
- * Writes the page of a checked history. After a violation there is always one, if it can be written.
+ * Writes the HTML page of a result. Without `file`, only a violation gets a page, and write errors
+ * are ignored.
  *
- * @param file where the user wants it
- * @param command the command that checks the history again
- * @returns where it is; null if there is none
- * @throws UsageError if the user wants one that cannot be made
- * @throws HarnessError if it cannot be written where the user wants it
+ * @param file the path that the user asked for
+ * @param command the command that repeats the check
+ * @returns the path of the page, or null if none was written
+ * @throws UsageError if a requested page is impossible for this history
+ * @throws HarnessError if a requested page cannot be written
  */
 export async function writePage(
   entry: PathResult,
@@ -46,7 +49,7 @@ async function renderPage(
 ): Promise<string | Buffer | null> {
   if (!isRequested && ('run' in entry || entry.verdict !== 'violation')) return null;
   if ('run' in entry) {
-    // A run has a page of its own, with more than its history.
+    // A run has its own page, which shows more than the history.
     const { writeReport } = await import('../../report/write.ts');
     return readFileSync(await writeReport(entry.file));
   }
@@ -60,13 +63,13 @@ async function renderPage(
     if (!isRequested) return null;
     throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');
   }
-  // Loading this takes longer than checking a small history.
+  // Loading the renderer takes longer than checking a small history.
   const { renderReport } = await import('../../report/history/render-report.ts');
   const remarks = describeForPage(entry);
   return renderReport(history, result, { name: formatName(entry), command, remarks });
 }
 
-/** `client-1/history.jsonl` is `client-1-history.jsonl`. */
+/** Flattens a path into a file name: `client-1/history.jsonl` becomes `client-1-history.jsonl`. */
 function choosePageName(file: string): string {
   if (file === STANDARD_INPUT) return 'standard-input';
   const path = relative('', file);

@@ -1,27 +1,38 @@
 import type { Json } from '../../../history/event.ts';
-import { plainDecimal } from '../../values/decimal.ts';
+import { normalizeDecimal } from '../../values/decimal.ts';
 
 const INTEGER = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const FLOAT = /^[+-]?\d+(?:\.\d*(?:[eE][+-]?\d+)?|[eE][+-]?\d+)$/;
 const DECIMAL = /^[+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?M$/;
 const RATIO = /^[+-]?\d+\/[1-9]\d*$/;
 const HEXADECIMAL = /^0[xX][\da-fA-F]+N?$/;
-/** Neither a number nor a name: `010`, `'a`, `::a`. */
+/** Matches tokens that are neither a valid number nor a name: `010`, `'a`, `::a`. */
 const UNREADABLE = /^(?:[+-]?\d|['`~@]|:(?::|$)|##)/;
 const CONSTANTS = new Map<string, Json>(Object.entries({ nil: null, true: true, false: false }));
-/** Clojure prints these with two leading `#`. */
+/** Clojure's notation for infinity and NaN. */
 const SPECIAL: ReadonlySet<string> = new Set(['##Inf', '##-Inf', '##NaN']);
 
 const NAMED_CHARACTERS: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    ...{ newline: '\n', return: '\r', space: ' ', tab: '\t', backspace: '\b', formfeed: '\f' },
+    newline: '\n',
+    return: '\r',
+    space: ' ',
+    tab: '\t',
+    backspace: '\b',
+    formfeed: '\f',
   }),
 );
 const ESCAPES: Readonly<Record<string, string>> = {
-  ...{ n: '\n', r: '\r', t: '\t', b: '\b', f: '\f', '"': '"', '\\': '\\' },
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  b: '\b',
+  f: '\f',
+  '"': '"',
+  '\\': '\\',
 };
 
-/** The EDN type of a value that is a string in JSON. */
+/** The original EDN type of a value that becomes a string in JSON. */
 export type EdnKind =
   `a ${'string' | 'keyword' | 'symbol' | 'number' | 'character' | 'regular expression'}`;
 
@@ -35,8 +46,9 @@ export class EdnKinds {
   readonly #kinds = new Map<string, EdnKind>();
 
   /**
-   * @returns the text
-   * @throws SyntaxError if the same text had another type before
+   * Remembers the type of a text, and returns the text.
+   *
+   * @throws SyntaxError if the same text had a different type before
    */
   record(text: string, kind: EdnKind): string {
     const known = this.#kinds.get(text);
@@ -50,21 +62,17 @@ export class EdnKinds {
   }
 }
 
-/** An atom as JSON, and its type if that is a string. */
+/** An EDN atom as a JSON value. `kind` is set if the value is a string. */
 export interface Atom {
   readonly value: Json;
   readonly kind: EdnKind | null;
 }
 
-/**
- * Reads a number, a name or a constant.
- *
- * @returns null if it is none of them
- */
+/** Parses a number, keyword, symbol or constant. Returns null for anything else. */
 export function readAtom(atom: string): Atom | null {
   const constant = CONSTANTS.get(atom);
   if (constant !== undefined) return { value: constant, kind: null };
-  const number = numberOf(atom);
+  const number = parseNumber(atom);
   if (number !== null)
     return { value: number, kind: typeof number === 'string' ? 'a number' : null };
   if (UNREADABLE.test(atom)) return null;
@@ -72,23 +80,22 @@ export function readAtom(atom: string): Atom | null {
 }
 
 /**
- * Converts a number to JSON. Those that JSON cannot tell apart become text: integers from 2^53 on, `1.0`, which
- * EDN distinguishes from `1`, decimals like `0.1M`, and ratios like `1/3`. Equal numbers get equal texts.
- *
- * @returns null if it is not a number
+ * Converts an EDN number to JSON, or returns null if the atom is not a number. Numbers that JSON
+ * cannot represent distinctly become strings: integers from 2^53 up, `1.0` (which differs from `1`
+ * in EDN), decimals like `0.1M`, and ratios like `1/3`. Equal numbers give equal strings.
  */
-function numberOf(atom: string): number | string | null {
+function parseNumber(atom: string): number | string | null {
   if (INTEGER.test(atom)) {
     const number = Number.parseInt(atom, 10);
-    return Number.isSafeInteger(number) ? number : plainDecimal(atom.replace('N', ''));
+    return Number.isSafeInteger(number) ? number : normalizeDecimal(atom.replace('N', ''));
   }
   if (FLOAT.test(atom)) {
     const number = Number(atom);
     if (!Number.isFinite(number)) return number > 0 ? '##Inf' : '##-Inf';
-    return Number.isInteger(number) ? `${plainDecimal(String(number))}.0` : number;
+    return Number.isInteger(number) ? `${normalizeDecimal(String(number))}.0` : number;
   }
-  if (DECIMAL.test(atom)) return `${plainDecimal(atom.slice(0, -1))}M`;
-  if (HEXADECIMAL.test(atom)) return numberOf(String(BigInt(atom.replace('N', ''))));
+  if (DECIMAL.test(atom)) return `${normalizeDecimal(atom.slice(0, -1))}M`;
+  if (HEXADECIMAL.test(atom)) return parseNumber(String(BigInt(atom.replace('N', ''))));
   return RATIO.test(atom) || SPECIAL.has(atom) ? atom : null;
 }
 
@@ -106,11 +113,11 @@ export function unescapeEdn(text: string): string {
 }
 
 /**
- * The character that a token like `\a`, `\newline` or `\u0041` stands for.
+ * Parses a character literal such as `\a`, `\newline` or `\u0041`.
  *
  * @throws SyntaxError if there is no such character
  */
-export function characterOf(token: string): string {
+export function parseCharacter(token: string): string {
   const name = token.slice(1);
   if (name.length === 1) return name;
   if (/^u[\da-fA-F]{4}$/.test(name)) return fromCode(name.slice(1), 16);

@@ -31,7 +31,7 @@ test.each([
   expect(() => valuesIn(text)).toThrow(problem);
 });
 
-/** EDN that stands between forms and means nothing. */
+/** Text that EDN ignores between forms. */
 const nothing = fc
   .array(
     fc.constantFrom(

@@ -4,25 +4,27 @@ export interface EdnMap {
   readonly line: number;
 }
 
-/** A string, which may go on in the next line; a comment; a character; or a bracket. */
+/**
+ * The tokens that matter inside a map: strings (possibly unclosed), comments, characters, brackets.
+ */
 const INSIDE = /"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|\\.|[()[\]{}]/gs;
-/** Between maps, every other token counts too. */
+/** Between maps, every token is matched, so that stray ones can be refused. */
 const BETWEEN = /#?"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|#_|#?[([{]|[)\]}]|(?:\\.|[^\s,()[\]{}"\\;])+/gs;
 
 /**
- * Splits lines of EDN into the maps of operations, which may stand one after another or in one
- * list. It looks only at brackets, strings and comments, and does not parse the maps.
+ * Splits EDN lines into one map per operation. The maps may follow each other or be in one list.
+ * This class only tracks brackets, strings and comments, and does not parse the maps.
  */
 export class EdnMapSplitter {
   #list: { readonly line: number; readonly end: string } | null = null;
   #depth = 0;
   #inString = false;
-  /** How many of the next forms `#_` leaves out. */
+  /** The number of upcoming forms that `#_` discards. */
   #discards = 0;
   #mapLine = 0;
   #mapText = '';
 
-  /** What is not complete yet: the line on which it begins, and what is missing. */
+  /** The unfinished map or list, if any: its first line and what is missing. */
   get open(): { readonly line: number; readonly problem: string } | null {
     const unclosed = (bracket: string) =>
       `expected ${bracket} to close the bracket that opens here`;
@@ -33,7 +35,7 @@ export class EdnMapSplitter {
 
   /**
    * @returns the maps that end on this line
-   * @throws SyntaxError if there is something other than maps and one list around them
+   * @throws SyntaxError if the line has anything but maps and one enclosing list
    */
   add(added: string, line: number): EdnMap[] {
     const maps: EdnMap[] = [];
@@ -64,7 +66,7 @@ export class EdnMapSplitter {
   }
 
   #readBetween(token: string, line: number): void {
-    // A tag, such as `#jepsen.history.Op`.
+    // Skip tags such as `#jepsen.history.Op`.
     if (/^#[a-zA-Z]/.test(token)) return;
     if (token === '#_' || token === '{' || (this.#discards > 0 && /^#?[([{]$/.test(token))) {
       this.#mapLine = line;

@@ -3,15 +3,15 @@ import { nameOf } from '../../../history/json.ts';
 import { areSteps, TXN } from '../../../history/steps.ts';
 import type { Line } from '../../bytes/lines.ts';
 import { locateSyntaxError } from '../../file-format-error.ts';
-import type { Cut, FileRecord, Records } from '../records.ts';
+import type { FileRecord, RecordReader, Truncation } from '../records.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { EdnMapSplitter } from './edn-maps.ts';
 import { parseEdn } from './parse-edn.ts';
 
 const GOT_JSON = 'expected one JSON object per line, without an enclosing list';
 
-/** Finds the maps in the EDN of Jepsen and Knossos. */
-export class EdnRecords implements Records {
+/** Reads the EDN histories of Jepsen and Knossos, one record per map. */
+export class EdnRecords implements RecordReader {
   readonly expected = 'maps like {:process 0, :type :invoke, :f :read, :value nil}';
   readonly #file: string;
   readonly #splitter: EdnMapSplitter = new EdnMapSplitter();
@@ -33,13 +33,13 @@ export class EdnRecords implements Records {
     });
   }
 
-  end(): Cut | null {
+  end(): Truncation | null {
     const { open } = this.#splitter;
     return open === null ? null : { what: 'event', ...open };
   }
 }
 
-/** Takes the colon from the names in Jepsen's map of an operation, and from all keywords that are not compared. */
+/** Converts Jepsen's map to a record. Keywords lose their colon, except in `value` and `key`. */
 export function toRecord(map: Json): object {
   const record: Record<string, Json | undefined> = {};
   for (const [keyword, value] of Object.entries(map as Readonly<Record<string, Json>>)) {
@@ -51,7 +51,7 @@ export function toRecord(map: Json): object {
   if (process === undefined && record['valid?'] !== undefined) {
     throw new SyntaxError('this is a Jepsen results file; use history.edn from the same folder');
   }
-  // Elle's own examples have no :process if one transaction follows the other.
+  // Elle's examples omit :process if the transactions run one after another.
   if (process === undefined && (f === TXN || areSteps(value))) record.process = 0;
   // A composed nemesis has operations like [:clock :start].
   if (Array.isArray(f)) record.f = nameOf(f);

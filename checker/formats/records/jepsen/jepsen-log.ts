@@ -1,19 +1,19 @@
 import type { Line } from '../../bytes/lines.ts';
-import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
+import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { toRecord } from './edn-records.ts';
 import { parseFirstEdn } from './parse-edn.ts';
 
-/** A log line up to its level: a date and a thread may come first. */
+/** Matches a log line up to its level. A date and a thread name may come first. */
 const LOGGED = /^(?:\S+\s+){0,6}?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\s/;
 /**
- * The logger's name before an operation: `jepsen.util - `, `jepsen.util: ` or `jepsen.util `. Jepsen 0.3.12 and later
- * has `jepsen.print`.
+ * Matches the logger name before an operation: `jepsen.util`, or `jepsen.print` since Jepsen
+ * 0.3.12.
  */
 const LOGGER = /\bjepsen\.(?:util|print)(?:\s+-|:)?\s+/;
-/** `3	:invoke	:cas	[3 0]`, with an error after the value if there was one. */
+/** Matches `3 :invoke :cas [3 0]`. An error may follow the value. */
 const OPERATION = /^(\d+|:[\w-]+)\s+:(\S+)\s+(\S+)\s*(.*)$/;
-/** The beginning of an operation, even if the rest is missing. */
+/** Matches the start of an operation, even if the rest is cut off. */
 const BEGINNING = /^(?:\d+|:[\w-]+)(?:\s+:|$)/;
 
 /** Whether a line comes from a Jepsen log or a `history.txt`. */
@@ -21,7 +21,7 @@ export function isJepsenLine(text: string): boolean {
   return LOGGED.test(text) || /^(?:\d+|:[\w-]+)\s+:\w+\s/.test(text);
 }
 
-/** Whether a line has an operation, and not only something else that was logged. */
+/** Whether a line holds an operation, as opposed to some other log message. */
 export function isJepsenOperation(text: string): boolean {
   return LOGGED.test(text) ? LOGGER.test(text) : isJepsenLine(text);
 }
@@ -30,18 +30,18 @@ export function isJepsenOperation(text: string): boolean {
  * Reads the operations from a Jepsen log, or from a `history.txt`, which has the same lines without
  * date and thread.
  */
-export class JepsenLogRecords implements Records {
+export class JepsenLogRecords implements RecordReader {
   readonly expected =
     'lines like 0 :invoke :read nil, alone or logged by jepsen.util; or, also behind other text, {"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read';
   readonly #kinds: EdnKinds = new EdnKinds();
   #isLog = false;
   /** Whether the last operation had an error, which may continue on the next lines. */
   #hadError = false;
-  #cut: Cut | null = null;
+  #cut: Truncation | null = null;
 
   add({ text, number, ended }: Line): FileRecord[] {
-    if (!ended) this.#cut = cutLine(number);
-    const operationText = ended ? this.#operationIn(text) : null;
+    if (!ended) this.#cut = reportCutLine(number);
+    const operationText = ended ? this.#extractOperation(text) : null;
     if (operationText === null) return [];
     const operation = OPERATION.exec(operationText);
     if (operation === null)
@@ -51,12 +51,12 @@ export class JepsenLogRecords implements Records {
     return [{ object, line: number }];
   }
 
-  end(): Cut | null {
+  end(): Truncation | null {
     return this.#cut;
   }
 
-  /** @returns null if the line is about something else, or continues an earlier message */
-  #operationIn(text: string): string | null {
+  /** Returns the operation's text, or null for other messages and for continuation lines. */
+  #extractOperation(text: string): string | null {
     if (LOGGED.test(text)) {
       this.#isLog = true;
       const message = text.split(LOGGER, 2)[1]?.trimEnd() ?? '';
@@ -76,7 +76,7 @@ function parseOperation(
   // The nemesis logs objects that are not EDN; its values are not needed.
   if (client === ':nemesis') return toRecord(about);
   const { value, rest: error } = parseFirstEdn(rest === '' ? 'nil' : rest, kinds);
-  // Old versions log the error in place of the value.
+  // Old Jepsen versions log the error instead of the value.
   const isReason = (type === 'info' || type === 'fail') && rest.startsWith(':');
   if (isReason) return toRecord({ ...about, error: value });
   return toRecord(error === '' ? { ...about, value } : { ...about, value, error });

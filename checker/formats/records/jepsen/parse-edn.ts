@@ -2,17 +2,17 @@ import type { Json } from '../../../history/event.ts';
 import { MAX_DEPTH } from '../../../history/event-shape.ts';
 import { nameOf } from '../../../history/json.ts';
 import { LimitError } from '../../file-format-error.ts';
-import { characterOf, type EdnKind, EdnKinds, readAtom, unescapeEdn } from './edn-atom.ts';
+import { type EdnKind, EdnKinds, parseCharacter, readAtom, unescapeEdn } from './edn-atom.ts';
 
-/** How many characters of the input an error shows. */
-const MAX_SHOWN = 20;
+/** How many characters of the input an error message quotes. */
+const MAX_SHOWN_LENGTH = 20;
 const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
 /** Whitespace, commas and comments between forms. */
 const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
 const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
 const ATOM = /[^\s,()[\]{}"\\;]+/y;
-/** The members of an operation whose values are compared with those of other operations. */
+/** The only entries of an operation whose values the checker compares. */
 const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
 const TAG = /^#[a-zA-Z]/;
 
@@ -34,7 +34,7 @@ const TAG = /^#[a-zA-Z]/;
 export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
   const { value, rest } = parseFirstEdn(text, kinds);
   if (rest !== '')
-    throw new SyntaxError(`expected one form, got more: ${rest.slice(0, MAX_SHOWN)}`);
+    throw new SyntaxError(`expected one form, got more: ${rest.slice(0, MAX_SHOWN_LENGTH)}`);
   return value;
 }
 
@@ -95,7 +95,7 @@ class Parser {
     if (first === '{') return this.#map();
     if (first === '"') return this.#record(unescapeEdn(this.#string()), 'a string');
     if (first === '\\') {
-      return this.#record(characterOf(this.#match(CHARACTER)?.[0] ?? first), 'a character');
+      return this.#record(parseCharacter(this.#match(CHARACTER)?.[0] ?? first), 'a character');
     }
     return this.#atom();
   }
@@ -107,28 +107,28 @@ class Parser {
     return items;
   }
 
-  /** @param namespace that of the keys without one, as in `#:a{:b 1}` */
+  /** @param namespace the default namespace of the keys, such as `a` in `#:a{:b 1}` */
   #map(namespace = ''): Json {
     const isOperation = this.#depth === 1;
     this.#at += 1;
-    const members: [string, Json][] = [];
+    const entries: [string, Json][] = [];
     while (!this.#closes('{')) {
       const key = this.form();
-      const name = inNamespace(typeof key === 'string' ? key : nameOf(key), namespace);
+      const name = qualifyName(typeof key === 'string' ? key : nameOf(key), namespace);
       if (this.#closes('{')) throw new SyntaxError('expected a value for every key of a map');
       const kinds = this.#kinds;
       if (isOperation && !COMPARED.has(name)) this.#kinds = null;
-      members.push([name, this.form()]);
+      entries.push([name, this.form()]);
       this.#kinds = kinds;
     }
-    const map = Object.fromEntries(members);
-    if (this.#kinds === null || Object.keys(map).length === members.length) return map;
-    const names = members.map(([name]) => name);
+    const map = Object.fromEntries(entries);
+    if (this.#kinds === null || Object.keys(map).length === entries.length) return map;
+    const names = entries.map(([name]) => name);
     const twice = names.find((name, at) => names.indexOf(name) < at);
     throw new SyntaxError(`expected the keys of a map to differ, got ${twice} twice`);
   }
 
-  /** Skips to the next form, or past the closing bracket. @returns whether it was the bracket */
+  /** Skips to the next form. If the closing bracket comes first, consumes it and returns true. */
   #closes(open: string): boolean {
     for (;;) {
       this.skip();
@@ -144,7 +144,7 @@ class Parser {
     }
   }
 
-  /** Leaves out the next form: it is not compared. */
+  /** Skips the next form, without recording the types of its strings. */
   #discard(): void {
     const kinds = this.#kinds;
     this.#kinds = null;
@@ -162,7 +162,7 @@ class Parser {
     const atom = this.#match(ATOM)?.[0];
     if (atom === undefined) {
       throw new SyntaxError(
-        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MAX_SHOWN)}`,
+        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MAX_SHOWN_LENGTH)}`,
       );
     }
     if (/^#(?!#)/.test(atom)) return this.#tagged(atom);
@@ -177,7 +177,7 @@ class Parser {
     return kind === null ? value : this.#record(String(value), kind);
   }
 
-  /** Reads what follows a token that begins with `#`. */
+  /** Parses the form after a token that begins with `#`. */
   #tagged(tag: string): Json {
     const next = this.#text.charAt(this.#at);
     if (tag.startsWith('#:') && next === '{') return this.#map(tag.slice(2));
@@ -188,10 +188,12 @@ class Parser {
     return this.form();
   }
 
-  /** A value that is not compared may hold anything, such as `#object[Thread 0x1f "main"]`. */
+  /**
+   * Refuses an invalid token, unless it is in a value that is never compared, such as an exception.
+   */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;
-    throw new SyntaxError(`expected a value, got ${token.slice(0, MAX_SHOWN)}`);
+    throw new SyntaxError(`expected a value, got ${token.slice(0, MAX_SHOWN_LENGTH)}`);
   }
 
   #record(text: string, kind: EdnKind): string {
@@ -210,7 +212,7 @@ function compareTexts(a: Json, b: Json): number {
   return JSON.stringify(a) < JSON.stringify(b) ? -1 : 1;
 }
 
-function inNamespace(name: string, namespace: string): string {
+function qualifyName(name: string, namespace: string): string {
   if (namespace === '' || !name.startsWith(':')) return name;
   if (name.startsWith(':_/')) return `:${name.slice(3)}`;
   return name.includes('/') ? name : `:${namespace}/${name.slice(1)}`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { check } from '../../../check.ts';
 import { interpretObjects } from '../../testing/interpret.ts';
 
-/** A request as etcd's tests record it. The next one begins 10 ns later. */
+/** Builds a request as etcd's tests record it. Consecutive requests begin 10 ns apart. */
 const request = (place: number, Input: object, Output: object) => ({
   ...{ ClientId: place, Input, Output, Call: 10 * place, Return: 10 * place + 5 },
 });

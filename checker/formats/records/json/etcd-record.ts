@@ -1,8 +1,8 @@
 import type { TimedOperation } from '../../../history/timed-operation.ts';
 
 /**
- * A request in a `client-N/operations.json` of etcd's robustness tests. Go writes the fields of other requests too,
- * as null.
+ * A request in a `client-N/operations.json` file of etcd's robustness tests. Fields that belong to
+ * other request types are null.
  */
 interface EtcdRecord {
   readonly ClientId: number;
@@ -13,7 +13,7 @@ interface EtcdRecord {
     readonly Range?: (Range & { readonly Revision?: number }) | null;
     readonly Txn?: { readonly OperationsOnSuccess?: Steps; readonly OperationsOnFailure?: Steps };
   };
-  /** After an `Error`, nobody knows whether the request was executed. After a `ClientError`, it was not. */
+  /** With `Error`, the request may have been executed. With `ClientError`, it was not. */
   readonly Output: {
     readonly Error?: string;
     readonly ClientError?: string;
@@ -25,7 +25,7 @@ interface EtcdRecord {
 /** `End` is empty for a single key. */
 type Range = { readonly Start: string; readonly End?: string };
 type Result = { readonly KVs?: readonly { Key: string; Value?: Value }[] | null };
-/** Of a long value, only the hash is stored. */
+/** For a long value, etcd records only the hash. */
 type Value = { readonly Value?: string; readonly Hash?: number };
 type Steps = readonly Step[] | null;
 
@@ -37,10 +37,12 @@ interface Step {
   readonly Delete?: { readonly Key: string };
 }
 
-/** What was read or written, without the client and the times. */
+/** A read or write of one key, without its client and times. */
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
-/** Requests that change no key. What a lease does to keys is in their puts. */
+/**
+ * Requests that touch no key directly. Lease expiry is modelled with the put that uses the lease.
+ */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
 export function isEtcdRecord(object: object): object is EtcdRecord {
@@ -49,28 +51,28 @@ export function isEtcdRecord(object: object): object is EtcdRecord {
 }
 
 /**
- * The reads and writes of single keys in a request, which all have its times. To delete a key is to write null. If
- * the answer was lost, only writes remain.
+ * Splits a request into reads and writes of single keys, all with the request's times. A delete
+ * becomes a write of null. If the answer was lost, only the writes remain.
  *
- * @returns what is wrong, if it is a text
+ * @returns the operations, or an error message if the request type is unknown
  */
-export function operationsOfEtcd(record: EtcdRecord): TimedOperation[] | string {
+export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string {
   const { ClientId, Call, Return, Input, Output } = record;
   const isLost = (Output.Error ?? '') !== '';
   if ((Output.ClientError ?? '') !== '' || WITHOUT_KEYS.includes(Input.Type)) return [];
   if (Input.Type !== 'range' && Input.Type !== 'txn') {
     return `expected a range, txn, ${WITHOUT_KEYS.join(', ')}, got a request of the type ${Input.Type}`;
   }
-  const steps = stepsOf(record, isLost);
-  const accesses = steps.flatMap(([step, result]) => accessesOf(step, result));
+  const steps = listExecutedSteps(record, isLost);
+  const accesses = steps.flatMap(([step, result]) => listAccesses(step, result));
   const known = accesses.filter(({ f }) => f === 'write' || !isLost);
   const times = isLost ? { callAt: Call } : { callAt: Call, returnAt: Return };
-  const operations: TimedOperation[] = known.map((access, place) => {
-    // A process does one operation at a time.
-    return { ...access, ...times, process: place === 0 ? ClientId : `${ClientId}.${place}` };
+  const operations: TimedOperation[] = known.map((access, at) => {
+    // A process runs one operation at a time, so each further operation gets its own process.
+    return { ...access, ...times, process: at === 0 ? ClientId : `${ClientId}.${at}` };
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
-  // The end of a lease deletes its keys, at any later time.
+  // A lease may expire at any later time, so model it as a delete that never returns.
   const expiry = {
     f: 'write',
     input: null,
@@ -80,8 +82,11 @@ export function operationsOfEtcd(record: EtcdRecord): TimedOperation[] | string 
   return [...operations, ...leased.map((key) => ({ ...expiry, key }))];
 }
 
-/** The steps that were executed, with their results. */
-function stepsOf({ Input, Output }: EtcdRecord, isLost: boolean): [Step, Result | undefined][] {
+/** Returns the executed steps with their results. If the answer was lost, returns both branches. */
+function listExecutedSteps(
+  { Input, Output }: EtcdRecord,
+  isLost: boolean,
+): [Step, Result | undefined][] {
   const { Range, Txn } = Input;
   if (Range) {
     const isOld = (Range.Revision ?? 0) !== 0;
@@ -90,24 +95,24 @@ function stepsOf({ Input, Output }: EtcdRecord, isLost: boolean): [Step, Result 
   const [success, failure] = [Txn?.OperationsOnSuccess ?? [], Txn?.OperationsOnFailure ?? []];
   if (isLost) return [...success, ...failure].map((step) => [step, undefined]);
   const done = Output.Txn?.Failure === true ? failure : success;
-  return done.map((step, place) => [step, Output.Txn?.Results?.[place]]);
+  return done.map((step, at) => [step, Output.Txn?.Results?.[at]]);
 }
 
-function accessesOf({ Type, Range, Put, Delete }: Step, result: Result | undefined): Access[] {
+function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undefined): Access[] {
   if (Type === 'put-operation' && Put) {
-    return [{ f: 'write', key: Put.Key, input: textOf(Put.Value) }];
+    return [{ f: 'write', key: Put.Key, input: formatValue(Put.Value) }];
   }
   if (Type === 'delete-operation' && Delete) return [{ f: 'write', key: Delete.Key, input: null }];
   const found = (result?.KVs ?? []).map(({ Key, Value = {} }) => {
-    return { f: 'read', key: Key, output: textOf(Value) };
+    return { f: 'read', key: Key, output: formatValue(Value) };
   });
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // The value is also missing if only the keys were asked for.
+  // Skip empty values, which a keys-only request returns too.
   return found.filter(({ output }) => output !== '');
 }
 
-function textOf({ Value = '', Hash = 0 }: Value): string {
+function formatValue({ Value = '', Hash = 0 }: Value): string {
   return Hash === 0 ? Value : `hash ${Hash}`;
 }

@@ -1,32 +1,32 @@
 /** The text of a JSON object. */
 export interface JsonObject {
   readonly text: string;
-  /** The line on which it begins, from 1. */
+  /** The line on which the object begins, counted from 1. */
   readonly line: number;
 }
 
-/** Strings and brackets. Other languages than JSON also print strings with single quotes. */
+/** Matches strings and brackets. Single quotes are for objects printed by Python or JavaScript. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|[{}[\]]/g;
-/** The member that holds the list, if an object is around it. */
+/** Matches the name of the property that holds the event list in a wrapper object. */
 const LIST_NAME = /"(?:events|operations|history)"\s*:\s*$/;
-const LONGEST_NAME = 40;
-const MAX_SHOWN = 40;
+const MAX_NAME_LENGTH = 40;
+const MAX_SHOWN_LENGTH = 40;
 
 /**
- * Finds the objects of a history in JSON of any layout: one after another or in a list, each on one
- * line or on several. The list may be a member of an object around it. This looks only at brackets
- * and strings, and leaves the rest to `JSON.parse`.
+ * Splits JSON text into the objects of a history. They may follow each other or be in a list, span
+ * several lines, and be wrapped in an outer object. This class only tracks brackets and strings,
+ * and leaves parsing to `JSON.parse`.
  */
 export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
-  /** How many brackets are open around each object; null after the list in an object. */
+  /** The bracket depth at which event objects start. Null after the list in a wrapper has ended. */
   #outside: number | null = 0;
   #listLine = 0;
-  /** The object that is not complete yet. */
+  /** The object being read, if it is not complete yet. */
   #object: JsonObject | null = null;
 
-  /** The line on which the object or list begins that is not complete yet; null if there is none. */
+  /** The first line of the unfinished object or list; null if there is none. */
   get openLine(): number | null {
     return this.#depth === 0 ? null : (this.#object?.line ?? this.#listLine);
   }
@@ -34,8 +34,8 @@ export class JsonObjects {
   /**
    * Adds a line.
    *
-   * @returns the objects that end on it
-   * @throws SyntaxError if there is something else between objects, or if an object lacks its end
+   * @returns the objects that end on this line
+   * @throws SyntaxError if there is stray text between objects, or if an object is not closed
    */
   add(text: string, line: number): JsonObject[] {
     const complete: JsonObject[] = [];
@@ -82,21 +82,23 @@ export class JsonObjects {
     } else throw new SyntaxError(token);
   }
 
-  /** Reads an opening bracket in an object. @returns whether it opens the list of the objects */
+  /**
+   * Handles an opening bracket inside an object. Returns true if it starts a wrapper's event list.
+   */
   #opensList(token: string, earlier: string, before: string): boolean {
     this.#depth += 1;
-    // Deeper brackets belong to a value.
+    // A more deeply nested bracket is part of a value, and cannot start the event list.
     if (this.#outside === null || this.#depth !== this.#outside + 2) return false;
-    const last = (earlier.slice(-LONGEST_NAME) + before.slice(-LONGEST_NAME)).trimEnd();
+    const last = (earlier.slice(-MAX_NAME_LENGTH) + before.slice(-MAX_NAME_LENGTH)).trimEnd();
     if (token === '{' && !last.endsWith(':')) throw new SyntaxError('an object without its end');
     if (token === '{' || !LIST_NAME.test(last)) return false;
     [this.#outside, this.#listLine, this.#object] = [this.#depth, this.openLine ?? 0, null];
     return true;
   }
 
-  /** @throws SyntaxError if there is more than commas and space between objects */
+  /** @throws SyntaxError if there is anything but commas and whitespace between objects */
   #expectBlank(text: string): void {
     if (this.#outside === null || /^[\s,]*$/.test(text)) return;
-    throw new SyntaxError(text.trim().slice(0, MAX_SHOWN));
+    throw new SyntaxError(text.trim().slice(0, MAX_SHOWN_LENGTH));
   }
 }

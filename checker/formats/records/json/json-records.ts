@@ -1,22 +1,22 @@
 import type { Line } from '../../bytes/lines.ts';
 import { FileFormatError } from '../../file-format-error.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
-import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
-import { isEtcdRecord, operationsOfEtcd } from './etcd-record.ts';
+import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
+import { convertEtcdRecord, isEtcdRecord } from './etcd-record.ts';
 import { JsonObjects } from './json-objects.ts';
 
-/** Numbers that Python writes, in the message of `JSON.parse`. */
+/** Finds Python's `NaN` or `Infinity` in the input that a `JSON.parse` error quotes. */
 const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 
-/** Finds JSON objects: one a line, as this package writes them, or in another layout. */
-export class JsonRecords implements Records {
+/** Reads JSON Lines, and JSON objects in any other layout. */
+export class JsonRecords implements RecordReader {
   readonly expected = 'one JSON object per line';
   readonly #file: string;
   readonly #objects: JsonObjects = new JsonObjects();
-  /** Whether all numbers so far were integers below 2^53. Then `JSON.parse` is enough. */
+  /** Whether all numbers so far were safe integers. If so, plain `JSON.parse` loses nothing. */
   #areExact = true;
   #lastLine: Line | null = null;
-  #cut: Cut | null = null;
+  #cut: Truncation | null = null;
 
   constructor(file: string) {
     this.#file = file;
@@ -31,7 +31,7 @@ export class JsonRecords implements Records {
       for (const one of this.#objects.add(text, number)) {
         at = one.line;
         const parsed = parseExactJson(one.text) as object;
-        const objects = isEtcdRecord(parsed) ? operationsOfEtcd(parsed) : [parsed];
+        const objects = isEtcdRecord(parsed) ? convertEtcdRecord(parsed) : [parsed];
         if (typeof objects === 'string') throw new FileFormatError(this.#file, at, objects);
         for (const object of objects) records.push({ object, line: at });
       }
@@ -39,15 +39,15 @@ export class JsonRecords implements Records {
       if (!(error instanceof SyntaxError)) throw error;
       const isAll = number === 1;
       if (ended || isAll) throw this.#unexpected(error.message, this.#objects.openLine ?? at);
-      // A write that a kill interrupted leaves no newline.
-      this.#cut = cutLine(number);
+      // The last line has no newline, so the writer was probably killed in the middle of it.
+      this.#cut = reportCutLine(number);
     }
     return records;
   }
 
   /**
-   * Parses all lines with one call, which takes a quarter less time. This is possible only if every line starts with `{`,
-   * ends with `}` and has no other brace: then no object spans two lines, and no line holds two objects.
+   * Parses all lines with one `JSON.parse`, which is about 25% faster. This works only if each line
+   * is exactly one object without nested objects. Otherwise returns null.
    */
   addAll(text: string): readonly object[] | null {
     if (this.#objects.openLine !== null || !text.startsWith('{') || !text.endsWith('}'))
@@ -65,7 +65,7 @@ export class JsonRecords implements Records {
     }
   }
 
-  end(): Cut | null {
+  end(): Truncation | null {
     const line = this.#objects.openLine;
     if (this.#cut !== null || line === null) return this.#cut;
     if (this.#lastLine?.number !== line) {
@@ -73,7 +73,7 @@ export class JsonRecords implements Records {
       return { what: 'event', line, problem };
     }
     if (this.#lastLine.ended) throw this.#unexpected('only its beginning', line);
-    return cutLine(line);
+    return reportCutLine(line);
   }
 
   #unexpected(got: string, line: number): FileFormatError {
@@ -89,7 +89,7 @@ function countBraces(text: string): number {
   return count;
 }
 
-/** Whether surely no number in a record was rounded. It has no objects in it, only lists. */
+/** Whether all numbers in a record are safe integers, so that none can have been rounded. */
 function isExact(record: object): boolean {
   for (const name in record) if (!isExactValue(record[name as keyof object])) return false;
   return true;

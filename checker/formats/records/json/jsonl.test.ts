@@ -14,20 +14,20 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-async function fileOf(content: string | Uint8Array): Promise<string> {
+async function writeTestFile(content: string | Uint8Array): Promise<string> {
   const file = join(folder, 'history.jsonl');
   await writeFile(file, content);
   return file;
 }
 
-/** Nested lists. */
+/** Returns JSON for lists nested to the given depth. */
 function deep(levels: number): string {
   return `${'['.repeat(levels)}${']'.repeat(levels)}`;
 }
 
-/** The error message, without the folder. */
-async function errorOf(content: string | Uint8Array, allowTruncated = false): Promise<string> {
-  const file = await fileOf(content);
+/** Returns the error message for this content, without the temporary folder's path. */
+async function getError(content: string | Uint8Array, allowTruncated = false): Promise<string> {
+  const file = await writeTestFile(content);
   return readHistory(file, { allowTruncated }).then(
     () => 'no error',
     (error: Error) => error.message.replace(`${folder}/`, ''),
@@ -35,20 +35,20 @@ async function errorOf(content: string | Uint8Array, allowTruncated = false): Pr
 }
 
 test('events are read as they are written', async () => {
-  const read = await readHistory(await fileOf(`\uFEFF${CALL}\r\n${RETURN}\n`));
+  const read = await readHistory(await writeTestFile(`\uFEFF${CALL}\r\n${RETURN}\n`));
   expect(read).toEqual({ events: [JSON.parse(CALL), JSON.parse(RETURN)], truncated: false });
 });
 
 test('a line may span two chunks of the file', async () => {
   const line = (index: number) => `{"index":${index},"process":0,"type":"invoke","f":"é"}`;
   const lines = Array.from({ length: 60_000 }, (_, index) => line(index));
-  const { events } = await readHistory(await fileOf(`${lines.join('\n')}\n`));
+  const { events } = await readHistory(await writeTestFile(`${lines.join('\n')}\n`));
   expect(events).toEqual(lines.map((text) => JSON.parse(text)));
 });
 
 test('a complete last line without a newline counts', async () => {
   for (const allowTruncated of [false, true]) {
-    const read = await readHistory(await fileOf(`${CALL}\n${RETURN}`), { allowTruncated });
+    const read = await readHistory(await writeTestFile(`${CALL}\n${RETURN}`), { allowTruncated });
     expect(read).toEqual({ events: [JSON.parse(CALL), JSON.parse(RETURN)], truncated: false });
   }
 });
@@ -61,10 +61,10 @@ test.each([
   ],
   ['half a character', new Uint8Array([...Buffer.from(`${CALL}\n"`), 0xc3]), 'expected a newline'],
 ])('a last line with %s is an error with a hint, or dropped', async (_, content, problem) => {
-  const message = await errorOf(content);
+  const message = await getError(content);
   expect(message).toContain(`history.jsonl:2: ${problem}`);
   expect(message).toContain('--allow-truncated');
-  const read = await readHistory(await fileOf(content), { allowTruncated: true });
+  const read = await readHistory(await writeTestFile(content), { allowTruncated: true });
   expect(read).toEqual({ events: [JSON.parse(CALL)], truncated: true });
 });
 
@@ -75,7 +75,7 @@ test.each([
   'a last line that ends with a newline is an error, even with allowTruncated: %s',
   async (_, line) => {
     for (const allowTruncated of [false, true]) {
-      const message = await errorOf(`${CALL}\n${line}\n`, allowTruncated);
+      const message = await getError(`${CALL}\n${line}\n`, allowTruncated);
       expect(message).toMatch(/^history.jsonl:2: expected an event as a JSON object, got /);
       expect(message).not.toMatch(/cut off|--allow-truncated/);
     }
@@ -108,7 +108,7 @@ test.each([
   ['a very deeply nested list', deep(100_000), 'expected an event as a JSON object, got ['],
   ['a very deeply nested key', CALL.replace('"x"', deep(100_000)), 'nested 500 deep at most'],
 ])('a line with %s is an error, even with allowTruncated', async (_, content, message) => {
-  expect(await errorOf(`${content.trim()}\n${RETURN}\n`, true)).toContain(message);
+  expect(await getError(`${content.trim()}\n${RETURN}\n`, true)).toContain(message);
 });
 
 test('a missing index, non-string keys and errors, process names and nulls are accepted', async () => {
@@ -117,7 +117,7 @@ test('a missing index, non-string keys and errors, process names and nulls are a
   const other = { type: 'invoke', process: 0, f: 'read', key: null, error: null };
   for (const ending of ['\n', '\r\n']) {
     const lines = [call, end, other].map((event) => `${JSON.stringify(event)}${ending}`);
-    const { events } = await readHistory(await fileOf(lines.join('')));
+    const { events } = await readHistory(await writeTestFile(lines.join('')));
     expect(events).toEqual([
       { index: 0, type: 'invoke', process: 'client-1', f: 'read', key: '7' },
       { index: 1, type: 'fail', process: 'client-1', f: 'read', key: '7', error: '{"code":5}' },
@@ -130,7 +130,9 @@ test('keys and values from 2^53 on stay different, also inside objects and lists
   const [one, other] = ['7253814659273482241', '7253814659273482242'];
   const at = (key: string, value = key) => CALL.replace('"x"', key).replace('"é"', value);
   const long = [one, other, `{"b":[${one}],"a":1.0}`, `{"a":1, "b":[${one}]}`, `[${other}]`];
-  const { events } = await readHistory(await fileOf(long.map((key) => `${at(key)}\n`).join('')));
+  const { events } = await readHistory(
+    await writeTestFile(long.map((key) => `${at(key)}\n`).join('')),
+  );
   expect(events.map(({ key }) => key)).toEqual([
     ...[one, other, `{"a":1,"b":["${one}"]}`, `{"a":1,"b":["${one}"]}`, `["${other}"]`],
   ]);
@@ -146,34 +148,34 @@ test('keys and values from 2^53 on stay different, also inside objects and lists
     (event) =>
       `${JSON.stringify(event).replace('}', event.value === 2 ? `,"key":${other}}` : `,"key":${one}}`)}\n`,
   );
-  const { events: written } = await readHistory(await fileOf(history.join('')));
+  const { events: written } = await readHistory(await writeTestFile(history.join('')));
   expect(check(written, 'register').verdict).toBe('valid');
 });
 
 test('an object over two lines is an error, even if another line holds two objects', async () => {
   const over = CALL.replace('"é"', '[{"a":1}\n{"b":2}]');
   const two = `${RETURN},${RETURN.replace('"index":1', '"index":2')}`;
-  expect(await errorOf(`${over}\n${two}\n`)).toMatch(/^history.jsonl:1: expected an event/);
+  expect(await getError(`${over}\n${two}\n`)).toMatch(/^history.jsonl:1: expected an event/);
 });
 
 test('a value may be nested 500 deep', async () => {
   const call = CALL.replace('"é"', deep(500));
-  expect(await readHistory(await fileOf(`${call}\n`))).toMatchObject({
+  expect(await readHistory(await writeTestFile(`${call}\n`))).toMatchObject({
     events: [JSON.parse(call)],
   });
 });
 
 test('values may be objects, and an error in such a file has the right line', async () => {
   const call = CALL.replace('"é"', '{"a":{"b":"}, {"}}');
-  const file = await fileOf(`${call}\n${RETURN}\n`);
+  const file = await writeTestFile(`${call}\n${RETURN}\n`);
   expect(await readHistory(file)).toMatchObject({ events: [JSON.parse(call), JSON.parse(RETURN)] });
-  expect(await errorOf(`${call}\n{"index":1}\n${RETURN}\n`)).toMatch(/^history.jsonl:2: /);
-  expect(await errorOf(`${CALL}\n{"index":1}\n${RETURN}\n`)).toMatch(/^history.jsonl:2: /);
+  expect(await getError(`${call}\n{"index":1}\n${RETURN}\n`)).toMatch(/^history.jsonl:2: /);
+  expect(await getError(`${CALL}\n{"index":1}\n${RETURN}\n`)).toMatch(/^history.jsonl:2: /);
 });
 
 test('bytes that are not UTF-8 are an error with the line', async () => {
   const content = Buffer.concat([Buffer.from(`${CALL}\n{"f":"`), Buffer.from([0xff, 0x0a])]);
-  expect(await errorOf(Buffer.concat([content, Buffer.from(`${RETURN}\n`)]))).toContain(
+  expect(await getError(Buffer.concat([content, Buffer.from(`${RETURN}\n`)]))).toContain(
     'history.jsonl:2: expected text in UTF-8',
   );
 });
@@ -181,10 +183,10 @@ test('bytes that are not UTF-8 are an error with the line', async () => {
 test('a missing file, a folder and an empty file are errors', async () => {
   await expect(readHistory(join(folder, 'none'))).rejects.toThrow('cannot be read: ENOENT');
   await expect(readHistory(folder)).rejects.toThrow('cannot be read: EISDIR');
-  expect(await errorOf('')).toBe(
+  expect(await getError('')).toBe(
     'history.jsonl: holds no events; expected one JSON object per line',
   );
-  expect(await errorOf(CALL.slice(0, 20), true)).toContain('holds no events');
+  expect(await getError(CALL.slice(0, 20), true)).toContain('holds no events');
 });
 
 test.each([
@@ -196,12 +198,14 @@ test.each([
     '{"process":1,"type":"invoke","f":"read","key":"x"}',
     `{"process":1,"type":"ok","f":"read","key":"x","value":${answer}}`,
   ];
-  const { events } = await readHistory(await fileOf(`${[CALL, RETURN, ...reads].join('\n')}\n`));
+  const { events } = await readHistory(
+    await writeTestFile(`${[CALL, RETURN, ...reads].join('\n')}\n`),
+  );
   expect(check(events, 'register').verdict).toBe(verdict);
   const operations = [
     '{"f":"write","key":"x","input":"é","output":{"Ok":null},"callAt":1,"returnAt":2}',
     `{"f":"read","key":"x","output":${answer},"callAt":3,"returnAt":4}`,
   ];
-  const whole = await readHistory(await fileOf(`${operations.join('\n')}\n`));
+  const whole = await readHistory(await writeTestFile(`${operations.join('\n')}\n`));
   expect(check(whole.events, 'register').verdict).toBe(verdict);
 });

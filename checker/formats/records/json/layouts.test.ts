@@ -18,7 +18,7 @@ async function read(content: string, options: HistoryFileOptions = {}) {
   return readHistoryFile(file, { independent: false, ...options });
 }
 
-async function problemOf(content: string, options?: HistoryFileOptions): Promise<string> {
+async function getProblem(content: string, options?: HistoryFileOptions): Promise<string> {
   return read(content, options).then(
     () => 'no error',
     (error: Error) => error.message.replace(`${folder}/`, ''),
@@ -42,7 +42,7 @@ const LAYOUTS: Readonly<Record<string, (events: readonly unknown[]) => string>> 
   'in a pretty-printed object': (events) => JSON.stringify({ a: {}, history: events }, null, 1),
 };
 
-/** Any event that is read as it is. */
+/** Generates events that the reader should return unchanged. */
 const event = fc
   .record({ value: fc.jsonValue({ maxDepth: 2 }), key: fc.string(), process: fc.nat(9) })
   .filter((one) => !/\d{16}|\de\+?\d/.test(JSON.stringify(one)))
@@ -87,11 +87,11 @@ test.each<[string, string, string]>([
   ['a list that ends as an object', `[${CALL}}\n`, '1: expected an event as a JSON object, got }'],
   ['a wrong event in a list', `[\n${CALL},\n{"type":"ok"}]`, '3: expected process to be'],
 ])('%s is an error with its line', async (_, content, problem) => {
-  expect(await problemOf(content)).toContain(`history.json:${problem}`);
+  expect(await getProblem(content)).toContain(`history.json:${problem}`);
 });
 
 test('for a number that JSON does not have, the message says what to write', async () => {
-  const message = await problemOf('{"process":0,"type":"ok","f":"read","value":NaN}\n');
+  const message = await getProblem('{"process":0,"type":"ok","f":"read","value":NaN}\n');
   expect(message).toMatch(/^history\.json:1: .*; JSON has no such numbers: write them as text$/);
 });
 
@@ -103,7 +103,7 @@ test.each<[string, string, string]>([
   ],
   ['an object of several lines', `${CALL}\n${RETURN}\n{\n  "process"`, '3: expected'],
 ])('%s that is cut off is an error, unless it is allowed', async (_, content, problem) => {
-  const message = await problemOf(content);
+  const message = await getProblem(content);
   expect(message).toContain(`history.json:${problem}`);
   expect(message).toContain('--allow-truncated');
   const { events, truncated } = await read(content, { allowTruncated: true });
@@ -129,7 +129,7 @@ test('nonsense is refused as text, and never ends in another error', async () =>
   const text = fc.array(pieces, { maxLength: 12 }).map((all) => all.join(''));
   await fc.assert(
     fc.asyncProperty(text, fc.boolean(), async (content, allowTruncated) => {
-      const message = await problemOf(content, { format: 'jsonl', allowTruncated });
+      const message = await getProblem(content, { format: 'jsonl', allowTruncated });
       expect(message).toMatch(/^(?:no error|history\.json(?::\d+)?: (?:expected|holds no events))/);
     }),
     { seed: 20_261_224, numRuns: 300 },

@@ -1,33 +1,33 @@
-import { NO_READING, type Reading, splitPlace } from '../../reading/reading.ts';
+import { DEFAULT_READING, type Reading, splitExpression } from '../../reading/reading.ts';
 import { PLACEHOLDERS } from '../../reading/vocabulary.ts';
-import { parseExactJson, parseWrittenJson, writtenNumber } from '../../values/exact-json.ts';
+import { parseExactJson, parseVerbatimJson, parseVerbatimNumber } from '../../values/exact-json.ts';
 
 type Parse = (text: string, hasDecimalCommas?: boolean) => unknown;
 
-/** What the values in a column look like. */
+/** The kinds of value seen in a column. */
 interface Forms {
-  /** `5`, also in a list. */
+  /** Whether the column has an integer like `5`, possibly inside a list. */
   hasWhole: boolean;
-  /** `5.0` */
+  /** Whether the column has an integer written like `5.0`. */
   hasFloats: boolean;
   hasText: boolean;
 }
 
-/** How databases and languages print that there is no value. */
-const NOTHING = new Set(['', 'NULL', '\\N', '<nil>', 'nil', 'None']);
+/** The ways in which databases and languages print null. */
+const NULL_WORDS = new Set(['', 'NULL', '\\N', '<nil>', 'nil', 'None']);
 const MAYBE_JSON = /^(?:-?\d|[[{"]|null$)/;
 /** Python writes `True`, spreadsheets `TRUE`. */
 const BOOLEAN = /^(?:true|false)$/i;
 const FLOAT = /^(-?\d+)\.0$/;
-/** What spreadsheets write where a comma begins the fraction. */
+/** Matches a number with a decimal comma, as European spreadsheets write it. */
 const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
-/** A large number of which a spreadsheet has saved only the first digits: `1.77245E+12`. */
+/** Matches a large number that a spreadsheet has rounded: `1.77245E+12`. */
 const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
 const VALUES = ['value', 'input', 'output'];
-/** Their values are only numbers, so `5.0` is 5. */
-const MODELS_OF_NUMBERS = ['counter', 'fenced-lock'];
+/** These models have only numeric values, so `5.0` always equals 5. */
+const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
-/** The value of a cell that is not compared with others: JSON, if it is; nothing; or else text. */
+/** Parses a cell that the checker never compares, such as a time, into JSON, null or a string. */
 function parseCell(cell: string, hasDecimalCommas = false): unknown {
   const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
   if (PLACEHOLDERS.has(text)) return null;
@@ -35,32 +35,33 @@ function parseCell(cell: string, hasDecimalCommas = false): unknown {
 }
 
 /**
- * Reads the cells of a table, and the values of logfmt. A key is the text as it is written. Whether a value is a number or
- * text is not known, so no two texts become one number. All others, such as times, are numbers if they can be.
+ * Parses table cells and logfmt values, which carry no type. Keys stay strings. Values are parsed
+ * so that two different texts never become the same number. Other fields, such as times, become
+ * numbers if possible.
  */
-export class Cells {
-  /** What the user should know about how cells were read. */
+export class CellParser {
+  /** Assumptions made while parsing, to be shown to the user. */
   readonly remarks: Set<string> = new Set();
-  readonly #places: Reading['places'];
+  readonly #paths: Reading['paths'];
   readonly #areNumbers: boolean;
   readonly #hasFloats: boolean;
   readonly #parsers: Map<string, Parse> = new Map();
   readonly #forms: Forms[] = [];
 
   /**
-   * @param model that the values are for
-   * @param hasFloats whether `5.0` is 5, because `hasFloats` said so
+   * @param model the name of the model that will check the history
+   * @param hasFloats whether to read `5.0` as 5, because a first pass found both forms
    */
-  constructor({ places }: Reading = NO_READING, model?: string, hasFloats = false) {
-    this.#places = places;
-    this.#areNumbers = model !== undefined && MODELS_OF_NUMBERS.includes(model);
+  constructor({ paths }: Reading = DEFAULT_READING, model?: string, hasFloats = false) {
+    this.#paths = paths;
+    this.#areNumbers = model !== undefined && NUMERIC_MODELS.includes(model);
     this.#hasFloats = hasFloats;
     if (hasFloats) this.remarks.add('values like 5.0 are read as 5');
   }
 
   /**
-   * Whether one column of values has whole numbers only as `5.0`, and another one only as `5`. This is how pandas writes
-   * a column with gaps and one without, so they are the same numbers. Known at the end.
+   * Whether one value column writes integers only as `5.0`, and another only as `5`. pandas does
+   * this if only one of the columns has gaps, so both mean the same number. Ask after the last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;
@@ -73,30 +74,30 @@ export class Cells {
   read(text: string, column: string, hasDecimalCommas = false): unknown {
     let parse = this.#parsers.get(column);
     if (parse === undefined) {
-      parse = this.#parserFor(column);
+      parse = this.#createParser(column);
       this.#parsers.set(column, parse);
     }
     return parse(text, hasDecimalCommas);
   }
 
-  #parserFor(column: string): Parse {
+  #createParser(column: string): Parse {
     if (this.#isAt('key', column)) return parseKey;
-    if (this.#isAt('process', column)) return parseWritten;
+    if (this.#isAt('process', column)) return parseVerbatim;
     const isValue = VALUES.some((field) => this.#isAt(field, column));
     if (!isValue || this.#areNumbers) return parseCell;
     const forms: Forms = { hasWhole: false, hasFloats: false, hasText: false };
     this.#forms.push(forms);
     return (text) => {
-      const value = parseWritten(this.#hasFloats ? text.replace(FLOAT, '$1') : text);
+      const value = parseVerbatim(this.#hasFloats ? text.replace(FLOAT, '$1') : text);
       addForm(forms, value);
       return value;
     };
   }
 
   #isAt(field: string, column: string): boolean {
-    const place = this.#places.get(field);
-    if (place === undefined) return column.toLowerCase() === field;
-    return splitPlace(place).includes(column) || place.startsWith(`${column}.`);
+    const path = this.#paths.get(field);
+    if (path === undefined) return column.toLowerCase() === field;
+    return splitExpression(path).includes(column) || path.startsWith(`${column}.`);
   }
 }
 
@@ -111,17 +112,17 @@ function addForm(forms: Forms, value: unknown): void {
 }
 
 function parseKey(text: string): string | null {
-  return NOTHING.has(text) ? null : text;
+  return NULL_WORDS.has(text) ? null : text;
 }
 
-function parseWritten(text: string): unknown {
-  const number = writtenNumber(text);
+function parseVerbatim(text: string): unknown {
+  const number = parseVerbatimNumber(text);
   if (typeof number === 'number') return number;
-  return parse(text, /^[-\d]/.test(text) ? String : parseWrittenJson);
+  return parse(text, /^[-\d]/.test(text) ? String : parseVerbatimJson);
 }
 
 function parse(text: string, parseJson: Parse): unknown {
-  if (NOTHING.has(text)) return null;
+  if (NULL_WORDS.has(text)) return null;
   if (BOOLEAN.test(text)) return text.toLowerCase() === 'true';
   if (!MAYBE_JSON.test(text)) return text;
   try {

@@ -1,45 +1,45 @@
 import { parseExactJson } from '../../values/exact-json.ts';
-import { withPlainValues } from './typed-values.ts';
+import { unwrapTypedValues } from './typed-values.ts';
 
-/** An object that was found in text. */
+/** An object embedded in a line of text. */
 export interface ObjectInText {
   readonly object: object;
-  /** Where it begins and ends. */
+  /** The object's start and end offsets in the text. */
   readonly from: number;
   readonly to: number;
 }
 
-/** How an object in JSON begins. */
+/** Matches the start of a JSON object. */
 const BEGINNING = /\{\s*(?:"|\}\s*$)/g;
-/** Strings and brackets. */
+/** Matches strings and brackets. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;
 
-/** The first JSON object in text, such as the message of a log; null if there is none. */
-export function objectIn(text: string): object | null {
+/** Returns the first JSON object in a text, such as a log message, or null if there is none. */
+export function findFirstObject(text: string): object | null {
   return findJson(text, 0)?.object ?? null;
 }
 
-/** Finds the next JSON object that is complete. */
+/** Finds the first complete JSON object at or after `start`. */
 export function findJson(text: string, start: number): ObjectInText | null {
   if (start === 0 && text.startsWith('{') && text.endsWith('}')) {
-    // Nearly every line of JSON ends here.
-    const object = parsed(text);
+    // Fast path: usually the whole line is one object.
+    const object = tryToParse(text);
     if (object !== null) return { object, from: 0, to: text.length };
   }
   BEGINNING.lastIndex = start;
   for (let found = BEGINNING.exec(text); found !== null; found = BEGINNING.exec(text)) {
     const from = found.index;
-    const to = endOf(text, from);
+    const to = findClosingBracket(text, from);
     if (to === null) return null;
-    const object = parsed(text.slice(from, to));
+    const object = tryToParse(text.slice(from, to));
     if (object !== null) return { object, from, to };
     BEGINNING.lastIndex = to;
   }
   return null;
 }
 
-/** Where the bracket closes that opens here; null if it does not. */
-function endOf(text: string, from: number): number | null {
+/** Returns the offset just after the bracket that closes the one at `from`, or null. */
+function findClosingBracket(text: string, from: number): number | null {
   let depth = 0;
   TOKENS.lastIndex = from;
   while (TOKENS.test(text)) {
@@ -51,9 +51,9 @@ function endOf(text: string, from: number): number | null {
   return null;
 }
 
-function parsed(text: string): object | null {
+function tryToParse(text: string): object | null {
   try {
-    const value = withPlainValues(parseExactJson(text), text);
+    const value = unwrapTypedValues(parseExactJson(text), text);
     return typeof value === 'object' ? value : null;
   } catch {
     return null;

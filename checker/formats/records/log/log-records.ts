@@ -1,58 +1,58 @@
 import type { Line } from '../../bytes/lines.ts';
-import { lastName } from '../../reading/reading.ts';
+import { getLastName } from '../../reading/reading.ts';
 import { findDate } from '../../reading/time-fields.ts';
 import { JsonObjects } from '../json/json-objects.ts';
-import { type Cut, cutLine, type FileRecord, type Records } from '../records.ts';
-import { Cells } from './cell.ts';
+import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
+import { CellParser } from './cell.ts';
 import { findJson, type ObjectInText } from './json-in-text.ts';
-import { pairsIn } from './logfmt.ts';
-import { beginningOfPrinted, findPrinted, isPrintedWith } from './printed-object.ts';
-import { type Header, headerIn, isBeforeTable, Table } from './table.ts';
-import { withoutTag } from './typed-values.ts';
+import { parseLogfmt } from './logfmt.ts';
+import { findPrinted, findPrintedStart, isPrintedWith } from './printed-object.ts';
+import { type Header, isBeforeTable, parseHeader, Table } from './table.ts';
+import { flattenEnum } from './typed-values.ts';
 
-/** A title, or other text before the first event, may have so many lines. */
-export const MAX_LINES_BEFORE = 100;
-/** How many objects may be around a list of records. */
-const MAX_WRAPPERS = 5;
-/** JSON that begins a line: an object, or a list of them. */
+/** How many lines of other text, such as a title, may come before the first event. */
+export const MAX_PREAMBLE_LINES = 100;
+/** How many wrapper objects may enclose a list of records. */
+const MAX_WRAPPER_DEPTH = 5;
+/** Matches a line that starts with a JSON object, or with a list of objects. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
-/** An object that goes on in the next line. */
+/** Matches the end of a line whose object continues on the next line. */
 const OPEN_END = /[{[,]\s*$/;
-/** Colors of a terminal. */
+/** Matches ANSI color codes. */
 const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
 /**
- * Finds the records in the lines of a file: JSON in any layout, also behind other text; objects that a program
- * printed; logfmt; or the rows of a table.
+ * Reads records from logs and tables: JSON with or without a log prefix, printed objects, logfmt,
+ * and CSV or TSV rows.
  */
-export class LogRecords implements Records {
+export class LogRecords implements RecordReader {
   #table: Table | null = null;
-  /** How many more lines may be the header of a table. */
-  #headerLines = MAX_LINES_BEFORE;
+  /** How many more lines to test for a table header. */
+  #headerLines = MAX_PREAMBLE_LINES;
   readonly #objects: JsonObjects = new JsonObjects();
-  #cut: Cut | null = null;
-  /** The text before the object that is not complete yet. */
+  #cut: Truncation | null = null;
+  /** The log prefix of the multi-line object being read. */
   #before = '';
   readonly #isHeader: (header: Header) => boolean;
-  readonly #cells: Cells;
-  readonly #places: readonly string[];
+  readonly #cells: CellParser;
+  readonly #paths: readonly string[];
 
   /**
-   * @param isHeader whether these columns can be those of events
-   * @param places those of `f`, `type` and `callAt`, if text with these names is to be refused
+   * @param isHeader decides whether a row of names is the header of a table of events
+   * @param paths the paths of `f`, `type` and `callAt`, used to recognize a damaged event
    */
   constructor(
     isHeader: (header: Header) => boolean,
-    cells: Cells = new Cells(),
-    places: string[] = [],
+    cells: CellParser = new CellParser(),
+    paths: string[] = [],
   ) {
     this.#isHeader = isHeader;
     this.#cells = cells;
-    this.#places = places;
+    this.#paths = paths;
   }
 
   get expected(): string {
-    const [f, type, callAt] = this.#places;
+    const [f, type, callAt] = this.#paths;
     return `records with ${f}, and ${type} or ${callAt}`;
   }
 
@@ -64,7 +64,7 @@ export class LogRecords implements Records {
     if (this.#headerLines > 0) {
       if (isBeforeTable(text)) return [];
       this.#headerLines -= 1;
-      const header = headerIn(text);
+      const header = parseHeader(text);
       if (header !== null && this.#isHeader(header)) {
         this.#table = new Table(header, this.#cells);
         return [];
@@ -73,7 +73,7 @@ export class LogRecords implements Records {
     return this.#addText(text.replaceAll(COLORS, ''), number, ended);
   }
 
-  end(): Cut | null {
+  end(): Truncation | null {
     const line = this.#objects.openLine ?? this.#table?.openLine ?? null;
     if (this.#cut !== null || line === null) return this.#cut;
     const what = this.#table === null ? 'object or list' : 'quoted cell';
@@ -86,7 +86,7 @@ export class LogRecords implements Records {
       return record === null ? [] : [record];
     } catch (error) {
       if (line.ended) throw error;
-      this.#cut = cutLine(line.number);
+      this.#cut = reportCutLine(line.number);
       return [];
     }
   }
@@ -102,27 +102,27 @@ export class LogRecords implements Records {
       this.#headerLines = 0;
       const rest = text.slice(from);
       for (const { object, text: before } of records) keepText(object, `${before} ${rest}`);
-      if (beginningOfPrinted(rest) !== null) records.push(this.#asText(rest, line));
+      if (findPrintedStart(rest) !== null) records.push(this.#asText(rest, line));
       return records;
     }
-    const open = JSON_BEGINNING.test(text) ? 0 : beginningOfPrinted(text);
+    const open = JSON_BEGINNING.test(text) ? 0 : findPrintedStart(text);
     if (open !== null && OPEN_END.test(text)) {
       this.#before = text.slice(0, open);
       return this.#addJson(text.slice(open), line);
     }
-    const pairs = open === null ? pairsIn(text, this.#cells) : null;
+    const pairs = open === null ? parseLogfmt(text, this.#cells) : null;
     if (!ended && (open !== null || pairs !== null)) {
-      this.#cut = cutLine(line);
+      this.#cut = reportCutLine(line);
       return [];
     }
     if (pairs === null) return [this.#asText(text, line)];
-    const { members: object, from: begin, stray } = pairs;
+    const { properties: object, from: begin, stray } = pairs;
     keepText(object, text.slice(0, begin));
     const record = { object, line, text: text.slice(0, begin) };
     return [stray === null ? record : { ...record, stray }];
   }
 
-  /** Adds a line of an object or list that has several. */
+  /** Adds one line of a multi-line object or list. */
   #addJson(text: string, line: number): FileRecord[] {
     return this.#objects.add(text, line).map((one) => {
       const object = find(one.text, 0)?.object ?? null;
@@ -130,9 +130,9 @@ export class LogRecords implements Records {
     });
   }
 
-  /** @throws SyntaxError if text is what remains of an event, or one with a value that cannot be read */
+  /** Returns a plain-text record. Throws a SyntaxError if the text looks like a damaged event. */
   #asText(text: string, line: number): FileRecord {
-    const [f = '', ...others] = this.#places.map(lastName);
+    const [f = '', ...others] = this.#paths.map(getLastName);
     const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));
     const isNamed = f !== '' && (text.includes(`"${f}"`) || text.includes(`'${f}'`));
     if (!isPrinted && !isNamed) return { object: null, line };
@@ -141,7 +141,7 @@ export class LogRecords implements Records {
   }
 }
 
-/** Makes a field of the text around a record, unless it is only a date. It may say that the operation failed. */
+/** Stores the text around a record in the field `@text`, because it may report a failure. */
 function keepText(object: object | null, around: string): void {
   const isMore = /[a-z]{2}/i.test(around) || (around.includes(':') && !findDate(around));
   if (object !== null && isMore) Object.assign(object, { '@text': around.trim() });
@@ -150,12 +150,12 @@ function keepText(object: object | null, around: string): void {
 function find(text: string, from: number): ObjectInText | null {
   const found = findJson(text, from);
   if (found === null) return findPrinted(text, from);
-  return { ...found, object: withoutTag(found.object, text) };
+  return { ...found, object: flattenEnum(found.object, text) };
 }
 
-/** The objects in the lists of an object, or of its members: a record may only wrap others. */
-export function listedIn(object: object, depth = 0): object[] {
-  const members = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
-  if (Array.isArray(object) || depth === MAX_WRAPPERS) return members;
-  return members.flatMap((member) => listedIn(member, depth + 1));
+/** Finds the objects in nested lists, for a record that only wraps other records. */
+export function findListedObjects(object: object, depth = 0): object[] {
+  const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
+  if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;
+  return properties.flatMap((property) => findListedObjects(property, depth + 1));
 }

@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { EVENTS, JSONS, PYTHON, read } from '../../testing/read-log.ts';
 
-/** The seconds at which the events happened, as one recorder wrote them, and as two did whose files were joined. */
+/** Event times in seconds: from a single recorder, and from two whose files were concatenated. */
 const [IN_ORDER, OVERLAPPING] = [
   [1, 2, 3, 4],
   [1, 9, 3, 4],
@@ -126,7 +126,7 @@ test.each<[string, readonly string[]]>([
     'exports of MongoDB',
     EVENTS.map((event, at) => {
       const time = { $date: `2026-03-02T10:15:0${at}Z` };
-      // Drivers store integers in several types.
+      // MongoDB drivers store integers in several types.
       const value =
         event.value === null ? null : { [at === 0 ? '$numberInt' : '$numberLong']: '7' };
       return JSON.stringify({ _id: { $oid: `${at}` }, ...event, time, value });
@@ -137,7 +137,7 @@ test.each<[string, readonly string[]]>([
   expect({ verdict, format, skipped }).toEqual({ verdict: 'violation', format: 'log', skipped: 0 });
 });
 
-function spanOf(name: string, second: number, intValue: string) {
+function createSpan(name: string, second: number, intValue: string) {
   const [startTimeUnixNano, endTimeUnixNano] = [0, 5].map(
     (ms) => `177244650${second}00${ms}000000`,
   );
@@ -231,7 +231,7 @@ test.each<[string, string, readonly unknown[]]>([
   [
     'spans of OpenTelemetry',
     'f=name,callAt=startTimeUnixNano,returnAt=endTimeUnixNano,process=attributes.process,value=attributes.value',
-    [spanOf('write', 1, '7'), spanOf('write', 2, '8'), spanOf('read', 3, '7')],
+    [createSpan('write', 1, '7'), createSpan('write', 2, '8'), createSpan('read', 3, '7')],
   ],
   [
     'arguments and answers apart',

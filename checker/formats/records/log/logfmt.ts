@@ -1,21 +1,21 @@
-import type { Cells } from './cell.ts';
+import type { CellParser } from './cell.ts';
 
-/** `name=value`, as logfmt has it. */
+/** Matches a logfmt pair: `name=value`. */
 const PAIR = /(?:^|\s)([\w@][\w@.-]*)=("(?:[^"\\]|\\.)*"|[^\s"]*)(?=\s|$)/g;
-const FEWEST = 2;
+const MIN_PAIRS = 2;
 
-/** The pairs in a line of text. */
+/** The logfmt pairs in one line. */
 export interface Pairs {
-  readonly members: Readonly<Record<string, unknown>>;
-  /** Where they begin. */
+  readonly properties: Readonly<Record<string, unknown>>;
+  /** The offset of the first pair. */
   readonly from: number;
-  /** Text between the pairs: it may belong to a value that has no quotes. */
+  /** Text between pairs, which suggests that a value with spaces was not quoted. */
   readonly stray: string | null;
 }
 
-/** Reads the pairs of logfmt; null if there are none. */
-export function pairsIn(text: string, cells: Cells): Pairs | null {
-  const members: Record<string, unknown> = Object.create(null);
+/** Parses a logfmt line. Returns null if it has fewer than two pairs. */
+export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
+  const properties: Record<string, unknown> = Object.create(null);
   let count = 0;
   let from = 0;
   let end = 0;
@@ -25,24 +25,24 @@ export function pairsIn(text: string, cells: Cells): Pairs | null {
     if (count === 0) from = found.index;
     else stray ??= text.slice(end, found.index).trim() || null;
     if (/[,;]$/.test(value)) stray ??= value;
-    members[name] = value.startsWith('"')
-      ? listIn(unquoted(value), name, cells)
+    properties[name] = value.startsWith('"')
+      ? parseQuotedList(unquote(value), name, cells)
       : cells.read(value, name);
     end = found.index + all.length;
     count += 1;
   }
-  if (count < FEWEST) return null;
+  if (count < MIN_PAIRS) return null;
   stray ??= text.slice(end).trim() || null;
-  return { members: { ...members }, from, stray };
+  return { properties: { ...properties }, from, stray };
 }
 
-/** A list needs quotes because of its commas. Other text in quotes stays text. */
-function listIn(text: string, name: string, cells: Cells): unknown {
+/** Parses a quoted value as a list if it is one. Any other quoted value stays a string. */
+function parseQuotedList(text: string, name: string, cells: CellParser): unknown {
   const value = text.startsWith('[') ? cells.read(text, name) : text;
   return Array.isArray(value) ? value : text;
 }
 
-function unquoted(value: string): string {
+function unquote(value: string): string {
   try {
     return JSON.parse(value) as string;
   } catch {

@@ -4,24 +4,24 @@ import { parseExactJson } from '../../values/exact-json.ts';
 import type { ObjectInText } from './json-in-text.ts';
 
 /**
- * How an object begins that JavaScript, Python, Ruby, Rust or Elixir printed: `{ f: 'read'`, `{'f': 'read'`, `{:f=>:read`,
- * `Event(f='read'` or `Event { f: Read`.
+ * Matches the start of an object printed by JavaScript, Python, Ruby, Rust or Elixir:
+ * `{ f: 'read'`, `{'f': 'read'`, `{:f=>:read`, `Event(f='read'` or `Event { f: Read`.
  */
 const BEGINNING = /\{\s*(?:'[^']*'\s*:|"[^"]*"\s*(?::|=>)|:\w+\s*=>|\w+: )|\b[A-Z]\w*\(\w+=/g;
 const SPACE = /\s*/y;
 const STRING = /'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"/y;
-/** JavaScript writes an `n` behind a BigInt. */
+/** JavaScript prints a BigInt with a trailing `n`. */
 const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?n?(?![\w.])/y;
-/** Dates of JavaScript, Elixir and Python. Without a time zone they count as UTC. */
+/** Matches a date as printed by JavaScript or Elixir. */
 const DATE = /\d{4}-\d\d-\d\dT[\d:.]+Z|~[UN]\[([^\]]*)\]/y;
 const UTC = /\s*tzinfo=datetime\.timezone\.utc(?=\))/y;
-/** What JavaScript prints in place of a value that is nested deeper than it shows. */
+/** JavaScript's `console.log` prints this instead of a deeply nested value. */
 const LEFT_OUT = /\[(?:Object|Array)\]/y;
-/** A member of an enum in Python: `<Type.INVOKE: 'invoke'>`. */
+/** Matches the start of a Python enum value: `<Type.INVOKE: 'invoke'>`. */
 const ENUM = /<[\w.]+: /y;
 const WORD = /:?[A-Za-z_][\w.]*/y;
 const NAME = /\s*(?:'([^'\\]*)'|"([^"\\]*)"|:?([\w@$-]+))\s*(?:=>|:|=)\s*/y;
-const MEMBERS = /(?<=[{(,\s][:'"]?)([\w@$-]+)['"]?\s*(?:=>|:|=)/g;
+const PROPERTY_NAMES = /(?<=[{(,\s][:'"]?)([\w@$-]+)['"]?\s*(?:=>|:|=)/g;
 const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ...['None', 'null', 'nil', 'undefined'].map((word) => [word, null] as const),
   ...['True', 'true'].map((word) => [word, true] as const),
@@ -29,25 +29,27 @@ const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 ]);
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0' };
 
-/** Where such an object begins in text, complete or not. */
-export function beginningOfPrinted(text: string): number | null {
+/** Returns the offset of the first printed object, even an incomplete one, or null. */
+export function findPrintedStart(text: string): number | null {
   BEGINNING.lastIndex = 0;
   return BEGINNING.exec(text)?.index ?? null;
 }
 
-/** Whether text has the beginning of such an object, with members that have these names. */
+/**
+ * Whether the text contains a printed object, even an incomplete one, with all these properties.
+ */
 export function isPrintedWith(text: string, names: readonly string[]): boolean {
-  const begin = beginningOfPrinted(text);
+  const begin = findPrintedStart(text);
   if (begin === null) return false;
-  const members = [...text.slice(begin).matchAll(MEMBERS)].map(([, name = '']) =>
+  const properties = [...text.slice(begin).matchAll(PROPERTY_NAMES)].map(([, name = '']) =>
     name.toLowerCase(),
   );
-  return names.every((name) => members.includes(name.toLowerCase()));
+  return names.every((name) => properties.includes(name.toLowerCase()));
 }
 
 /**
- * Finds the next object that a program printed. Languages that print texts without quotes are not read: nobody
- * can tell where a value ends.
+ * Finds the next printed object. Formats with unquoted strings, as in Go and Java, are not
+ * supported, because the end of a value is ambiguous.
  */
 export function findPrinted(text: string, start: number): ObjectInText | null {
   BEGINNING.lastIndex = start;
@@ -83,7 +85,7 @@ class Parser {
     if (next === '[') return this.#list(']', depth);
     if (next === '(') return this.#list(')', depth);
     const string = this.#take(STRING);
-    if (string !== null) return unquoted(string);
+    if (string !== null) return unquote(string);
     const date = this.#take(DATE);
     if (date !== null) return date.replace(/^~.\[|\]$/g, '');
     const number = this.#take(NUMBER);
@@ -94,14 +96,14 @@ class Parser {
     return this.#named(word, depth);
   }
 
-  /** An object, or a tuple of Elixir. */
+  /** Parses an object, or an Elixir tuple. */
   #braces(depth: number): unknown {
     NAME.lastIndex = this.at + 1;
-    if (NAME.test(this.#text)) return this.#members('}', depth);
+    if (NAME.test(this.#text)) return this.#properties('}', depth);
     const isResult = /^\{:(?:ok|error),/.test(this.#text.slice(this.at, this.at + 8));
     const values = this.#list('}', depth);
     if (values.length === 0) return {};
-    return isResult && values.length === 2 ? resultOf(values[0] === 'ok', values[1]) : values;
+    return isResult && values.length === 2 ? toResult(values[0] === 'ok', values[1]) : values;
   }
 
   #enumValue(depth: number): unknown {
@@ -111,47 +113,49 @@ class Parser {
     return value;
   }
 
-  /** A constant, a symbol, or an object with the name of its class. */
+  /**
+   * Parses a value that starts with a word: a constant, a symbol, or an object with a class name.
+   */
   #named(word: string, depth: number): unknown {
     const [next, afterNext] = [this.#text.charAt(this.at), this.#text.charAt(this.at + 1)];
     if (next === '{' || (next === ' ' && afterNext === '{')) {
       this.#take(SPACE);
-      return this.#members('}', depth);
+      return this.#properties('}', depth);
     }
     if (next === '(') {
       NAME.lastIndex = this.at + 1;
-      if (NAME.test(this.#text)) return this.#members(')', depth);
+      if (NAME.test(this.#text)) return this.#properties(')', depth);
       const values = this.#list(')', depth);
-      if (word === 'datetime.datetime') return dateOf(values);
+      if (word === 'datetime.datetime') return formatDate(values);
       if (word === 'Some' && values.length === 1) return values[0];
       if (/^(?:Ok|Err)$/.test(word) && values.length === 1)
-        return resultOf(word === 'Ok', values[0]);
+        return toResult(word === 'Ok', values[0]);
       throw new SyntaxError(`expected a value, got ${word}`);
     }
     const constant = CONSTANTS.get(word);
     if (constant !== undefined) return constant;
-    // Symbols of Ruby, and names in an enum of Rust. Other words are texts without quotes.
+    // Accept Ruby symbols and Rust enum variants. Any other word is an unquoted string.
     if (word.startsWith(':')) return word.slice(1);
     if (/^[A-Z][a-z]\w*$/.test(word)) return word;
     throw new SyntaxError(`expected quotes around ${word}`);
   }
 
-  #members(end: string, depth: number): object {
-    const members = this.#items(end, () => {
+  #properties(end: string, depth: number): object {
+    const properties = this.#items(end, () => {
       NAME.lastIndex = this.at;
       const name = NAME.exec(this.#text);
       if (name === null) throw new SyntaxError('expected the name of a member');
       this.at = NAME.lastIndex;
       return [[name[1] ?? name[2] ?? name[3] ?? '', this.value(depth + 1)] as const];
     });
-    return Object.fromEntries(members);
+    return Object.fromEntries(properties);
   }
 
   #list(end: string, depth: number): unknown[] {
     return this.#items(end, () => (this.#take(UTC) === null ? [this.value(depth + 1)] : []));
   }
 
-  /** Reads from an opening bracket to its end. */
+  /** Parses comma-separated items, from the opening bracket to `end`. */
   #items<T>(end: string, read: () => T[]): T[] {
     const items: T[] = [];
     const peek = () => this.#take(SPACE) !== null && this.#text.charAt(this.at);
@@ -173,14 +177,14 @@ class Parser {
   }
 }
 
-/** As Rust writes it in JSON. */
-function resultOf(isOk: boolean, value: unknown): object {
-  // Rust writes nothing as `()`.
+/** Builds the JSON form of a Rust `Result`: `{"Ok":7}` or `{"Err":"timeout"}`. */
+function toResult(isOk: boolean, value: unknown): object {
+  // Rust's unit value `()` was parsed as an empty list, and means null.
   const answer = Array.isArray(value) && value.length === 0 ? null : value;
   return isOk ? { Ok: answer } : { Err: answer };
 }
 
-function unquoted(string: string): string {
+function unquote(string: string): string {
   return string
     .slice(1, -1)
     .replaceAll(/\\(?:x([\da-f]{2})|u([\da-f]{4})|([\s\S]))/gi, (...found) => {
@@ -192,8 +196,8 @@ function unquoted(string: string): string {
     });
 }
 
-/** What Python prints for a date without a time zone. */
-function dateOf(parts: readonly unknown[]): string {
+/** Converts the arguments of Python's `datetime.datetime(…)` to an ISO date without a zone. */
+function formatDate(parts: readonly unknown[]): string {
   const [year, month, day, hour = 0, minute = 0, second = 0, micros = 0] = parts;
   const text = (part: unknown, digits = 2) => String(part).padStart(digits, '0');
   const date = `${text(year, 4)}-${text(month)}-${text(day)}`;

@@ -1,18 +1,20 @@
 import type { Line } from '../../bytes/lines.ts';
 import { LimitError } from '../../file-format-error.ts';
 import type { FileRecord } from '../records.ts';
-import type { Cells } from './cell.ts';
+import type { CellParser } from './cell.ts';
 
 const DELIMITERS = [',', ';', '\t'];
 const MIN_COLUMNS = 3;
-/** In characters, for a row of several lines. Without a limit, a missing quote would swallow the whole file. */
+/**
+ * The limit for a multi-line row, in characters. A missing quote must not swallow the whole file.
+ */
 const MAX_ROW_LENGTH = 100_000;
-/** Such as `Start (ms)`. */
+/** Matches a plausible column name, such as `Start (ms)`. */
 const COLUMN = /^[@_#[\p{L}\d][\p{L}\d_@ .()[\]/%°#?-]*$/u;
 
 /**
- * What programs write before a table: the type that PowerShell puts there, the delimiter for Excel, or a comment. In
- * EDN, a name or a bracket follows the sign of a comment.
+ * Matches lines that may precede a header: PowerShell's `#TYPE`, Excel's `sep=`, or a comment. A
+ * comment needs a space after `#`, because `#name` and `#{` are EDN.
  */
 const BEFORE_TABLE = /^\uFEFF?(?:#(?:TYPE\s.*|\s.*)?|"?sep=.?"?)\s*$/;
 
@@ -22,15 +24,15 @@ export interface Header {
   readonly delimiter: string;
 }
 
-/** Whether a line says nothing about the history, and a table may follow. */
+/** Whether a line is a comment or directive that may come before a table's header. */
 export function isBeforeTable(line: string): boolean {
   return BEFORE_TABLE.test(line);
 }
 
-/** The names of the columns, if a line has nothing else. Those of row numbers and of unused columns are empty. */
-export function headerIn(line: string): Header | null {
+/** Parses a line as a table header, or returns null. Some columns may have an empty name. */
+export function parseHeader(line: string): Header | null {
   for (const delimiter of DELIMITERS) {
-    const columns = cellsIn(line.replace(/\r$/, ''), delimiter)?.map((cell) => cell.trim()) ?? [];
+    const columns = splitRow(line.replace(/\r$/, ''), delimiter)?.map((cell) => cell.trim()) ?? [];
     const names = columns.filter((name) => name !== '');
     const areNames = names.every((name) => COLUMN.test(name) && Number.isNaN(Number(name)));
     if (names.length >= MIN_COLUMNS && areNames && new Set(names).size === names.length) {
@@ -42,15 +44,15 @@ export function headerIn(line: string): Header | null {
 
 /** Reads the rows of CSV or TSV. */
 export class Table {
-  /** Where the row begins that goes on in the next line, inside of quotes; null if there is none. */
+  /** The first line of a row whose quoted cell is still open; null if there is none. */
   openLine: number | null = null;
   #open = '';
   readonly #header: Header;
-  /** Up to the last column with a name. */
+  /** The number of columns, up to the last one that has a name. */
   readonly #width: number;
-  readonly #cells: Cells;
+  readonly #cells: CellParser;
 
-  constructor(header: Header, cells: Cells) {
+  constructor(header: Header, cells: CellParser) {
     this.#header = header;
     this.#width = header.columns.findLastIndex((name) => name !== '') + 1;
     this.#cells = cells;
@@ -63,7 +65,7 @@ export class Table {
   add({ text: added, number, ended }: Line): FileRecord | null {
     const { columns, delimiter } = this.#header;
     const [text, line] = [this.#open + added, this.openLine ?? number];
-    const cells = cellsIn(text.replace(/\r$/, ''), delimiter, this.#cells);
+    const cells = splitRow(text.replace(/\r$/, ''), delimiter, this.#cells);
     [this.#open, this.openLine] = cells === null ? [`${text}\n`, line] : ['', null];
     if (cells === null && text.length > MAX_ROW_LENGTH) {
       const limit = 'a row of several lines may have 100,000 characters at most';
@@ -81,24 +83,23 @@ export class Table {
     }
     // Kibana writes a dash for a missing value.
     const isKibana = columns.includes('@timestamp');
-    const members: [string, unknown][] = [];
+    const properties: [string, unknown][] = [];
     for (const [at, column] of columns.entries()) {
       const cell = isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
       const value = this.#cells.read(cell, column, delimiter === ';');
-      // A first column without a name has the numbers of the rows, if it has numbers.
-      if (column !== '') members.push([column, value]);
-      else if (at > 0 ? cell !== '' : /\D/.test(cell)) members.push([`column ${at + 1}`, value]);
+      // Keep unnamed columns too, except for row numbers in the first column.
+      if (column !== '') properties.push([column, value]);
+      else if (at > 0 ? cell !== '' : /\D/.test(cell)) properties.push([`column ${at + 1}`, value]);
     }
-    return { object: Object.fromEntries(members), line };
+    return { object: Object.fromEntries(properties), line };
   }
 }
 
 /**
- * Splits a row. Spaces around a cell do not count, unless they are inside of its quotes.
- *
- * @returns null if a quote is open at the end
+ * Splits a row into cells, and trims spaces outside of quotes. Returns null if a quote is still
+ * open.
  */
-function cellsIn(line: string, delimiter: string, reader?: Cells): string[] | null {
+function splitRow(line: string, delimiter: string, reader?: CellParser): string[] | null {
   const cells: string[] = [];
   for (let at = 0; ; ) {
     let [cell, from] = ['', at];

@@ -1,89 +1,93 @@
 import { MAX_DEPTH } from '../../../history/event-shape.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 
-type Members = Readonly<Record<string, unknown>>;
+type Properties = Readonly<Record<string, unknown>>;
 
-/** What shows that a text may have such values. */
+/** Matches text that may contain typed wrappers from MongoDB, OpenTelemetry, Rust or Protobuf. */
 const TYPED =
   /"(?:\$(?:date|number\w+|oid)|(?:string|int|double|bool|array|kvlist|bytes)Value)"\s*:|"nanos(?:_since_epoch)?"\s*:\s*\d+\s*\}/;
 const NAMES = /^(?:f|op|operation|action|command|cmd|kind)$/;
-/** An operation as Rust writes an enum: `"op":{"Write":{"key":"x","value":7}}`. */
+/** Matches an operation serialized as a Rust enum: `"op":{"Write":{"key":"x","value":7}}`. */
 const TAGGED = /"(?:f|op|operation|action|command|cmd|kind)"\s*:\s*\{\s*"[A-Z]\w*"\s*:/;
-/** The only member of an object that stands for a plain value: in MongoDB's exports, and in spans of OpenTelemetry. */
+/**
+ * For each wrapper property of MongoDB and OpenTelemetry, a function that extracts the plain value.
+ */
 const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
   ...['$date', '$oid', 'stringValue', 'boolValue', 'bytesValue'].map(
     (name) => [name, same] as const,
   ),
   ...['$numberInt', '$numberLong', '$numberDouble', '$numberDecimal'].map(
-    (name) => [name, numberIn] as const,
+    (name) => [name, parseNumber] as const,
   ),
-  ...['intValue', 'doubleValue'].map((name) => [name, numberIn] as const),
-  ['arrayValue', (value) => listIn(value).map((one) => (isNothing(one) ? null : one))],
-  ['kvlistValue', listIn],
+  ...['intValue', 'doubleValue'].map((name) => [name, parseNumber] as const),
+  ['arrayValue', (value) => getValues(value).map((one) => (isNothing(one) ? null : one))],
+  ['kvlistValue', getValues],
 ]);
 
 /**
- * Replaces objects that only name the type of a value, such as `{"$numberLong":"5"}` or `{"intValue":"5"}`, and lists
- * of such attributes.
+ * Replaces typed wrappers such as `{"$numberLong":"5"}` or `{"intValue":"5"}` with plain values,
+ * and OpenTelemetry attribute lists with objects.
  *
- * @param value was parsed from the text
+ * @param text the JSON that `value` was parsed from
  */
-export function withPlainValues(value: unknown, text: string): unknown {
-  return hasTypedValues(text) ? plain(value) : value;
+export function unwrapTypedValues(value: unknown, text: string): unknown {
+  return hasTypedValues(text) ? unwrap(value) : value;
 }
 
 export function hasTypedValues(text: string): boolean {
   return TYPED.test(text);
 }
 
-function plain(value: unknown, depth = 0): unknown {
-  // Each level of a value may have three in its typed form. Deeper values are refused later.
+function unwrap(value: unknown, depth = 0): unknown {
+  // Wrappers take up to three levels for each plain level. Deeper values are refused later.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
-  const inner = (one: unknown) => plain(one, depth + 1);
+  const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
     const isNamed = value.length > 0 && value.every(isAttribute);
     if (!isNamed) return value.map(inner);
     return Object.fromEntries(
-      value.map((one: Members) => [one.key, isNothing(one.value) ? null : inner(one.value)]),
+      value.map((one: Properties) => [one.key, isNothing(one.value) ? null : inner(one.value)]),
     );
   }
-  const members = Object.entries(value);
-  const [first, second] = members;
-  // A `Duration` or `SystemTime` of Rust, or a time of Protocol Buffers.
+  const properties = Object.entries(value);
+  const [first, second] = properties;
+  // Convert `{secs, nanos}` from Rust or Protocol Buffers to decimal seconds.
   if (
-    members.length === 2 &&
+    properties.length === 2 &&
     /^sec(?:ond)?s/.test(first?.[0] ?? '') &&
     /^nanos/.test(second?.[0] ?? '')
   ) {
     return `${first?.[1]}.${String(second?.[1]).padStart(9, '0')}`;
   }
-  const read = members.length === 1 && first !== undefined ? KINDS.get(first[0]) : undefined;
+  const read = properties.length === 1 && first !== undefined ? KINDS.get(first[0]) : undefined;
   if (read !== undefined) return inner(read(first?.[1]));
-  return Object.fromEntries(members.map(([name, one]) => [name, inner(one)]));
+  return Object.fromEntries(properties.map(([name, one]) => [name, inner(one)]));
 }
 
-/** Whether this is a value of OpenTelemetry that was never set: `{}`. */
+/** OpenTelemetry writes an unset value as `{}`. */
 function isNothing(value: unknown): boolean {
   return typeof value === 'object' && value !== null && Object.keys(value).length === 0;
 }
 
-function listIn(value: unknown): readonly unknown[] {
+function getValues(value: unknown): readonly unknown[] {
   const { values } = (value ?? {}) as { readonly values?: unknown };
   return Array.isArray(values) ? values : [];
 }
 
-/** `{"key":"client","value":{"intValue":"3"}}`, and nothing else. */
+/**
+ * Whether this is an OpenTelemetry attribute, such as `{"key":"client","value":{"intValue":"3"}}`.
+ */
 function isAttribute(one: unknown): boolean {
-  const members = Object.keys(one ?? {});
-  return members.length === 2 && members.includes('key') && members.includes('value');
+  const properties = Object.keys(one ?? {});
+  return properties.length === 2 && properties.includes('key') && properties.includes('value');
 }
 
 function same(value: unknown): unknown {
   return value;
 }
 
-/** A number, which may be written as text. One that JavaScript would round stays text. */
-function numberIn(value: unknown): unknown {
+/** Parses a number that was written as a string. It stays a string if JavaScript would round it. */
+function parseNumber(value: unknown): unknown {
   if (typeof value !== 'string') return value;
   try {
     return parseExactJson(value);
@@ -93,10 +97,10 @@ function numberIn(value: unknown): unknown {
 }
 
 /**
- * Gives a record the operation's name as text, and its arguments as members: `"op":"Write","key":"x","value":7`. A
- * list of arguments stays as it is: nobody can tell which is the key.
+ * Flattens a Rust enum: `"op":{"Write":{"key":"x"}}` becomes `"op":"Write","key":"x"`. Positional
+ * arguments are left alone, because it is unknown which one is the key.
  */
-export function withoutTag(record: object, text: string): object {
+export function flattenEnum(record: object, text: string): object {
   if (!TAGGED.test(text)) return record;
   for (const [name, operation] of Object.entries(record)) {
     if (!NAMES.test(name) || typeof operation !== 'object' || operation === null) continue;

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { read } from '../../testing/read-log.ts';
 
-/** Writes one text, then another, and reads the first one or its number. */
+/**
+ * Each case writes two different texts that could be mistaken for one number, and reads the first.
+ */
 const DIFFERENT_TEXTS: readonly (readonly [string, string])[] = [
   ['1.10', '1.1'],
   ['12e4', '120000'],
@@ -86,7 +88,7 @@ test('pandas writes 5 as 5.0 in a column with gaps', async () => {
   const [all, some] = ['0,read,,"[5, 6]",5,6', '0,read,,"[5]",5,6'];
   expect(await read([...elements, all], {}, 'set')).toMatchObject({ verdict: 'valid' });
   expect(await read([...elements, some], {}, 'set')).toMatchObject({ verdict: 'violation' });
-  // Texts: a column of numbers has only one of both forms.
+  // These values are strings, because a numeric column would not mix `5` and `5.0`.
   const versions = [header, '0,write,5.0,,1,2', '0,write,5,,3,4'];
   expect(await read([...versions, '0,read,,5,5,6'])).toMatchObject({ verdict: 'valid' });
   expect(await read([...versions, '0,read,,5.0,5,6'])).toMatchObject({ verdict: 'violation' });
