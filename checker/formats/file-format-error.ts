@@ -1,7 +1,7 @@
 import { HistoryError } from '../history/history-error.ts';
 
 /** Why a file was refused. Code must look at these facts, never at the message. */
-export type ErrorFacts =
+type ErrorFacts =
   /** The file breaks the rules of its format. */
   | { readonly kind: 'malformed' }
   /** An event contradicts earlier events, or does not fit the model. */

@@ -152,7 +152,7 @@ test('a file that does not have the given format is an error, and so is an incom
   expect(await getProblem(LOG, 'jsonl')).toContain('history:1: expected an event as a JSON object');
   expect(await getProblem(JSONL, 'edn')).toContain('history:1: expected');
   expect(await getProblem(CALL, 'jepsen-log')).toContain('history:1: expected');
-  const packed = gzipSync(JSONL);
-  const cut = packed.subarray(0, packed.length - 9);
+  const compressed = gzipSync(JSONL);
+  const cut = compressed.subarray(0, compressed.length - 9);
   await expect(read(cut)).rejects.toThrow('history: the gzip file is cut off');
 });

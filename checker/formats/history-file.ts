@@ -99,8 +99,8 @@ async function finishReading(
   refuseMissingFields([facts]);
   const { file, format, truncated, independent, lineOf, notes, doubts } = facts;
   const decide = (one: History, model: string) => {
-    const placeOf = (event: number) => ({ file, line: lineOf(event) });
-    return locateErrors(placeOf, () => check(one, model, { minimizingMs: 0 }).verdict);
+    const locate = (event: number) => ({ file, line: lineOf(event) });
+    return locateErrors(locate, () => check(one, model, { minimizingMs: 0 }).verdict);
   };
   let doubted: DoubtfulVerdict = {
     file,

@@ -51,7 +51,7 @@ describe('an explanation', () => {
     );
   });
 
-  test('tells a number from its string', () => {
+  test('distinguishes a number from its string', () => {
     expect(explained('x+1 | x?["1"]')).toBe(
       'unwritten value: T2 read "1" from x, but no transaction wrote that. T0 wrote the number 1, so the client may have changed its type.',
     );

@@ -7,7 +7,7 @@ import { type Consistency, isAtLeast } from './consistency.ts';
 import type { Key, Transactions } from './transactions.ts';
 
 /** One way in which a database could have run the transactions. Times are logical integers. */
-export interface Execution {
+interface Execution {
   /** The rows of the committed transactions, in commit order. */
   readonly order: Int32Array;
   commitAt(row: number): number;

@@ -89,11 +89,13 @@ test.each<[string, Uint8Array, string]>([
 test.each<[string, (content: Buffer) => Uint8Array]>([
   ['gzip', gzipSync],
   ['zip', (content) => zipSync({ history: content })],
-])('%s that is cut off is refused, or read up to there', async (packing, pack) => {
+])('%s that is cut off is refused, or read up to there', async (compression, compress) => {
   const lines = Array.from({ length: 30_000 }, (_, value) => LINE.replace('7', `${value}`));
-  const packed = pack(Buffer.from(lines.join('')));
-  const file = writeTestFile(packed.subarray(0, packed.length * 0.9));
-  await expect(readHistoryFile(file)).rejects.toThrow(`${file}: the ${packing} file is cut off`);
+  const compressed = compress(Buffer.from(lines.join('')));
+  const file = writeTestFile(compressed.subarray(0, compressed.length * 0.9));
+  await expect(readHistoryFile(file)).rejects.toThrow(
+    `${file}: the ${compression} file is cut off`,
+  );
   const { events, truncated } = await readHistoryFile(file, { allowTruncated: true });
   expect(truncated).toBe(true);
   expect(events.length).toBeGreaterThan(20_000);
@@ -111,8 +113,8 @@ test('zeros after gzip and skippable frames of zstd are no content', async () =>
   );
 });
 
-function withOtherByte(packed: Uint8Array, text: string): Buffer {
-  const changed = Buffer.from(packed);
+function withOtherByte(compressed: Uint8Array, text: string): Buffer {
+  const changed = Buffer.from(compressed);
   changed.write('b', changed.indexOf(text));
   return changed;
 }
@@ -122,8 +124,8 @@ test.each<[string, Uint8Array]>([
   ['gzip', Buffer.concat([gzipSync(LINE), Buffer.alloc(100_000), gzipSync(LINE)])],
   ['zip', withOtherByte(zipSync({ history: BYTES }, { level: 0 }), 'write')],
   ['zstd', withOtherByte(CHECKED, 'a\n')],
-])('a damaged %s file is refused', async (packing, content) => {
-  await expect(readText(content)).rejects.toThrow(`the ${packing} file is damaged`);
+])('a damaged %s file is refused', async (compression, content) => {
+  await expect(readText(content)).rejects.toThrow(`the ${compression} file is damaged`);
 });
 
 test('zstd is unpacked one block at a time, and a huge window is refused', async () => {

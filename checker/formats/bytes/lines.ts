@@ -17,7 +17,7 @@ export interface Line {
 }
 
 /** A block of complete lines, or the last line of a file if that has no newline. */
-export interface Piece {
+interface Piece {
   /** Excludes the final newline. */
   readonly bytes: Buffer;
   readonly ended: boolean;

@@ -184,14 +184,14 @@ test.each<[string, string, (ns: number) => number, string | null]>([
 );
 
 const SINCE_1970_MS = 1_790_000_000_000;
-const dateOf = (ms: number) => new Date(SINCE_1970_MS + ms).toISOString();
+const formatDate = (ms: number) => new Date(SINCE_1970_MS + ms).toISOString();
 
 test.each<[string, (ms: number) => object]>([
   ['ts of zap', (ms) => ({ ts: (SINCE_1970_MS + ms) / 1_000 })],
   ['time of pino', (ms) => ({ time: SINCE_1970_MS + ms })],
-  ['time of bunyan, logrus and slog', (ms) => ({ time: dateOf(ms) })],
-  ['@timestamp of logstash', (ms) => ({ '@timestamp': dateOf(ms) })],
-  ['@t of Serilog', (ms) => ({ '@t': dateOf(ms) })],
+  ['time of bunyan, logrus and slog', (ms) => ({ time: formatDate(ms) })],
+  ['@timestamp of logstash', (ms) => ({ '@timestamp': formatDate(ms) })],
+  ['@t of Serilog', (ms) => ({ '@t': formatDate(ms) })],
   ['TIMESTAMP', (ms) => ({ TIMESTAMP: SINCE_1970_MS + ms })],
   ['timestamp since the start', (ms) => ({ timestamp: 1e6 * ms })],
   ['time, next to a counter', (ms) => ({ ts: 100 - ms, time: 1e6 * ms })],
@@ -275,7 +275,7 @@ test('what cannot be merged is refused by name', async () => {
   const [utc, inUtc, local] = ['Z', '', ''].map((zone, at) => {
     const hours = at === 2 ? 2 : 0;
     const lines = parseLines(`${at} 1 9 write 7`).map((line) => {
-      const time = dateOf(Number(line.time) / 1e6 + 3_600_000 * hours);
+      const time = formatDate(Number(line.time) / 1e6 + 3_600_000 * hours);
       return { ...line, time: time.replace('Z', zone) };
     });
     return writeHistory(`dated-${at}.jsonl`, lines);

@@ -16,7 +16,7 @@ afterAll(removeFiles);
 /** Together these two clients are a violation: the second read misses a completed write. */
 const WRITER = '0 1 9 write 7';
 const LATER = '1 20 30 read null';
-const dateOf = (ms: number) => new Date(1_790_000_000_000 + ms).toISOString();
+const formatDate = (ms: number) => new Date(1_790_000_000_000 + ms).toISOString();
 
 test('files whose operations name no client are one history, unless each has several at the same time', async () => {
   const at = (f: string, value: unknown, callAt: number, returnAt: number) => {
@@ -78,13 +78,13 @@ test('a folder may have a table for each client, but next to files with events a
 
 test('the result says what may have caused a false alarm', async () => {
   const dated = parseLines('0 1 9 write 7 \n 1 10 20 read null').map((line) => {
-    return { ...line, time: dateOf(Number(line.time) / 1e6) };
+    return { ...line, time: formatDate(Number(line.time) / 1e6) };
   });
   expect(await getResults([writeHistory('dated.jsonl', dated)])).toMatchObject([
     { verdict: 'violation', timeUnit: null },
   ]);
   const back = dated.map((line, at) => {
-    return { ...line, time: dateOf(at < 2 ? at + 3_600_000 : at).replace('Z', '') };
+    return { ...line, time: formatDate(at < 2 ? at + 3_600_000 : at).replace('Z', '') };
   });
   expect(await getResults([writeHistory('set-back.jsonl', back)])).toMatchObject([
     { reading: expect.stringContaining('when daylight saving time ends') },

@@ -16,8 +16,8 @@ const HISTORY = syntheticHistory(PLAN);
 /** Splits the text into equal parts, writes each to a file, and returns the paths. */
 function cut(text: string, names: readonly string[], atLines: boolean): string[] {
   let from = 0;
-  return names.map((name, place) => {
-    const near = Math.round((text.length * (place + 1)) / names.length);
+  return names.map((name, at) => {
+    const near = Math.round((text.length * (at + 1)) / names.length);
     const to = atLines ? text.indexOf('\n', near - 1) + 1 : near;
     const part = text.slice(from, to);
     from = to;
@@ -49,11 +49,11 @@ test.each<[string, readonly string[], boolean]>([
     for (const given of [files, files.toReversed()]) {
       const [log, ...others] = await joinLogs(given, {});
       expect([log?.files, others]).toEqual([files, []]);
-      const { history, locate: placeOf } = log?.part ?? {};
+      const { history, locate } = log?.part ?? {};
       expect(history?.table.length).toBe(PLAN.operations);
-      const place = placeOf?.(HISTORY.length - 1);
-      expect(place?.file).toBe(files.at(-1));
-      if (atLines) expect(place?.line).toBe(linesIn(files.at(-1)));
+      const location = locate?.(HISTORY.length - 1);
+      expect(location?.file).toBe(files.at(-1));
+      if (atLines) expect(location?.line).toBe(linesIn(files.at(-1)));
     }
     expect(await findSplitLog(files, {})).toEqual(files);
   }

@@ -14,7 +14,7 @@ export interface Log {
 }
 
 /** The first batch of events in a file. */
-export interface Preview {
+interface Preview {
   readonly file: string;
   /** Empty if no event could be read. */
   readonly events: readonly HistoryEvent[];

@@ -5,7 +5,7 @@ import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 import type { FilePart } from '../file-part.ts';
 
 /** A history that was recorded in several files. */
-export interface MergedFiles {
+interface MergedFiles {
   readonly history: Paired;
   /** Finds an event's file and line. Events are numbered from 0 across all files, in file order. */
   readonly locate: (event: number) => FileLocation;

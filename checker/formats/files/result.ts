@@ -61,7 +61,7 @@ export interface CheckedHistory {
 }
 
 /** Facts that help to explain a violation. */
-export interface ViolationDetails {
+interface ViolationDetails {
   /** If events have no times, the explanation refers to them by number. */
   readonly hasTimes: boolean;
   /** Whether clients appended strings to the violating key and also read a string from it. */

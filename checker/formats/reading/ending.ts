@@ -112,7 +112,7 @@ function interpretFalse(name: string, f: string): Ending {
 }
 
 /** Returns the error text, or undefined if the value means "no error". */
-export function readError(value: unknown): string | undefined {
+function readError(value: unknown): string | undefined {
   const text = value === null || value === undefined ? '' : toText(value);
   return isNoError(text) ? undefined : text;
 }

@@ -16,7 +16,7 @@ import {
 export type Draft = Record<string, unknown>;
 
 /** The role of each property. Records with the same property names share one layout. */
-export interface RecordLayout {
+interface RecordLayout {
   readonly names: readonly string[];
   /** The standard fields that were found, each with the property that holds it. */
   readonly fields: readonly (readonly [field: string, name: string])[];
@@ -50,7 +50,7 @@ export interface ParsedRecord {
 }
 
 /** Used instead of a path if the time is taken from the log prefix before each record. */
-export const LINE_DATE = 'the date of each line';
+const LINE_DATE = 'the date of each line';
 /** The integer fields that splitbrain's own events have in addition. */
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
 const JEPSEN_FIELDS = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];

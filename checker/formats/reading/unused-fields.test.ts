@@ -28,7 +28,7 @@ async function getVerdict(text: string, model: string, fields?: string): Promise
 }
 
 const jsonl = (lines: readonly Line[]) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
-const cellOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+const formatCell = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 const FORMS: readonly ((lines: readonly Line[]) => readonly [text: string, fields?: string])[] = [
   (lines) => [jsonl(lines)],
   (lines) => [JSON.stringify(lines, null, 1)],
@@ -37,12 +37,12 @@ const FORMS: readonly ((lines: readonly Line[]) => readonly [text: string, field
   (lines) => {
     const pairs = (line: Line) =>
       Object.entries(line).filter(([name, value]) => name === 'value' || value !== null);
-    const text = (line: Line) => pairs(line).map(([name, value]) => `${name}=${cellOf(value)}`);
+    const text = (line: Line) => pairs(line).map(([name, value]) => `${name}=${formatCell(value)}`);
     return [lines.map((line) => `INFO ${text(line).join(' ')}\n`).join('')];
   },
   (lines) => {
     const names = [...new Set(lines.flatMap((line) => Object.keys(line)))];
-    const cells = (line: Line) => names.map((name) => cellOf(line[name] ?? '')).join('\t');
+    const cells = (line: Line) => names.map((name) => formatCell(line[name] ?? '')).join('\t');
     return [[names.join('\t'), ...lines.map(cells), ''].join('\n')];
   },
 ];
@@ -181,7 +181,7 @@ test('a flag that says what a cas or a get found is an answer', async () => {
   expect(await getVerdict(jsonl(missing), 'kv')).toBe('violation');
 });
 
-test('a member that decides the verdict is refused with both verdicts and the ways out', async () => {
+test('a property that decides the verdict is refused with both verdicts and the ways out', async () => {
   const text = jsonl(lockWith('ours'));
   expect(await getVerdict(text, 'lock')).toBe(
     " the verdict depends on whether ours says how an operation ended: valid if so, violation if not; pass --fields 'outcome=ours,fail=false,ok=*' if so, or --fields ignore=ours if not",
@@ -192,7 +192,7 @@ test('a member that decides the verdict is refused with both verdicts and the wa
   expect(await getVerdict(words, 'lock', 'outcome=ours,ok=won,fail=lost')).toBe('valid');
 });
 
-test('a member that may hold errors is named as such first', async () => {
+test('a property that may hold errors is named as such first', async () => {
   const [write, late, read] = [
     operation('write', 1, { input: 1, rpc: 'Success' }),
     operation('write', 3, { input: 2, rpc: 'ConnectionReset' }),
@@ -209,7 +209,7 @@ test.each([
   [1, 'valid'],
   [3, 'violation'],
 ])(
-  'the two values of a cas may have members of their own: a cas from %i is %s',
+  'the two values of a cas may have properties of their own: a cas from %i is %s',
   async (from, verdict) => {
     const [write, cas] = [operation('write', 1, { input: 1 }), operation('cas', 3, {})];
     const events = [

@@ -9,7 +9,7 @@ import { type Finding, findingIn } from '../../models/failures.ts';
 /**
  * The meaning of a type or status. `return`: completed. `unclear`: the error decides the outcome.
  */
-export type WordKind = 'invoke' | 'return' | 'ok' | 'fail' | 'info' | 'mismatch' | 'unclear';
+type WordKind = 'invoke' | 'return' | 'ok' | 'fail' | 'info' | 'mismatch' | 'unclear';
 
 type Lookup<T> = (word: string) => T | undefined;
 

@@ -93,3 +93,13 @@ test('a violation between files of several clients says that it depends on their
   expect(formatResult(one).join('\n')).not.toContain(hint);
   expect(formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult).join('\n')).toContain(hint);
 });
+
+test.each([
+  ['register', '0 1 2 write 1 \n 1 3 4 read null'],
+  ['lock', '0 1 2 acquire \n 1 3 4 acquire'],
+  ['lock', '0 1 2 acquire \n 0 3 4 acquire'],
+])('without times, the violating call is named exactly once (%s: %j)', async (model, text) => {
+  const file = writeHistory('untimed.jsonl', parseLines(text, { time: undefined }));
+  const results = await checkHistoryFiles([file], { model });
+  expect(results.flatMap(formatResult).filter((line) => line.includes('event 2'))).toHaveLength(1);
+});

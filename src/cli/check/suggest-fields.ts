@@ -18,7 +18,7 @@ import { checkFiles } from './check-files.ts';
 import { type Guess, guessFields } from './guess-fields.ts';
 
 /** The arguments that a suggestion changes. */
-export interface ChangedArguments {
+interface ChangedArguments {
   readonly fields?: string;
   readonly model?: string;
   readonly file?: readonly string[];

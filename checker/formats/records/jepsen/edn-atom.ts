@@ -63,7 +63,7 @@ export class EdnKinds {
 }
 
 /** An EDN atom as a JSON value. `kind` is set if the value is a string. */
-export interface Atom {
+interface Atom {
   readonly value: Json;
   readonly kind: EdnKind | null;
 }

@@ -1,5 +1,5 @@
 /** The text of one operation's map, and the line on which it begins. */
-export interface EdnMap {
+interface EdnMap {
   readonly text: string;
   readonly line: number;
 }

@@ -3,17 +3,17 @@ import { check } from '../../../check.ts';
 import { interpretObjects } from '../../testing/interpret.ts';
 
 /** Builds a request as etcd's tests record it. Consecutive requests begin 10 ns apart. */
-const request = (place: number, Input: object, Output: object) => ({
-  ...{ ClientId: place, Input, Output, Call: 10 * place, Return: 10 * place + 5 },
+const request = (client: number, Input: object, Output: object) => ({
+  ...{ ClientId: client, Input, Output, Call: 10 * client, Return: 10 * client + 5 },
 });
-const get = (place: number, Value: string | null, more: object = {}) => {
+const get = (client: number, Value: string | null, more: object = {}) => {
   const KVs = Value === null ? [] : [{ Key: 'a', Value: { Value } }];
   const Range = { Start: 'a', End: '', ...more };
-  return request(place, { Type: 'range', Range }, { Range: { KVs }, Error: '' });
+  return request(client, { Type: 'range', Range }, { Range: { KVs }, Error: '' });
 };
-const txn = (place: number, steps: readonly object[], Output: object = {}) => {
+const txn = (client: number, steps: readonly object[], Output: object = {}) => {
   const Txn = { Conditions: null, OperationsOnSuccess: steps, OperationsOnFailure: null };
-  return request(place, { Type: 'txn', Txn }, Output);
+  return request(client, { Type: 'txn', Txn }, Output);
 };
 const put = (Value: string, more: object = {}) => ({
   ...{ Type: 'put-operation', Put: { Key: 'a', Value: { Value }, ...more } },

@@ -1,5 +1,5 @@
 /** The text of a JSON object. */
-export interface JsonObject {
+interface JsonObject {
   readonly text: string;
   /** The line on which the object begins, counted from 1. */
   readonly line: number;

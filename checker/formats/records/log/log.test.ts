@@ -155,8 +155,8 @@ test.each<[string, string, readonly unknown[]]>([
     'f=op,process=client',
     EVENTS.map(({ f, process, ...rest }) => ({ ...rest, op: f, client: process })),
   ],
-  ['a member', 'f=event.f', EVENTS.map((event) => ({ level: 30, msg: 'op', event }))],
-  ['text in a member', 'f=log.f', JSONS.map((log) => ({ log: `INFO ${log}\n`, type: 'log' }))],
+  ['a property', 'f=event.f', EVENTS.map((event) => ({ level: 30, msg: 'op', event }))],
+  ['text in a property', 'f=log.f', JSONS.map((log) => ({ log: `INFO ${log}\n`, type: 'log' }))],
   ['a name with dots', 'f=op.name', EVENTS.map(({ f, ...rest }) => ({ ...rest, 'op.name': f }))],
   [
     'lists in lists',
