@@ -109,10 +109,10 @@ module.exports = {
     },
     {
       name: 'report-types-only',
-      comment: 'src/report imports types of src/run only: a page is made from the results folder.',
+      comment: 'A page is made from the results folder: of src/run, it needs types and findings/.',
       severity: 'error',
       from: { path: '^src/report/', pathNot: '\\.test\\.ts$' },
-      to: { path: '^src/run/', dependencyTypesNot: ['type-only'] },
+      to: { path: '^src/run/', pathNot: '^src/run/findings/', dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'sockets-below-the-host',

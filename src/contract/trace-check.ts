@@ -61,7 +61,10 @@ export interface DiskFailure {
 
 /** An invariant of the store that was broken. */
 export interface TraceFinding {
-  /** Its name in the literature, or one of `STOPS`. */
+  /**
+   * Its name in the literature. If a node stopped by itself: `failed assertion`, `internal error`
+   * or `corrupted log`.
+   */
   readonly invariant: string;
   /** What happened, in a sentence. */
   readonly message: string;
@@ -71,14 +74,6 @@ export interface TraceFinding {
   readonly isAtStart?: boolean;
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
-}
-
-/** Names of findings that say how a node stopped by itself. All others are invariants. */
-const STOPS: readonly string[] = ['failed assertion', 'internal error', 'corrupted log'];
-
-/** What a finding is, for users: `broken invariant 'log matching'`, or `internal error`. */
-export function findingName(invariant: string): string {
-  return STOPS.includes(invariant) ? invariant : `broken invariant '${invariant}'`;
 }
 
 /** When the invariant was broken, on the clock of the traces: the time of the last event involved. */

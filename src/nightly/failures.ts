@@ -1,4 +1,4 @@
-import { findRecoveryProblem } from '../base/recovery-problem.ts';
+import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { StoredNight } from './night-folder.ts';
 import type { FailureLine, Job, NightRecord } from './records.ts';
 

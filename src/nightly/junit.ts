@@ -1,6 +1,6 @@
-import { findRecoveryProblem } from '../base/recovery-problem.ts';
 import { describeInconclusive } from '../report/night/inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
+import { findRecoveryProblem } from '../run/findings/finding.ts';
 import { type JunitCase, junitXml } from '../run/records/junit-xml.ts';
 
 /**

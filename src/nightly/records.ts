@@ -1,8 +1,8 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
-import type { RecoveryProblem } from '../base/recovery-problem.ts';
 import type { PlaceName } from '../contract/system.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
+import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
@@ -98,7 +98,7 @@ export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 
 export interface RunResult {
   readonly verdict: Verdict;
   readonly sentence: string;
-  /** What failed, without details, such as `not linearizable`. Equal for runs that failed alike. */
+  /** The key of its first finding, such as `not linearizable`. See `makeFindingKey`. */
   readonly what: string;
   readonly operations: number;
   readonly timeMs: number;

@@ -1,4 +1,4 @@
-import { findRecoveryProblem } from '../base/recovery-problem.ts';
+import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';

@@ -1,7 +1,8 @@
 import { plural } from '../base/plural.ts';
-import { FAILED_RESTART, OUTAGE } from '../base/recovery-problem.ts';
 import type { ClaimRow, FailureRow } from '../report/night/night-page-data.ts';
 import { tallyText } from '../report/night/tally.ts';
+import { FAILED_RESTART, OUTAGE } from '../run/findings/finding.ts';
+import { joinSentence } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { refutesClaim } from './tally.ts';
 
@@ -25,7 +26,7 @@ export function verdictOf(facts: NightFacts): {
   const { claims, failures, isOver, failure } = facts;
   const because = (verdict: Verdict, reason: string) => {
     const suffix = failure === null ? '' : `; then the night failed: ${failure}`;
-    return { verdict, sentence: `${verdict}: ${reason}${suffix}` };
+    return { verdict, sentence: joinSentence(verdict, reason + suffix) };
   };
   const open = failures.filter(({ status }) => status !== 'fixed');
   const violations = open.filter(({ verdict }) => verdict === 'violation');
@@ -42,7 +43,7 @@ export function verdictOf(facts: NightFacts): {
     const rest = isRefuted ? '' : ', but no claim was refuted';
     return because('violation', `${describeRecovery(violations)}${rest}: ${textOf(violations)}`);
   }
-  if (failure !== null) return { verdict: 'error', sentence: `error: ${failure}` };
+  if (failure !== null) return { verdict: 'error', sentence: joinSentence('error', failure) };
   const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
   if (isOver && missed !== undefined) {
     const runs = plural(missed.runs, 'run');

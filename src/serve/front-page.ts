@@ -10,6 +10,7 @@ import { claimsTable } from '../report/night/claims.ts';
 import { renderPage } from '../report/page.ts';
 import { type Row, section, table } from '../report/sections/parts.ts';
 import { badge } from '../report/sections/verdict.ts';
+import { omitVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { type ListedRun, listSingleRuns, resultOf } from '../run/records/list.ts';
 
@@ -78,13 +79,13 @@ function nothingYet(results: string): Html {
 }
 
 function nightRow(results: string, night: ListedNight): Row {
-  const { name, subject, startedAt, verdict, sentence, isRunning } = night;
+  const { name, subject, startedAt, verdict, isRunning } = night;
   const isQuiet = isRunning && verdict === 'inconclusive';
   return {
     cells: [
       isQuiet ? 'running' : badge(verdict),
       link(join(results, name), NIGHT_PAGE, date(startedAt)),
-      `${subject}: ${sentence.slice(`${verdict}: `.length)}`,
+      `${subject}: ${omitVerdict(night)}`,
     ],
   };
 }

@@ -1,11 +1,13 @@
 import { forReader } from '../../base/command-line.ts';
 import { plural } from '../../base/plural.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
+import { failureKey } from '../../nightly/failures.ts';
 import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
 import { refutesClaim, runsIn } from '../../nightly/tally.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import { omitVerdict } from '../../run/findings/wording.ts';
 import { clearLiveLine, showLiveLine } from '../terminal/live-line.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { columnsOf, quoteLines } from '../terminal/text.ts';
@@ -55,7 +57,7 @@ export class NightView {
     const { verdict, sentence, what, operations } = result;
     this.#runs++;
     if (verdict === 'valid') this.#operations += operations;
-    const failure = `${claim.name}: ${what}`;
+    const failure = failureKey({ claim: claim.name, what });
     const isFailed = verdict === 'violation' || verdict === 'error';
     if (isFailed && !this.#found.has(failure)) {
       this.#found.add(failure);
@@ -117,7 +119,8 @@ export function inconclusiveLines(
   if (total === null) return [];
   const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, MAX_FAILURES);
   const hidden = page.inconclusive.length - shown.length;
-  const reasonIn = (sentence: string) => sentence.replace('inconclusive: ', '').split('\n')[0];
+  const reasonIn = (sentence: string) =>
+    omitVerdict({ verdict: 'inconclusive', sentence }).split('\n')[0];
   return [
     `  ${total}:`,
     ...shown.map((row) => `    ${row.claim}: ${reasonIn(row.sentence)} (${describeSeeds(row)})`),

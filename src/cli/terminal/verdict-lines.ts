@@ -1,4 +1,5 @@
 import { plural } from '../../base/plural.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
 
@@ -6,13 +7,10 @@ import { quoteLines } from './text.ts';
  * The verdict of a run, and below it one reason of each other kind. A broken store shows the same
  * problem on many keys; the report lists them all.
  */
-export function verdictLines({
-  sentence,
-  reasons,
-}: Pick<VerdictFile, 'sentence' | 'reasons'>): string[] {
-  const kindOf = (reason: string) => reason.split(':')[0];
-  const kinds = reasons.map(kindOf);
-  const others = reasons.filter((reason, i) => i > 0 && kinds.indexOf(kindOf(reason)) === i);
+export function verdictLines(verdict: VerdictFile): string[] {
+  const { sentence, reasons } = verdict;
+  const keys = readFindings(verdict).map(({ key }) => key);
+  const others = reasons.filter((_, i) => i > 0 && keys.indexOf(keys[i] ?? '') === i);
   const hidden = reasons.length - 1 - others.length;
   return [
     // If a node did not start, the reason ends with its log.

@@ -1,6 +1,7 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { writeReport } from '../../report/write.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
@@ -23,12 +24,9 @@ export interface WantedRuns {
   readonly known: readonly string[];
 }
 
-export function isWanted(
-  { verdicts, known }: WantedRuns,
-  { verdict, reasons }: VerdictFile,
-): boolean {
-  if (verdicts.includes(verdict)) return true;
-  return verdict !== 'valid' && !known.includes(kindOf(reasons[0] ?? ''));
+export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): boolean {
+  if (verdicts.includes(file.verdict)) return true;
+  return file.verdict !== 'valid' && !known.includes(readFirstKey(file));
 }
 
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
@@ -53,24 +51,19 @@ function dropTraces(folder: string): void {
   writeFileSync(join(nodes, 'README'), note);
 }
 
-export function resultOf(
-  { verdict, sentence, reasons, check, effects, withoutServiceMs = 0 }: VerdictFile,
-  durationMs: number,
-  run: string | null,
-): RunResult {
+export function resultOf(file: VerdictFile, durationMs: number, run: string | null): RunResult {
+  const { verdict, sentence, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   return {
     ...{ verdict, sentence, run, withoutServiceMs },
-    what: kindOf(reasons[0] ?? ''),
+    what: readFirstKey(file),
     operations: check?.operations ?? 0,
     timeMs: durationMs,
     faults: Object.fromEntries(faults),
   };
 }
 
-/** The part of a reason that runs with the same bug have in common. */
-function kindOf(reason: string): string {
-  const [start = ''] = reason.split(/[:(;\n]/);
-  const plural = start.replaceAll(/\b1 (read|write|key|round)\b/g, '$&s');
-  return plural.trim().replaceAll(/\d+/g, '…');
+/** A night groups runs by their first finding, which is the most serious one. */
+function readFirstKey(file: VerdictFile): string {
+  return readFindings(file)[0]?.key ?? '';
 }

@@ -1,6 +1,9 @@
 import { nodeName } from '../../base/network.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 
+// A fault record has only a description to say which of its nodes led, as in `crashed n2 (leader)`.
+// This is the only file that reads that mark.
+
 /** Adds `(leader)` to the description of faults that hit the leader by chance. */
 export function nameLeaders(
   { faults, leaders }: VerdictFile,
@@ -15,4 +18,9 @@ export function nameLeaders(
     const name = nodeName(node, nodeNames);
     return { ...fault, what: what.replace(name, () => `${name} (leader)`) };
   });
+}
+
+/** The description of a fault, for a moment when another node may lead. */
+export function describeEarlierFault({ id, what }: VerdictFile['faults'][number]): string {
+  return `${id} ${what.replace('(leader)', '(leader when it began)')}`;
 }

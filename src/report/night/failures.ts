@@ -1,4 +1,4 @@
-import { findRecoveryProblem, OUTAGE } from '../../base/recovery-problem.ts';
+import { findRecoveryProblem, OUTAGE } from '../../run/findings/finding.ts';
 import { countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { logExcerpt, pageHeadline } from '../sections/headline.ts';

@@ -1,5 +1,5 @@
 import type { Consistency } from '../../../checker/index.ts';
-import type { RecoveryProblem } from '../../base/recovery-problem.ts';
+import type { RecoveryProblem } from '../../run/findings/finding.ts';
 import type { Verdict } from '../../run/records/results.ts';
 
 /** What runs have shown about a claim of linearizability. */

@@ -1,5 +1,5 @@
-import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
+import { FAILED_RESTART, OUTAGE } from '../../run/findings/finding.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
 /** How many claims came out as their store's splitbrain.yaml expects. */

@@ -1,11 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
+import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 
 /** The sentence without the word of the verdict, which stands beside it. */
-export function headline({ verdict, sentence }: Pick<VerdictFile, 'verdict' | 'sentence'>): string {
-  const word = `${verdict}: `;
-  const rest = sentence.startsWith(word) ? sentence.slice(word.length) : sentence;
+export function headline(verdict: Pick<VerdictFile, 'verdict' | 'sentence'>): string {
+  const rest = omitVerdict(verdict);
   // The first word may be the name of a node, such as kv1.
   return /^[a-z]+\s/.test(rest) ? rest.charAt(0).toUpperCase() + rest.slice(1) : rest;
 }
@@ -24,12 +24,4 @@ export function pageHeadline(
 export function logExcerpt({ sentence }: Pick<VerdictFile, 'sentence'>): Html {
   const [, ...lines] = stripVTControlCharacters(sentence).split('\n');
   return lines.length > 0 && h('pre', { class: 'log-excerpt', tabIndex: 0 }, lines.join('\n'));
-}
-
-/** Whether a text would only repeat the headline. */
-export function isInHeadline(
-  text: string,
-  verdict: Pick<VerdictFile, 'verdict' | 'sentence'>,
-): boolean {
-  return headline(verdict).toLowerCase().includes(text.toLowerCase());
 }

@@ -1,4 +1,5 @@
-import { FAILED_RESTART, findRecoveryProblem } from '../../base/recovery-problem.ts';
+import { FAILED_RESTART } from '../../run/findings/finding.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { bugReport } from '../bug-report.ts';
 import type { Violation } from '../data/violation.ts';
@@ -17,9 +18,8 @@ export function nextSteps(
   simplest: SimplestRun | null,
 ): Html {
   const advice = adviceFor(verdict, violation);
-  const problem = findRecoveryProblem(verdict.reasons[0]);
   const doctor =
-    verdict.verdict === 'violation' && problem !== FAILED_RESTART ? doctorCommand(run) : null;
+    verdict.verdict === 'violation' && !isFailedRestart(verdict) ? doctorCommand(run) : null;
   return h('div', { class: 'next-steps' }, [
     verdict.verdict !== 'valid' && h('h2', null, 'What to do next'),
     properTest(run, verdict),
@@ -34,15 +34,16 @@ export function nextSteps(
   ]);
 }
 
+function isFailedRestart(verdict: VerdictFile): boolean {
+  return readFindings(verdict)[0]?.key === FAILED_RESTART;
+}
+
 function adviceFor(verdict: VerdictFile, violation: Violation | null): Html | null {
   switch (verdict.verdict) {
     case 'valid':
       return null;
     case 'violation':
-      if (
-        findRecoveryProblem(verdict.reasons[0]) === FAILED_RESTART &&
-        verdict.invariants === null
-      ) {
+      if (isFailedRestart(verdict) && verdict.invariants === null) {
         return 'Read the whole log of the node. It is in the folder nodes, next to this page.';
       }
       return traceAdvice(verdict, violation);

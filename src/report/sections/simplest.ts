@@ -42,10 +42,10 @@ export function needText({ faults, isMinimal, repeated }: SimplestRun, done: num
   const rest =
     others <= 0
       ? ''
-      : ` ${countNoun(others, 'other fault')} of the original run ${others === 1 ? 'is' : 'are'} not needed for that.`;
+      : ` ${countNoun(others, done === 0 ? 'fault' : 'other fault')} of the original run ${others === 1 ? 'is' : 'are'} not needed for that.`;
   const often =
     repeated === undefined ? '' : `, in ${repeated.failed} of ${repeated.runs} repetitions`;
-  if (done === 0) return `It needs no fault${often}.${rest.replace(' other', '')}`;
+  if (done === 0) return `It needs no fault${often}.${rest}`;
   const enough = `${countNoun(done, 'fault')} ${done === 1 ? 'is' : 'are'} enough${often}`;
   if (repeated !== undefined) return `${enough}.${rest}`;
   if (!isMinimal) return `${enough}. Fewer may be: the search was stopped.${rest}`;

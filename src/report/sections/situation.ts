@@ -1,5 +1,6 @@
 import { nodeName } from '../../base/network.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
+import { describeEarlierFault } from '../data/fault-targets.ts';
 import type { Violation } from '../data/violation.ts';
 import { duration, moment, operationText, phaseName } from '../format.ts';
 import type { Fact } from './parts.ts';
@@ -57,9 +58,9 @@ function whenText({ phases }: VerdictFile, { toNs }: Span): string {
 
 /** The active faults, and those that had just ended. If none is active, the last one is named. */
 function faultFacts({ faults }: VerdictFile, { fromNs, toNs }: Span): Fact[] {
-  const begun = faults.flatMap(({ id, what, startNs, endNs }) => {
-    // Another node may lead by now, and is named beside it.
-    const name = `${id} ${what.replace('(leader)', '(leader when it began)')}`;
+  const begun = faults.flatMap((fault) => {
+    const { startNs, endNs } = fault;
+    const name = describeEarlierFault(fault);
     return startNs === null || startNs > toNs ? [] : [{ name, agoNs: fromNs - (endNs ?? toNs) }];
   });
   const active = begun.filter(({ agoNs }) => agoNs <= 0);

@@ -1,13 +1,19 @@
 import { nodeName } from '../../base/network.ts';
-import { FAILED_RESTART, findRecoveryProblem, OUTAGE } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
+import {
+  FAILED_RESTART,
+  findRecoveryProblem,
+  OUTAGE,
+  WRONG_ANSWER_KINDS,
+} from '../../run/findings/finding.ts';
+import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
-import { isInHeadline, logExcerpt, pageHeadline } from './headline.ts';
+import { logExcerpt, pageHeadline } from './headline.ts';
 import { countFindings } from './invariants.ts';
 import { nextSteps } from './next-steps.ts';
 import { facts } from './parts.ts';
@@ -22,17 +28,16 @@ const MARKS: Readonly<Record<Verdict, string>> = {
   error: '!',
 };
 
-/** Reasons that clients saw, although every value may be right. */
-const ANSWERS = /^(?:outdated state|answers out of order|wrong answer): /;
-
 const RECOVERY_MEANINGS = {
   [FAILED_RESTART]: 'A node could not start again after a fault.',
   [OUTAGE]: 'The store did not serve clients, although no fault was in force.',
 };
 
 /** Explains the verdict to someone who sees a report for the first time. */
-function meaningOf({ verdict, check, reasons }: VerdictFile): string {
-  const problem = findRecoveryProblem(reasons[0]);
+function meaningOf(file: VerdictFile): string {
+  const { verdict, check } = file;
+  const [first] = readFindings(file);
+  const problem = findRecoveryProblem(first?.key);
   if (problem !== null) {
     const answers = check?.verdict === 'valid' ? ' No client got a wrong answer in this run.' : '';
     return RECOVERY_MEANINGS[problem] + answers;
@@ -52,7 +57,9 @@ function meaningOf({ verdict, check, reasons }: VerdictFile): string {
             : 'correct nodes never give';
         return `Clients got answers that ${who}.`;
       }
-      if (ANSWERS.test(reasons[0] ?? '')) return 'Clients got answers that contradict the log.';
+      if (WRONG_ANSWER_KINDS.some((kind) => kind === first?.kind)) {
+        return 'Clients got answers that contradict the log.';
+      }
       return check?.verdict === 'valid'
         ? 'The store broke one of its own rules. No client got a wrong answer in this run.'
         : 'The store broke one of its own rules.';
@@ -121,15 +128,13 @@ function numbers(run: RunFile, verdict: VerdictFile): Html {
 /** Reasons that neither the headline nor a table below has, then links to these tables. */
 function reasonList(verdict: VerdictFile): Html {
   const others = (verdict.check?.counterexamples ?? []).slice(1);
-  const findings = (verdict.invariants?.findings ?? []).filter(
-    ({ message }) => !isInHeadline(message, verdict),
-  );
-  const below = [
-    ...others.map(({ explanation }) => explanation),
-    ...findings.map(({ message }) => message),
-  ];
+  const kinds = readFindings(verdict).map(({ kind }) => kind);
+  const traced = verdict.invariants?.findings ?? [];
+  // A finding at the start of a node is the headline only if there is no other one.
+  const first = traced.find(({ isAtStart }) => isAtStart !== true) ?? traced[0];
+  const findings = traced.filter((one) => kinds[0] !== 'trace finding' || one !== first);
   const reasons: Html[] = verdict.reasons.filter(
-    (reason) => !isInHeadline(reason, verdict) && !below.some((text) => reason.includes(text)),
+    (_, i) => i > 0 && kinds[i] !== 'counterexample' && kinds[i] !== 'trace finding',
   );
   if (others.length > 0) {
     const text =

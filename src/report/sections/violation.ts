@@ -12,7 +12,6 @@ import {
 } from '../data/violation.ts';
 import { countNoun, duration, EVENT_NS, moment, operationText, valueText } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { isInHeadline } from './headline.ts';
 import { type Column, details, section, table } from './parts.ts';
 
 function relationText(
@@ -132,7 +131,7 @@ function relatedTable({ operation, related }: Violation, names: Names): Html {
 
 /** Explains the earliest violation that clients saw; nothing if there is none. */
 export function violationSection(
-  verdict: Pick<VerdictFile, 'verdict' | 'sentence' | 'check'>,
+  verdict: Pick<VerdictFile, 'check'>,
   violation: Violation | null,
   around: { readonly nodeLogs: readonly LogLine[]; readonly messages: readonly MessageLine[] },
   names: Names = {},
@@ -144,8 +143,8 @@ export function violationSection(
   return section(
     'violation',
     'What went wrong',
-    (!isInHeadline(explanation, verdict) || isLongerThanCycle(counterexample)) &&
-      h('p', { class: 'explanation' }, explanation),
+    // Otherwise the headline, or the picture of the cycle, has the whole explanation.
+    isLongerThanCycle(counterexample) && h('p', { class: 'explanation' }, explanation),
     violation === null &&
       h(
         'p',

@@ -47,7 +47,7 @@ export function violationRun(shape: Partial<HistoryShape> = {}): ReportInput {
   const verdict: VerdictFile = {
     ...input.verdict,
     verdict: 'violation',
-    sentence: `Not linearizable: a read of ${read.key} returned ${JSON.stringify(value)} after it had been overwritten, while n3 (leader) was isolated.`,
+    sentence: `Not linearizable: ${counterexample.explanation}`,
     check: { ...checkOf(input), verdict: 'violation', counterexamples: [counterexample] },
   };
   return {
@@ -70,7 +70,11 @@ export function inconclusiveRun(): ReportInput {
     ...input.verdict,
     verdict: 'inconclusive',
     sentence: 'Nothing was proven: the checker ran out of memory, and no partition had an effect.',
-    reasons: ['check of key k2: 512 MB were not enough', 'partition: none of 2 had an effect'],
+    reasons: [
+      'Nothing was proven: the checker ran out of memory, and no partition had an effect.',
+      'check of key k2: 512 MB were not enough',
+      'partition: none of 2 had an effect',
+    ],
     faults,
     effects: { partition: { injected: 2, effective: 0 } },
     invariants: { events: 41_200, unread: [], diskFailures: [], starts: {}, findings: [] },
@@ -87,7 +91,10 @@ export function errorRun(): ReportInput {
     ...input.verdict,
     verdict: 'error',
     sentence: 'The cluster did not start: n4 exited with code 1.',
-    reasons: ['n4: cannot open /data/wal: permission denied'],
+    reasons: [
+      'The cluster did not start: n4 exited with code 1.',
+      'n4: cannot open /data/wal: permission denied',
+    ],
     operations: { ok: 0, fail: 0, info: 0 },
     phases: [],
     faults: [],

@@ -1,5 +1,5 @@
-import { findRecoveryProblem } from '../../base/recovery-problem.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
+import { findRecoveryProblem } from '../findings/finding.ts';
 import { type JunitCase, junitXml } from './junit-xml.ts';
 import type { VerdictFile } from './results.ts';
 
@@ -18,12 +18,13 @@ function verdictCase({
   verdict,
   sentence,
   reasons,
+  findings,
   check,
   wallDurationMs,
 }: VerdictFile): JunitCase {
   const seconds = (wallDurationMs ?? 0) / 1000;
   const promise = check?.guarantee ?? promiseOf(check);
-  const name = findRecoveryProblem(reasons[0]) === null ? promise : 'recovers from faults';
+  const name = findRecoveryProblem(findings?.[0]?.key) === null ? promise : 'recovers from faults';
   const one = { className: 'splitbrain', name, seconds };
   if (verdict === 'valid') return one;
   const problem = { message: sentence, details: reasons.join('\n') };

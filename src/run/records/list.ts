@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { messageOf } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
+import { omitVerdict } from '../findings/wording.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
 import type { RunFile, VerdictFile } from './results.ts';
 
@@ -59,7 +60,7 @@ export function resultOf({ run, verdict, problem }: ListedRun): readonly [string
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
   const { runId, harness, config } = run;
   if (verdict !== null) {
-    const result = verdict.sentence.slice(`${verdict.verdict}: `.length);
+    const result = omitVerdict(verdict);
     // Stale reads are expected to cause violations.
     const isBroken = config.settings.reads === 'stale';
     return [verdict.verdict, isBroken ? `with --reads stale: ${result}` : result];

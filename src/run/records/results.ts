@@ -3,6 +3,7 @@ import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
+import type { FindingLabel } from '../findings/finding.ts';
 import type { RunConfig } from '../plan/config.ts';
 
 /** Must be raised when older versions would misread a run folder. */
@@ -93,6 +94,8 @@ export interface VerdictFile {
   readonly sentence: string;
   /** All reasons for the verdict. The first one is in the sentence. Empty if the run is valid. */
   readonly reasons: readonly string[];
+  /** The kind and key of each reason. Missing if there is none, and in runs of older versions. */
+  readonly findings?: readonly FindingLabel[];
   readonly ending: Ending;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   /** By how much clients missed a requested rate, and why. Null if they reached it. */

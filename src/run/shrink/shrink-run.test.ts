@@ -57,6 +57,10 @@ test('a stopped search counts, and a run that does not fail again has no simples
   const early = await shrinkRun({ ...request, verdict, stop: soon });
   const about = JSON.parse(readFileSync(join(folder, 'shrunk/shrunk.json'), 'utf8'));
   expect([early?.verdict.verdict, about.isMinimal]).toEqual(['violation', false]);
-  const other = { ...verdict, invariants: null, reasons: ['something else: '] };
+  const other = {
+    ...verdict,
+    invariants: null,
+    findings: [{ kind: 'no service', key: 'no service' }],
+  } as const;
   expect(await shrinkRun({ ...request, verdict: other, stop })).toBeNull();
 });

@@ -74,7 +74,7 @@ export function conclude(records: RunRecords): VerdictFile {
   const facts = {
     wrongAnswers: [
       ...wrongAnswers(history, { ...config.system.impossibleErrors, ...impossibleErrors }),
-      ...misordered.map(({ sentence }) => sentence),
+      ...misordered,
     ],
     serviceProblems: isJudgedByService(records)
       ? serviceProblems({
@@ -89,6 +89,7 @@ export function conclude(records: RunRecords): VerdictFile {
       : endlessOutage({ history, phases }, config.electionTimeoutMs),
     failedRestarts,
     evidence: config.system.evidence,
+    nodeNames: config.system.nodeNames,
     check,
     stream: end?.stream ?? null,
     invariants: traces.invariants,

@@ -1,5 +1,5 @@
 import { plural } from '../../base/plural.ts';
-import type { Cluster, NodeStatus } from '../../contract/system.ts';
+import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 
 const POLL_NS = 100_000_000;
@@ -9,6 +9,8 @@ export interface Convergence {
   readonly reached: boolean;
   /** Whether two nodes applied the same entries but have different states. That is always a bug. */
   readonly diverged: boolean;
+  /** The two nodes that diverged. Missing in runs of older versions. */
+  readonly nodes?: readonly NodeId[];
   readonly detail: string;
 }
 
@@ -38,7 +40,7 @@ function compare(statuses: readonly (NodeStatus | null)[]): Convergence {
       const detail =
         `nodes n${other.node} and n${status.node} both applied ${status.appliedIndex} entries ` +
         `but have different states (hashes ${other.stateHash} and ${status.stateHash})`;
-      return { reached: false, diverged: true, detail };
+      return { reached: false, diverged: true, nodes: [other.node, status.node], detail };
     }
     hashes.set(status.appliedIndex, status);
   }

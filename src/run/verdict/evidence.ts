@@ -1,26 +1,51 @@
+import { type FindingLabel, makeFindingKey } from '../findings/finding.ts';
+import { readFindings } from '../findings/stored-findings.ts';
 import type { VerdictFile } from '../records/results.ts';
 
-/** What showed a violation, such as `linearizability` or the name of an invariant. Empty if there was none. */
-export function evidenceIn({
-  verdict,
-  check,
-  invariants,
-  reasons,
-}: Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons'>): readonly string[] {
-  if (verdict !== 'violation') return [];
-  const broken = (invariants?.findings ?? []).map(({ invariant }) => invariant);
-  const evidence = [
-    ...(check?.verdict === 'violation' ? [check.consistency ?? 'linearizability'] : []),
-    ...broken,
-  ];
-  if (evidence.length > 0) return [...new Set(evidence)];
-  // Such as `wrong answer` or `no service`.
-  const named = reasons.flatMap((reason) => /^([a-z ]+): /.exec(reason)?.[1] ?? []);
-  return named.length === 0 ? ['different states at the end'] : [...new Set(named)];
+type Judged = Pick<VerdictFile, 'verdict' | 'check' | 'invariants' | 'reasons' | 'findings'>;
+
+/** These come with a violation, but are about splitbrain and not about the store. */
+const OWN_BUGS: readonly FindingLabel['kind'][] = [
+  'live check failed',
+  'live check missed',
+  'live check unconfirmed',
+];
+
+/** Whether two runs have a violation in common. */
+export function failsLike(verdict: Judged, other: Judged): boolean {
+  const keys = findCauseKeys(other);
+  return findCauseKeys(verdict).some((key) => keys.includes(key));
 }
 
-/** Whether a run failed in the same way as another one. */
-export function failsLike(verdict: VerdictFile, other: VerdictFile): boolean {
-  const evidence = evidenceIn(other);
-  return evidenceIn(verdict).some((one) => evidence.includes(one));
+/**
+ * The keys of the findings that are closest to the cause of a violation. Counterexamples and trace
+ * findings come first, because an outage or a failed restart is often only their consequence.
+ */
+function findCauseKeys(judged: Judged): readonly string[] {
+  if (judged.verdict !== 'violation') return [];
+  const findings = readFindings(judged).filter(({ kind }) => !OWN_BUGS.includes(kind));
+  const causes = [
+    ...findings.filter(({ kind }) => kind === 'counterexample').map(({ key }) => key),
+    // The cause is the same whether a node notices it when it starts or later.
+    ...(judged.invariants?.findings ?? []).map(({ invariant, atNs, message: detail }) =>
+      makeFindingKey({ kind: 'trace finding', invariant, isAtStart: false, atNs, detail }),
+    ),
+  ];
+  return causes.length > 0 ? causes : findings.map(({ key }) => key);
+}
+
+/** What showed a violation, for tables: `linearizability`, the name of an invariant, `no service`. */
+export function evidenceIn(judged: Judged): readonly string[] {
+  const { verdict, check, invariants } = judged;
+  if (verdict !== 'violation') return [];
+  const names = [
+    ...(check?.verdict === 'violation' ? [check.consistency ?? 'linearizability'] : []),
+    ...(invariants?.findings ?? []).map(({ invariant }) => invariant),
+  ];
+  if (names.length > 0) return [...new Set(names)];
+  const others = readFindings(judged).filter(
+    ({ kind }) => ![...OWN_BUGS, 'divergence'].includes(kind),
+  );
+  if (others.length === 0) return ['different states at the end'];
+  return [...new Set(others.map(({ key }) => key))];
 }

@@ -143,7 +143,10 @@ describe('the verdict of a run', () => {
 
   it('is a violation if a client got a wrong answer, or the store did not serve after the faults', () => {
     const wrong = judge(
-      facts({ wrongAnswers: ['wrong answer: stale'], serviceProblems: ['no leader'] }),
+      facts({
+        wrongAnswers: [{ kind: 'wrong answer', detail: 'stale' }],
+        serviceProblems: ['no leader'],
+      }),
     );
     expect(wrong.sentence).toBe('violation: wrong answer: stale');
     expect(wrong.reasons[1]).toBe('no service: no leader');

@@ -1,11 +1,18 @@
+import { nodeName } from '../../base/network.ts';
 import { plural } from '../../base/plural.ts';
-import { FAILED_RESTART, OUTAGE } from '../../base/recovery-problem.ts';
-import { formatSeconds } from '../../base/time.ts';
 import type { Evidence } from '../../contract/system.ts';
-import { type DiskFailure, findingName } from '../../contract/trace-check.ts';
+import type { DiskFailure } from '../../contract/trace-check.ts';
 import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
+import {
+  FAILED_RESTART,
+  type Finding,
+  makeFindingKey,
+  OUTAGE,
+  type WrongAnswer,
+} from '../findings/finding.ts';
+import { describeFinding, joinSentence } from '../findings/wording.ts';
 import type {
   Ending,
   InvariantsRecord,
@@ -16,7 +23,6 @@ import type {
 } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 import { takesDown } from './failed-restarts.ts';
-import { disagreementsOf } from './stream-agreement.ts';
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
 const MIN_OK = 5;
@@ -32,8 +38,8 @@ export interface RunFacts {
   /** The check of the nodes' traces; null if there are none. */
   readonly invariants: InvariantsRecord | null;
   readonly convergence: Convergence | null;
-  /** Answers that clients cannot get from a correct store, each with its kind: `outdated state: …`. */
-  readonly wrongAnswers: readonly string[];
+  readonly nodeNames?: readonly string[] | undefined;
+  readonly wrongAnswers: readonly WrongAnswer[];
   /** How the store failed to serve after the faults, in a sentence each. */
   readonly serviceProblems: readonly string[];
   /** What each node did that could not start again after a fault, with the last lines of its log. */
@@ -54,153 +60,161 @@ export interface RunFacts {
   readonly unreadKeys: number;
 }
 
-export type Effects = VerdictFile['effects'];
-
-export interface Judgement {
-  readonly verdict: Verdict;
-  readonly sentence: string;
-  readonly reasons: readonly string[];
-  readonly effects: Effects;
-}
+type Effects = VerdictFile['effects'];
+type Judgement = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons' | 'findings' | 'effects'>;
 
 /** Finds the verdict: violation > error > inconclusive > valid. */
 export function judge(facts: RunFacts): Judgement {
-  const effects = effectsOf(facts);
-  const because = (verdict: Verdict, reasons: readonly string[]): Judgement => {
-    return { verdict, sentence: `${verdict}: ${reasons[0]}`, reasons, effects };
+  const effects = countEffects(facts);
+  const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
+    const reasons = found.map(describeFinding);
+    const findings = found.map((one) => ({ kind: one.kind, key: makeFindingKey(one) }));
+    const sentence = joinSentence(verdict, reasons[0] ?? '');
+    return { verdict, sentence, reasons, findings, effects };
   };
-  const violations = violationsOf(facts);
-  if (violations.length > 0) {
-    return because('violation', [...violations, ...disagreementsOf(facts)]);
-  }
-  const failures = failuresOf(facts);
-  if (failures.length > 0) return because('error', failures);
-  const doubts = doubtsOf(facts, effects);
+  const violations = findViolations(facts);
+  if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
+  const errors = findErrors(facts);
+  if (errors.length > 0) return because('error', errors);
+  const doubts = findDoubts(facts, effects);
   if (doubts.length > 0) return because('inconclusive', doubts);
-  return { verdict: 'valid', sentence: validSentence(facts), reasons: [], effects };
+  const sentence = joinSentence('valid', describeValidRun(facts));
+  return { verdict: 'valid', sentence, reasons: [], effects };
 }
 
 /**
  * Violations that clients saw come first, because they need no knowledge of the store's internals.
- * Both these and broken invariants are listed earliest first. Failed restarts and outages come last, so the first reason
- * tells whether there is anything worse.
+ * Both these and broken invariants are listed earliest first. Failed restarts and outages come
+ * last, so the first finding shows whether there is anything worse.
  */
-function violationsOf(facts: RunFacts): string[] {
-  const { check, invariants, convergence, wrongAnswers } = facts;
-  const found = (check?.counterexamples ?? []).map(
-    ({ kind = 'not linearizable', explanation }) => `${kind}: ${explanation}`,
+function findViolations(facts: RunFacts): Finding[] {
+  const { check, invariants, wrongAnswers, failedRestarts } = facts;
+  const counterexamples = (check?.counterexamples ?? []).map(
+    ({ kind: name = 'not linearizable', explanation: detail }) =>
+      ({ kind: 'counterexample', name, detail }) as const,
   );
-  const failedRestarts = [...facts.failedRestarts];
-  for (const { invariant, message, atNs, isAtStart } of invariants?.findings ?? []) {
-    const when = atNs === null ? '' : ` (${formatSeconds(atNs)} into the run)`;
-    (isAtStart ? failedRestarts : found).push(`${findingName(invariant)}: ${message}${when}`);
-  }
-  if (convergence?.diverged) found.push(convergence.detail);
-  found.push(...wrongAnswers);
-  found.push(...failedRestarts.map((problem) => `${FAILED_RESTART}: ${problem}`));
-  return [...found, ...outagesOf(facts)];
+  const traced = (invariants?.findings ?? []).map(
+    ({ invariant, isAtStart = false, atNs, message: detail }) =>
+      ({ kind: 'trace finding', invariant, isAtStart, atNs, detail }) as const,
+  );
+  return [
+    ...counterexamples,
+    ...traced.filter(({ isAtStart }) => !isAtStart),
+    ...findDivergence(facts),
+    ...wrongAnswers,
+    ...failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),
+    ...traced.filter(({ isAtStart }) => isAtStart),
+    ...findOutages(facts),
+  ];
 }
 
-/** A store must serve again after all faults have healed, unless the harness or a node's disk failed. */
-function outagesOf(facts: RunFacts): readonly string[] {
+function findDivergence({ convergence, nodeNames }: RunFacts): Finding[] {
+  if (!convergence?.diverged) return [];
+  const { nodes = [1, 2], detail } = convergence;
+  return [
+    { kind: 'divergence', nodeNames: nodes.map((node) => nodeName(node, nodeNames)), detail },
+  ];
+}
+
+/** A store must serve again after all faults have healed, unless the harness or a disk failed. */
+function findOutages(facts: RunFacts): Finding[] {
   const { serviceProblems, ending } = facts;
-  if (ending.how !== 'complete' || brokenDisksIn(facts).length > 0) return [];
-  return serviceProblems.map((problem) => `${OUTAGE}: ${problem}`);
+  if (ending.how !== 'complete' || findBrokenDisks(facts).length > 0) return [];
+  return serviceProblems.map((detail) => ({ kind: OUTAGE, detail }));
 }
 
 /** Nodes that stopped because of their disks, although no fault affected these. */
-function brokenDisksIn({ invariants, faults }: RunFacts): readonly DiskFailure[] {
+function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskFailure[] {
   const broken = faults.filter(({ kind }) => typeOf({ kind }).failsDisks === true);
   const victims = new Set(broken.flatMap(({ nodes }) => nodes));
   return (invariants?.diskFailures ?? []).filter(({ node }) => !victims.has(node));
 }
 
 /** Errors of the harness, and nodes that stopped although no fault took them down. */
-function failuresOf(facts: RunFacts): string[] {
+function findErrors(facts: RunFacts): Finding[] {
   const { failure, invariants, faults, ending } = facts;
-  const failures = failure === null ? [] : [failure];
-  failures.push(...disagreementsOf(facts));
-  const { starts = {} } = invariants ?? {};
-  const diskFailures = brokenDisksIn(facts);
-  for (const { node, message } of diskFailures) {
-    failures.push(`node ${node} stopped because its disk was full or failed: ${message}`);
+  const errors: Finding[] = failure === null ? [] : [{ kind: 'harness failure', message: failure }];
+  errors.push(...compareChecks(facts));
+  const diskFailures = findBrokenDisks(facts);
+  for (const { node, message: detail } of diskFailures) {
+    errors.push({ kind: 'disk failure', node, detail });
   }
-  if (ending.how !== 'complete') return failures;
-  for (const [id, count] of Object.entries(starts)) {
+  if (ending.how !== 'complete') return errors;
+  for (const [id, starts] of Object.entries(invariants?.starts ?? {})) {
     const node = Number(id);
     const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
     if (hits.some(({ kind }) => typeOf({ kind }).restartsNodes === 'often')) continue;
-    const downs = hits.length;
-    if (count <= 1 + downs || diskFailures.some((each) => each.node === node)) continue;
-    failures.push(
-      `node ${node} stopped although no fault took it down: it started ${plural(count, 'time')}, but ` +
-        `faults stopped it only ${plural(downs, 'time')}; see the end of nodes/${node}.log`,
-    );
+    if (starts <= 1 + hits.length || diskFailures.some((each) => each.node === node)) continue;
+    errors.push({ kind: 'unexplained stop', node, starts, stopsByFaults: hits.length });
   }
-  return failures;
+  return errors;
 }
 
-function doubtsOf(facts: RunFacts, effects: Effects): string[] {
-  const { check, phases, hasReads, ending } = facts;
-  // For a run that ended early, one reason is enough. Everything else is missing because of that.
-  if (ending.how !== 'complete') return [cutShort(ending, check)];
-  const doubts: string[] = [];
-  if (check === null || check.operations === 0) doubts.push('no operation was recorded');
-  else if (check.verdict === 'inconclusive')
-    doubts.push(`the check was inconclusive: ${check.exhausted}`);
-  for (const { name, okReads, okWrites } of phases) {
-    if (name === 'final') continue;
+/**
+ * Compares the check during the run with the check of the recorded history. If they contradict each
+ * other, one of them is wrong, and the verdict must say so.
+ */
+function compareChecks({ check, stream }: RunFacts): Finding[] {
+  if (stream === null) return [];
+  if (stream.failure !== null) return [{ kind: 'live check failed', detail: stream.failure }];
+  // A missing check of the history is reported elsewhere.
+  if (check === null) return [];
+  const { verdict: finalVerdict, exhausted } = check;
+  if (finalVerdict === 'violation') {
+    return stream.verdict === 'valid' ? [{ kind: 'live check missed' }] : [];
+  }
+  if (stream.violation === null) return [];
+  const { key, violatingOperation: event } = stream.violation;
+  return [{ kind: 'live check unconfirmed', key, event, finalVerdict, exhausted }];
+}
+
+function findDoubts(facts: RunFacts, effects: Effects): Finding[] {
+  const { check, phases, hasReads, rounds } = facts;
+  const { how, atNs, ofNs: plannedNs } = facts.ending;
+  // One finding is enough for a run that ended early: everything else is missing because of that.
+  if (how !== 'complete') return [{ kind: 'ended early', how, atNs, plannedNs, check }];
+  const doubts: Finding[] = [];
+  if (check === null || check.operations === 0) doubts.push({ kind: 'no operations' });
+  else if (check.verdict === 'inconclusive') {
+    doubts.push({ kind: 'check inconclusive', exhausted: check.exhausted });
+  }
+  for (const { name: phase, okReads, okWrites } of phases) {
+    if (phase === 'final') continue;
     if ((hasReads && okReads < MIN_OK) || okWrites < MIN_OK) {
-      const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
-      doubts.push(`only ${counts} succeeded in phase '${name}'; a verdict needs ${MIN_OK} of each`);
+      doubts.push({ kind: 'weak phase', phase, okReads, okWrites, needed: MIN_OK });
     }
+  }
+  if (rounds.total > 0 && rounds.happened === 0) {
+    doubts.push({ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' });
   }
   return [
     ...doubts,
-    ...scenarioDoubts(facts),
-    ...traceDoubts(facts),
-    ...agreementDoubts(facts),
-    ...missingEffects(facts, effects),
+    ...findMissingTraces(facts),
+    ...findMissingAgreement(facts),
+    ...findMissingEffects(facts, effects),
   ];
 }
 
-/** A scenario that never happened proves nothing. */
-function scenarioDoubts({ rounds: { total, happened, problem } }: RunFacts): string[] {
-  if (total === 0 || happened > 0) return [];
-  return [`the scenario did not happen in ${plural(total, 'round')}: ${problem}`];
-}
-
 /** If a system writes traces, all of them must be there. */
-function traceDoubts({ evidence, invariants }: RunFacts): string[] {
+function findMissingTraces({ evidence, invariants }: RunFacts): Finding[] {
   if (!evidence.includes('traces')) return [];
-  if (invariants === null) return ['the nodes left no traces to check'];
-  return invariants.unread.map((problem) => `incomplete traces: ${problem}`);
+  if (invariants === null) return [{ kind: 'no traces' }];
+  return invariants.unread.map((detail) => ({ kind: 'incomplete traces', detail }));
 }
 
 /** After the faults, clients must be able to read every key, and the nodes must agree. */
-function agreementDoubts({ check, evidence, unreadKeys, convergence }: RunFacts): string[] {
-  const doubts =
-    unreadKeys === 0 ? [] : [`${plural(unreadKeys, 'key')} could not be read after the faults`];
+function findMissingAgreement({ check, evidence, unreadKeys, convergence }: RunFacts): Finding[] {
+  const doubts: Finding[] = unreadKeys === 0 ? [] : [{ kind: 'unread keys', keys: unreadKeys }];
   if (convergence?.reached === true) return doubts;
   const detail = convergence?.detail ?? 'convergence was not checked';
-  if (check?.guarantee !== undefined) return [...doubts, `not every node answered: ${detail}`];
-  const what = evidence.includes('state')
-    ? 'the nodes did not reach the same state'
-    : 'not all keys were read through every node';
-  return [...doubts, `${what}: ${detail}`];
+  if (check?.guarantee !== undefined) return [...doubts, { kind: 'silent nodes', detail }];
+  return [
+    ...doubts,
+    { kind: evidence.includes('state') ? 'no convergence' : 'unread nodes', detail },
+  ];
 }
 
-/** Says where the run ended, and the result for the part that was recorded. */
-function cutShort({ how, atNs, ofNs }: Ending, check: CheckSummary | null): string {
-  const cut = `the run was ${how} after ${formatSeconds(atNs, 1)} of ${ofNs / 1e9} s`;
-  if (check === null || check.operations === 0) return `${cut}; no operation was recorded`;
-  if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
-  if (check.guarantee !== undefined) return `${cut}; until then, no answer was wrong`;
-  const verb = check.operations === 1 ? 'is' : 'are';
-  return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} ${promiseOf(check)}`;
-}
-
-function effectsOf({ kinds, faults }: RunFacts): Effects {
+function countEffects({ kinds, faults }: RunFacts): Effects {
   const effects: { [kind in FaultKind]?: { injected: number; effective: number } } = {};
   for (const kind of new Set([...kinds, ...faults.map((fault) => fault.kind)])) {
     const injected = faults.filter((fault) => fault.kind === kind && fault.state === 'done');
@@ -210,22 +224,23 @@ function effectsOf({ kinds, faults }: RunFacts): Effects {
   return effects;
 }
 
-function missingEffects({ areKindsDrawn, faults }: RunFacts, effects: Effects): string[] {
+function findMissingEffects({ areKindsDrawn, faults }: RunFacts, effects: Effects): Finding[] {
   const hadAnyEffect = Object.values(effects).some(({ effective }) => effective > 0);
   if (areKindsDrawn && hadAnyEffect) return [];
-  return Object.entries(effects).flatMap(([kind, { injected, effective }]) => {
+  return Object.entries(effects).flatMap(([name, { injected, effective }]): Finding[] => {
+    const kind = name as FaultKind;
     if (effective > 0) return [];
-    if (injected === 0) return [`no '${kind}' fault was injected`];
+    if (injected === 0) return [{ kind: 'fault not injected', fault: kind }];
     const done = faults.filter((fault) => fault.kind === kind && fault.state === 'done');
     const without = done.find(({ hadEffect }) => hadEffect === false);
     // The nodes that could have measured it may have been down because of another fault.
     if (without === undefined && hadAnyEffect) return [];
-    const { evidence } = without ?? done[0] ?? {};
-    return [`no '${kind}' fault had a measurable effect (${injected} injected): ${evidence}`];
+    const { evidence: detail = '' } = without ?? done[0] ?? {};
+    return [{ kind: 'fault without effect', fault: kind, injected, detail }];
   });
 }
 
-function validSentence({ check, faults }: RunFacts): string {
+function describeValidRun({ check, faults }: RunFacts): string {
   const effective = faults.filter((fault) => fault.hadEffect).length;
   const under =
     faults.length === 0
@@ -233,10 +248,10 @@ function validSentence({ check, faults }: RunFacts): string {
       : `while ${plural(effective, 'fault')} hit the cluster`;
   const { operations, partitions, guarantee } = check ?? { operations: 0, partitions: 0 };
   if (guarantee !== undefined) {
-    return `valid: ${guarantee}, after ${plural(operations, 'operation')} ${under}`;
+    return `${guarantee}, after ${plural(operations, 'operation')} ${under}`;
   }
   const verb = operations === 1 ? 'is' : 'are';
   const noun = check?.consistency === undefined ? 'operation' : 'transaction';
   const what = `${plural(operations, noun)} on ${plural(partitions, 'key')} ${verb} ${promiseOf(check)}`;
-  return `valid: ${what}, ${under}`;
+  return `${what}, ${under}`;
 }

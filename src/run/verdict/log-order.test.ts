@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { describeFinding } from '../findings/wording.ts';
 import { logOrderProblems } from './log-order.ts';
 
 type Line = readonly [
@@ -14,7 +15,7 @@ function problemsIn(...lines: readonly Line[]): readonly string[] {
   const history = lines.map(([process, type, f, key, logIndex], index): HistoryEvent => {
     return { index, time: index * 1e9, process, type, f, key, ...(logIndex && { logIndex }) };
   });
-  return logOrderProblems(history, ['read']).map(({ sentence }) => sentence);
+  return logOrderProblems(history, ['read']).map(describeFinding);
 }
 
 const WRITTEN: readonly Line[] = [

@@ -1,15 +1,13 @@
 import { keyText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { formatSeconds } from '../../base/time.ts';
+import type { WrongAnswer } from '../findings/finding.ts';
 
 /** An answer with its index in the replicated log. */
 type Indexed = HistoryEvent & { readonly logIndex: number };
 
-const OUT_OF_ORDER = 'answers out of order';
-
 /** Answers that no order of the log allows. */
-export interface LogOrderProblem {
-  readonly sentence: string;
+export interface LogOrderProblem extends WrongAnswer {
   /** Those that contradict each other. The last one is wrong. */
   readonly answers: readonly HistoryEvent[];
 }
@@ -48,11 +46,11 @@ export function logOrderProblems(
       before !== null &&
       event.logIndex < before.logIndex + (isRead ? 0 : 1)
     ) {
-      const what = isRead ? 'outdated state' : OUT_OF_ORDER;
-      const place = isRead ? 'saw the log only up to' : 'became log';
+      const verb = isRead ? 'saw the log only up to' : 'became log';
       const when = `called at ${secondsText(call.event)}, answered at ${secondsText(event)}`;
       reversed ??= {
-        sentence: `${what}: ${operationText(event)} (${when}) ${place} entry ${event.logIndex}, but ${earlierText(before, reads)}`,
+        kind: isRead ? 'outdated state' : 'answers out of order',
+        detail: `${operationText(event)} (${when}) ${verb} entry ${event.logIndex}, but ${earlierText(before, reads)}`,
         answers: [before, event],
       };
     }
@@ -62,7 +60,8 @@ export function logOrderProblems(
         (each) => `${operationText(each)} (answered at ${secondsText(each)})`,
       );
       shared ??= {
-        sentence: `${OUT_OF_ORDER}: ${one} and ${two} both became log entry ${event.logIndex}`,
+        kind: 'answers out of order',
+        detail: `${one} and ${two} both became log entry ${event.logIndex}`,
         answers: [other, event],
       };
     }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { describeFinding } from '../findings/wording.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 type Line = Omit<HistoryEvent, 'index' | 'time'>;
@@ -15,14 +16,16 @@ describe('wrong answers', () => {
   it('are errors that a client cannot get, with the reason', () => {
     const history = historyOf(WRITE, { ...WRITE, type: 'info', error: 'stale_sequence' });
     expect(wrongAnswers(history, {})).toEqual([]);
-    expect(wrongAnswers(history, { stale_sequence: 'nothing came later' })).toEqual([
+    expect(
+      wrongAnswers(history, { stale_sequence: 'nothing came later' }).map(describeFinding),
+    ).toEqual([
       "wrong answer: process 1's write of x, which ended at 1.000 s, was answered 'stale_sequence': nothing came later",
     ]);
   });
 
   it('are values that were written only to another key', () => {
     expect(wrongAnswers(historyOf(WRITE, READ), {})).toEqual([]);
-    expect(wrongAnswers(historyOf(WRITE, { ...READ, key: 'y' }), {})).toEqual([
+    expect(wrongAnswers(historyOf(WRITE, { ...READ, key: 'y' }), {}).map(describeFinding)).toEqual([
       "wrong answer: process 2's read of y, which ended at 1.000 s, returned 5, which was written to x but never to y",
     ]);
   });

@@ -1,22 +1,26 @@
 import { keyText, valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { formatSeconds } from '../../base/time.ts';
+import type { WrongAnswer } from '../findings/finding.ts';
 
 /**
- * Answers that no correct store gives, each as a sentence. Of each kind, only the first is listed.
+ * Answers that no correct store gives. Of each kind, only the first is listed.
  *
  * @param impossibleErrors why a client cannot get these errors
  */
 export function wrongAnswers(
   history: readonly HistoryEvent[],
   impossibleErrors: Readonly<Record<string, string>>,
-): readonly string[] {
+): readonly WrongAnswer[] {
   const answers = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
   const errors = Object.entries(impossibleErrors).flatMap(([error, reason]) => {
     const first = answers.find((answer) => answer.error === error);
     return first === undefined ? [] : [`${answerText(first)} was answered '${error}': ${reason}`];
   });
-  return [...errors, ...misplacedValue(history, answers)].map((text) => `wrong answer: ${text}`);
+  return [...errors, ...misplacedValue(history, answers)].map((detail) => ({
+    kind: 'wrong answer',
+    detail,
+  }));
 }
 
 /** The first read that returned a value which was written only to other keys. */

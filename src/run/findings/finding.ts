@@ -1,0 +1,204 @@
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import { NS_PER_S } from '../../base/time.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+
+/**
+ * One reason for the verdict of a run: its kind and its facts. `describeFinding` words it, and
+ * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers,
+ * and nothing depends on it.
+ */
+export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
+
+/** The store broke a promise. */
+type ViolationFinding =
+  /** `name` is what the history violates: `not linearizable`, `lost element`. */
+  | { readonly kind: 'counterexample'; readonly name: string; readonly detail: string }
+  | {
+      readonly kind: 'trace finding';
+      readonly invariant: string;
+      readonly isAtStart: boolean;
+      readonly atNs: number | null;
+      readonly detail: string;
+    }
+  | { readonly kind: 'divergence'; readonly nodeNames: readonly string[]; readonly detail: string }
+  | WrongAnswer
+  | { readonly kind: RecoveryProblem; readonly detail: string };
+
+/** An answer that a correct store never gives, although the history may be linearizable. */
+export interface WrongAnswer {
+  readonly kind: (typeof WRONG_ANSWER_KINDS)[number];
+  readonly detail: string;
+}
+
+/** The harness or the machine failed. */
+type ErrorFinding =
+  | { readonly kind: 'harness failure'; readonly message: string }
+  | { readonly kind: 'disk failure'; readonly node: number; readonly detail: string }
+  | {
+      readonly kind: 'unexplained stop';
+      readonly node: number;
+      readonly starts: number;
+      readonly stopsByFaults: number;
+    }
+  | { readonly kind: 'live check failed'; readonly detail: string }
+  | { readonly kind: 'live check missed' }
+  | {
+      readonly kind: 'live check unconfirmed';
+      readonly key: string | null;
+      readonly event: number;
+      readonly finalVerdict: 'valid' | 'inconclusive';
+      readonly exhausted: string | null;
+    };
+
+/** The run was too weak to prove anything. */
+type DoubtFinding =
+  | {
+      readonly kind: 'ended early';
+      readonly how: string;
+      readonly atNs: number;
+      readonly plannedNs: number;
+      /** The check of what was recorded until then. */
+      readonly check: PartialCheck | null;
+    }
+  | { readonly kind: 'no operations' | 'no traces' }
+  | { readonly kind: 'check inconclusive'; readonly exhausted: string | null }
+  | {
+      readonly kind: 'weak phase';
+      readonly phase: string;
+      readonly okReads: number;
+      readonly okWrites: number;
+      readonly needed: number;
+    }
+  | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
+  | { readonly kind: 'unread keys'; readonly keys: number }
+  | {
+      readonly kind: 'incomplete traces' | 'silent nodes' | 'no convergence' | 'unread nodes';
+      readonly detail: string;
+    }
+  | { readonly kind: 'fault not injected'; readonly fault: FaultKind }
+  | {
+      readonly kind: 'fault without effect';
+      readonly fault: FaultKind;
+      readonly injected: number;
+      readonly detail: string;
+    };
+
+interface PartialCheck {
+  readonly verdict: string;
+  readonly operations: number;
+  readonly exhausted: string | null;
+  readonly guarantee?: string;
+  readonly consistency?: Consistency;
+}
+
+/** What `verdict.json` keeps of a finding beside its text. */
+export interface FindingLabel {
+  /** `unknown` only in verdicts of older versions. */
+  readonly kind: Finding['kind'] | 'unknown';
+  /** Findings with equal keys are the same failure. */
+  readonly key: string;
+}
+
+export const WRONG_ANSWER_KINDS = [
+  'wrong answer',
+  'outdated state',
+  'answers out of order',
+] as const;
+
+export const FAILED_RESTART = 'failed restart';
+export const OUTAGE = 'no service';
+
+/** A store failed to recover from faults. That is a violation, but its answers may be right. */
+export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE;
+
+/** The recovery problem that the key of a finding stands for, or null. */
+export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
+  return key === FAILED_RESTART || key === OUTAGE ? key : null;
+}
+
+/** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
+export function isInvariant(name: string): boolean {
+  return !['failed assertion', 'internal error', 'corrupted log'].includes(name);
+}
+
+/**
+ * Identifies a failure: shrinking, nights and the terminal treat findings with equal keys as the
+ * same. Nights store these keys, so they must never change, even if a message is reworded.
+ */
+export function makeFindingKey(finding: Finding): string {
+  return dropDetails(nameFailure(finding));
+}
+
+function nameFailure(finding: Finding): string {
+  switch (finding.kind) {
+    case 'counterexample':
+      return finding.name;
+    case 'trace finding': {
+      const { invariant, isAtStart } = finding;
+      if (isAtStart) return FAILED_RESTART;
+      return isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
+    }
+    case 'divergence':
+      return `nodes ${finding.nodeNames.join(' and ')} both applied … entries but have different states`;
+    case 'wrong answer':
+    case 'outdated state':
+    case 'answers out of order':
+    case FAILED_RESTART:
+    case OUTAGE:
+    case 'incomplete traces':
+      return finding.kind;
+    case 'harness failure':
+      // The message of an error is all that is known about it.
+      return finding.message;
+    case 'disk failure':
+      return 'node … stopped because its disk was full or failed';
+    case 'unexplained stop':
+      return 'node … stopped although no fault took it down';
+    case 'live check failed':
+      return 'the check during the run failed';
+    case 'live check missed':
+      return 'the check during the run missed this violation';
+    case 'live check unconfirmed': {
+      const where = finding.key === null ? '' : ` of key ${finding.key}`;
+      const but =
+        finding.finalVerdict === 'valid'
+          ? 'the recorded history is linearizable'
+          : 'the check of the recorded history ended early';
+      return `the check during the run found a violation${where} at event …, but ${but}`;
+    }
+    case 'ended early':
+      return `the run was ${finding.how} after ….… s of ${finding.plannedNs / NS_PER_S} s`;
+    case 'no operations':
+      return 'no operation was recorded';
+    case 'no traces':
+      return 'the nodes left no traces to check';
+    case 'check inconclusive':
+      return 'the check was inconclusive';
+    case 'weak phase':
+      return `only … reads and … writes succeeded in phase '${finding.phase}'`;
+    case 'scenario missed':
+      return 'the scenario did not happen in … rounds';
+    case 'unread keys':
+      return '… keys could not be read after the faults';
+    case 'silent nodes':
+      return 'not every node answered';
+    case 'no convergence':
+      return 'the nodes did not reach the same state';
+    case 'unread nodes':
+      return 'not all keys were read through every node';
+    case 'fault not injected':
+      return `no '${finding.fault}' fault was injected`;
+    case 'fault without effect':
+      return `no '${finding.fault}' fault had a measurable effect`;
+  }
+}
+
+/**
+ * Removes what differs from run to run in names and error messages: numbers, and everything from
+ * the first colon, parenthesis, semicolon or line break.
+ */
+export function dropDetails(text: string): string {
+  const [start = ''] = text.split(/[:(;\n]/);
+  const plural = start.replaceAll(/\b1 (read|write|key|round)\b/g, '$&s');
+  return plural.trim().replaceAll(/\d+/g, '…');
+}

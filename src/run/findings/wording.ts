@@ -1,0 +1,107 @@
+import { plural } from '../../base/plural.ts';
+import { formatSeconds, NS_PER_S } from '../../base/time.ts';
+import { promiseOf } from '../../explain/check-summary.ts';
+import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';
+
+const BUG = 'this is a bug in splitbrain';
+
+/** Words a finding for readers. No code depends on this text. */
+export function describeFinding(finding: Finding): string {
+  switch (finding.kind) {
+    case 'counterexample':
+      return `${finding.name}: ${finding.detail}`;
+    case 'trace finding': {
+      const { invariant, isAtStart, atNs, detail } = finding;
+      const name = isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
+      const when = atNs === null ? '' : ` (${formatSeconds(atNs)} into the run)`;
+      return `${isAtStart ? `${FAILED_RESTART}: ` : ''}${name}: ${detail}${when}`;
+    }
+    case 'divergence':
+      return finding.detail;
+    case 'wrong answer':
+    case 'outdated state':
+    case 'answers out of order':
+    case FAILED_RESTART:
+    case OUTAGE:
+    case 'incomplete traces':
+      return `${finding.kind}: ${finding.detail}`;
+    case 'harness failure':
+      return finding.message;
+    case 'disk failure':
+      return `node ${finding.node} stopped because its disk was full or failed: ${finding.detail}`;
+    case 'unexplained stop': {
+      const { node, starts, stopsByFaults } = finding;
+      return (
+        `node ${node} stopped although no fault took it down: it started ${plural(starts, 'time')}, but ` +
+        `faults stopped it only ${plural(stopsByFaults, 'time')}; see the end of nodes/${node}.log`
+      );
+    }
+    case 'live check failed':
+      return `the check during the run failed: ${finding.detail}; ${BUG}`;
+    case 'live check missed':
+      return `the check during the run missed this violation: ${BUG}`;
+    case 'live check unconfirmed': {
+      const { key, event, finalVerdict, exhausted } = finding;
+      const where = key === null ? '' : ` of key ${key}`;
+      const found = `the check during the run found a violation${where} at event ${event}`;
+      return finalVerdict === 'valid'
+        ? `${found}, but the recorded history is linearizable: ${BUG}`
+        : `${found}, but the check of the recorded history ended early: ${exhausted}`;
+    }
+    case 'ended early':
+      return describeEarlyEnd(finding);
+    case 'no operations':
+      return 'no operation was recorded';
+    case 'no traces':
+      return 'the nodes left no traces to check';
+    case 'check inconclusive':
+      return `the check was inconclusive: ${finding.exhausted}`;
+    case 'weak phase': {
+      const { phase, okReads, okWrites, needed } = finding;
+      const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
+      return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each`;
+    }
+    case 'scenario missed':
+      return `the scenario did not happen in ${plural(finding.rounds, 'round')}: ${finding.detail}`;
+    case 'unread keys':
+      return `${plural(finding.keys, 'key')} could not be read after the faults`;
+    case 'silent nodes':
+      return `not every node answered: ${finding.detail}`;
+    case 'no convergence':
+      return `the nodes did not reach the same state: ${finding.detail}`;
+    case 'unread nodes':
+      return `not all keys were read through every node: ${finding.detail}`;
+    case 'fault not injected':
+      return `no '${finding.fault}' fault was injected`;
+    case 'fault without effect': {
+      const { fault, injected, detail } = finding;
+      return `no '${fault}' fault had a measurable effect (${injected} injected): ${detail}`;
+    }
+  }
+}
+
+/** Says where the run ended, and the result for the part that was recorded. */
+function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): string {
+  const { how, atNs, plannedNs, check } = finding;
+  const cut = `the run was ${how} after ${formatSeconds(atNs, 1)} of ${plannedNs / NS_PER_S} s`;
+  if (check === null || check.operations === 0) return `${cut}; no operation was recorded`;
+  if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
+  if (check.guarantee !== undefined) return `${cut}; until then, no answer was wrong`;
+  const verb = check.operations === 1 ? 'is' : 'are';
+  return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} ${promiseOf(check)}`;
+}
+
+/** The `sentence` that runs and nights store: the verdict, a colon and the reason. */
+export function joinSentence(verdict: string, reason: string): string {
+  return `${verdict}: ${reason}`;
+}
+
+/** The inverse of `joinSentence`, for pages and tables that show the verdict separately. */
+export function omitVerdict(stored: {
+  readonly verdict: string;
+  readonly sentence: string;
+}): string {
+  const { verdict, sentence } = stored;
+  const prefix = joinSentence(verdict, '');
+  return sentence.startsWith(prefix) ? sentence.slice(prefix.length) : sentence;
+}
