@@ -34,12 +34,12 @@ const folders = {
     contract,
     'src/explain',
     'src/containers',
-    'src/systems',
+    'src/systems/index.ts',
     'src/nemesis',
     'workloads',
     'checker',
   ],
-  'src/report': ['src/base', 'checker', 'src/explain', 'src/run'],
+  'src/report': ['src/base', contract, 'checker', 'src/explain', 'src/run'],
   'src/nightly': [
     'src/base',
     'checker',
@@ -48,7 +48,6 @@ const folders = {
     'src/run',
     'src/report',
     contract,
-    'src/systems/index.ts',
   ],
   'src/serve': ['src/base', 'src/run', 'src/report', 'src/nightly'],
 };
@@ -91,21 +90,20 @@ module.exports = {
     },
     {
       name: 'no-cycles-of-types',
-      comment: 'In src/nemesis, a type that two files need is in a third one.',
+      comment: 'A type that two files need is in a third one, or the two are one file.',
       severity: 'error',
-      from: { path: '^src/nemesis/' },
+      from: { path: '^(workloads|src/(base|contract|nemesis|run|nightly|report|serve|systems))/' },
       to: { circular: true },
     },
     {
       name: 'suite-knows-no-store',
-      comment:
-        'What tests any store imports none of them, only the contract and src/systems/index.ts.',
+      comment: 'What tests any store imports none of them, only the contract.',
       severity: 'error',
       from: {
         path: '^src/(nemesis|run|report|nightly|serve)/',
-        pathNot: ['\\.test\\.ts$', '/testing/'],
+        pathNot: ['\\.test\\.ts$', '/testing/', '^src/run/records/run-records[.]ts$'],
       },
-      to: { path: '^src/(systems/[^/]+|node|raft|kv)/' },
+      to: { path: '^src/(systems|node|raft|kv)/' },
     },
     {
       name: 'report-types-only',

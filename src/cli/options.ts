@@ -12,7 +12,7 @@ import {
   scenarioPath,
 } from '../nemesis/scenario/named-scenarios.ts';
 import { readSeed } from '../nemesis/scenario/read-scenario.ts';
-import type { RunOptions } from '../run/plan/plan.ts';
+import type { PlanOptions } from '../run/plan/plan.ts';
 import { DRAWN, STORE_OPTIONS, type StoreArguments } from './run/store-options.ts';
 import { type Target, type TargetArguments, targetWords } from './run/target.ts';
 import { describeOptions, listing, RESULTS_OPTION } from './usage/help.ts';
@@ -155,7 +155,7 @@ function seedOfScenario(scenario: string | undefined): number | undefined {
 }
 
 /** @throws UsageError if a value is not valid for its option */
-export function runOptionsOf(args: CommonArguments, seed: number, target: Target): RunOptions {
+export function runOptionsOf(args: CommonArguments, seed: number, target: Target): PlanOptions {
   const { nodes, workload, consistency, scenario, concurrency, rate, keys, duration } = args;
   const durationMs = duration === undefined ? undefined : parseDurationMs(duration, '--duration');
   const faults = args.faults === undefined ? undefined : parseKinds(args.faults);

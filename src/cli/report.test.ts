@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { EVENT_NS } from '../report/format.ts';
 import { dataOf } from '../report/testing/html.ts';
+import { findRun } from '../run/records/list.ts';
 import { RUN_FORMAT } from '../run/records/results.ts';
-import { findRun, reportHistory } from './report.ts';
+import { reportHistory } from './report.ts';
 
 let results: string;
 beforeAll(() => {

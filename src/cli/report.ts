@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { isRunning } from '../base/process-identity.ts';
 import { writeReport } from '../report/write.ts';
-import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
-import { listRuns } from '../run/records/list.ts';
-import { concludeFolder } from '../run/records/run-records.ts';
+import { RUN_FILES } from '../run/records/folder.ts';
+import { findRun } from '../run/records/list.ts';
+import { ensureVerdict } from '../run/records/run-records.ts';
+import { findBundledStore } from '../systems/index.ts';
 import { checkFiles } from './check/check-files.ts';
 import { isFolder } from './check/files/find-history.ts';
 import { watchHeap } from './check/heap.ts';
@@ -42,18 +42,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
       return;
     }
     const folder = findRun(run, results);
-    const verdict = readVerdictFile(folder);
-    // If no Docker engine was running, the first report had to do without the nodes' traces.
-    const lacksTraces = verdict?.ending.how === 'killed' && verdict.invariants === null;
-    if (verdict === null || lacksTraces) {
-      const { harness } = readRunFile(folder);
-      if (harness !== undefined && isRunning(harness) === true) {
-        throw new UsageError(
-          `${folder} has no verdict yet: process ${harness.pid} is still working on it. Wait for it, or stop it with Ctrl-C.`,
-        );
-      }
-      await concludeFolder(folder);
-    }
+    await ensureVerdict(folder, findBundledStore);
     printLine(forReader.path(await writeReport(folder)));
   },
 };
@@ -77,26 +66,4 @@ export async function reportHistory(path: string): Promise<string> {
   const page = await writePage(result, file, forFile.command('check', path));
   if (page === null) throw new Error('internal error: a history without a page');
   return page;
-}
-
-/**
- * The folder of a run, by its folder, id or seed; without a name, that of the latest run.
- *
- * @throws UsageError if there is no such run
- */
-export function findRun(name: string | undefined, results: string): string {
-  if (name !== undefined && existsSync(join(name, RUN_FILES.run))) return name;
-  const isNamed = ({ runId, config }: { runId: string; config: { seed: number } }) =>
-    name === undefined || runId === name || String(config.seed) === name;
-  const runs = listRuns(results);
-  const found = runs.findLast(({ run }) => run !== null && isNamed(run));
-  if (found !== undefined) return found.folder;
-  if (name === undefined) {
-    const { problem = null } = runs.at(-1) ?? {};
-    if (problem !== null) throw new UsageError(problem);
-    const run = forReader.command('run');
-    throw new UsageError(`there are no runs in '${results}'. To make one, run: ${run}`);
-  }
-  const list = forReader.command('list', '--results', results);
-  throw new UsageError(`there is no run '${name}' in '${results}'. To see all runs, run: ${list}`);
 }

@@ -2,8 +2,7 @@ import type { Argv, CommandModule } from 'yargs';
 import { UsageError } from '../base/errors.ts';
 import { plural } from '../base/plural.ts';
 import { scenarioPath } from '../nemesis/scenario/named-scenarios.ts';
-import { planRun } from '../run/plan/plan.ts';
-import type { RunOptions } from '../run/run-options.ts';
+import { type PlanOptions, planRun } from '../run/plan/plan.ts';
 import { STORE_OPTIONS, type StoreArguments } from './run/store-options.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments } from './run/target.ts';
 import { print } from './terminal/print.ts';
@@ -49,7 +48,7 @@ const checkCommand: CommandModule<object, CheckArguments> = {
 };
 
 /** Errors say which store was assumed, because its nodes and abilities may be the whole problem. */
-function check(hasSystem: boolean, options: RunOptions): ReturnType<typeof planRun> {
+function check(hasSystem: boolean, options: PlanOptions): ReturnType<typeof planRun> {
   try {
     return planRun(options);
   } catch (error) {

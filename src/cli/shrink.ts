@@ -4,9 +4,9 @@ import { forFile } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { readScenario } from '../nemesis/scenario/read-scenario.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
+import { findRun } from '../run/records/list.ts';
 import type { RunFile } from '../run/records/results.ts';
-import { isBundledStore } from '../systems/index.ts';
-import { findRun } from './report.ts';
+import { findBundledStore } from '../systems/index.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
 import { tellLine } from './terminal/print.ts';
@@ -71,7 +71,7 @@ function announce({ node, system }: TargetArguments): void {
 
 /** The store of a run, as options of a command. */
 function targetOf({ target, config }: RunFile): TargetArguments {
-  if (target === undefined && !isBundledStore(config.system)) {
+  if (target === undefined && findBundledStore(config) === null) {
     throw new UsageError(
       `the run does not say how to start ${config.system.name}. Pass --node or --system.`,
     );

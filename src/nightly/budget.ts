@@ -1,8 +1,7 @@
+import { getTraits } from '../contract/runtime.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Job, NightRecord } from './records.ts';
 
-/** What a run takes until one was measured: in the simulator, and elsewhere beyond its own length. */
-const ESTIMATE_MS = { sim: 5_000, docker: 30_000, processes: 10_000 } as const;
 /** One slow run is forgotten after some others. */
 const REMEMBERED = 0.9;
 /** How long a pause is, in usual lengths of a run. */
@@ -37,7 +36,8 @@ export class Budget {
 
   /** Whether another run fits into the rest of the night. */
   hasTimeFor(cluster: Job['cluster']): boolean {
-    const usualMs = ESTIMATE_MS[cluster] + (cluster === 'sim' ? 0 : this.#durationMs);
+    const { overheadMs, hasVirtualTime } = getTraits({ cluster });
+    const usualMs = overheadMs + (hasVirtualTime ? 0 : this.#durationMs);
     const neededMs = this.#neededMs[cluster] ?? usualMs;
     return this.leftMs >= neededMs;
   }
@@ -64,7 +64,7 @@ export class Budget {
   }
 
   /**
-   * Makes no runs in this place for twice the usual length of one, or until there is no time for another one.
+   * Makes no runs in this runtime for twice the usual length of one, or until there is no time for another one.
    * Containers need almost half of a small machine, on which the simulator tests far more.
    */
   async pause(cluster: Job['cluster'], stop: StopSignal): Promise<void> {

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import { getTraits } from '../contract/runtime.ts';
 import type { NightPage } from '../report/night/night-page-data.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
@@ -43,7 +44,7 @@ export interface NightOutcome {
   readonly page: NightPage;
 }
 
-/** After so many errors of new seeds in a row, no more runs are tried in the same place. */
+/** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
 /** The longest search for the simplest run with a violation. */
 const SHRINK_MS = 60_000;
@@ -117,9 +118,10 @@ class Night {
 
   async run(): Promise<NightOutcome> {
     await this.#recover();
-    const { places } = this.#runner;
-    const work = (place: Job['cluster']) => this.#work(place).catch((error) => this.#fail(error));
-    await Promise.all(places.map(work));
+    const { lanes } = this.#runner;
+    const work = (cluster: Job['cluster']) =>
+      this.#work(cluster).catch((error) => this.#fail(error));
+    await Promise.all(lanes.map(work));
     await this.#runner.close();
     if (!this.#end.stopped)
       this.#journal.update({ endedAt: new Date().toISOString(), ...this.#budget.spent });
@@ -128,9 +130,9 @@ class Night {
 
   /** Notes violations that were recorded before the night was killed. */
   async #recover(): Promise<void> {
-    const violations = await recoverRuns(this.#journal.folder);
+    const violations = await recoverRuns(this.#journal.folder, this.#request.systems);
     for (const job of this.#interrupted) {
-      const found = job.cluster === 'sim' ? undefined : violations.get(job.seed);
+      const found = getTraits(job).isRepeatable ? undefined : violations.get(job.seed);
       const claim = this.#claimOf(job);
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
@@ -138,7 +140,7 @@ class Night {
     }
   }
 
-  /** Makes one run after another in one place. */
+  /** Makes one run after another in one lane. */
   async #work(cluster: Job['cluster']): Promise<void> {
     let errors = 0;
     while (errors < MAX_ERRORS && !this.#end.stopped) {
@@ -171,8 +173,8 @@ class Night {
   async #make(job: Job): Promise<RunResult | null> {
     const claim = this.#claimOf(job);
     if (claim === undefined) return null;
-    const places = this.#runner.places.filter((one) => one === job.cluster);
-    const share = this.#isMain(job.cluster) ? 1 / places.length : 0;
+    const lanes = this.#runner.lanes.filter((one) => one === job.cluster);
+    const share = this.#isMain(job.cluster) ? 1 / lanes.length : 0;
     const wanted = {
       verdicts: this.#wantedOf(job, claim),
       known: this.#journal.reportedKinds(claim),
@@ -192,7 +194,7 @@ class Night {
   async #shrink(job: Job, claim: Claim, { verdict, what, run }: RunResult): Promise<void> {
     const isFailure = verdict === 'violation' && claim.expect === 'linearizable' && run !== null;
     // The page links to the latest run of a seed.
-    if (!isFailure || job.cluster !== 'sim' || job.why !== 'failed before') return;
+    if (!isFailure || !getTraits(job).runsInWorker || job.why !== 'failed before') return;
     const key = failureKey({ claim: claim.name, what });
     if (this.#shrunk.has(key)) return;
     this.#shrunk.add(key);
@@ -203,7 +205,8 @@ class Night {
   #wantedOf({ cluster, why }: Job, claim: Claim): readonly Verdict[] {
     const failures = ['violation', 'error', 'inconclusive'] as const;
     const example = this.#journal.needsExample(claim) ? (['valid'] as const) : [];
-    if (why === 'failed before' || cluster !== 'sim') return [...failures, ...example];
+    if (why === 'failed before' || !getTraits({ cluster }).isRepeatable)
+      return [...failures, ...example];
     return claim.expect === 'violation' ? ['violation'] : example;
   }
 

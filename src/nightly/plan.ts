@@ -1,3 +1,4 @@
+import { getTraits } from '../contract/runtime.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import { type Failure, failuresAfter, seedKey } from './failures.ts';
@@ -8,10 +9,10 @@ import { runsIn } from './tally.ts';
 
 /** Of failures that look alike, so many seeds are run again. */
 export const SEEDS_PER_FAILURE = 5;
-/** How often each of them is run again. The simulator repeats a run exactly, other places do not. */
-const REPETITIONS = { sim: 1, docker: 3, processes: 3 } as const;
+/** How often each of them is run again, unless its seed repeats a run exactly. */
+const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
-const MAX_EXPECTED_RUNS = { sim: 30, docker: 10, processes: 10 } as const;
+const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
 
 /** Everything that decides what runs next. */
 export interface Situation {
@@ -61,7 +62,7 @@ function nextNewSeed({ claims, current, cluster }: Situation): NextJob | null {
   const fewest = leastBy(promises, (claim) => {
     const tally = tallyIn(current.night.tallies, claim);
     if (tally === undefined) return 0;
-    return cluster === 'sim' ? runsIn(tally) : tally.containerRuns;
+    return getTraits({ cluster }).hasVirtualTime ? runsIn(tally) : tally.containerRuns;
   });
   return fewest === null ? null : newSeed(fewest, cluster, 'new seed');
 }
@@ -71,7 +72,8 @@ function isMissing(claim: Claim, { night }: StoredNight, cluster: Job['cluster']
   if (claim.expect !== 'violation') return false;
   const tally = tallyIn(night.tallies, claim);
   if (tally === undefined) return true;
-  return tally.foundAfter === null && runsIn(tally) < MAX_EXPECTED_RUNS[cluster];
+  const time = getTraits({ cluster }).hasVirtualTime ? 'virtualTime' : 'realTime';
+  return tally.foundAfter === null && runsIn(tally) < MAX_EXPECTED_RUNS[time];
 }
 
 function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): NextJob {
@@ -93,7 +95,7 @@ function nextRepetition({ claims, known, current, cluster }: Situation): NextJob
       if (!isPossible || running.has(key)) continue;
       const runs = current.failures.filter((one) => seedKey(one) === key).length;
       const first = knownKeys.has(key) ? 0 : 1;
-      if (runs >= first + REPETITIONS[cluster]) continue;
+      if (runs >= first + (getTraits(line).isRepeatable ? 1 : REPETITIONS)) continue;
       const { claim, seed, durationMs } = line;
       return { claim, seed, durationMs, cluster, why: 'failed before' };
     }

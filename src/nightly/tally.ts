@@ -1,3 +1,4 @@
+import { getTraits } from '../contract/runtime.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
@@ -68,7 +69,7 @@ export function withRun(
     recoveryProblems: recoveryProblemsIn(result),
     inconclusive:
       verdict === 'inconclusive' ? [{ what, sentence, run, command, runs: 1, seeds: [seed] }] : [],
-    containerRuns: cluster === 'sim' ? 0 : 1,
+    containerRuns: getTraits({ cluster }).hasVirtualTime ? 0 : 1,
     foundAfter: refutesClaim(result) ? 1 : null,
     ...(verdict === 'valid'
       ? counts

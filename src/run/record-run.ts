@@ -1,6 +1,8 @@
 import { workloadByName } from '../../workloads/index.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
+import { NS_PER_MS } from '../base/time.ts';
+import { getTraits } from '../contract/runtime.ts';
 import type { Cluster, ClusterConfig } from '../contract/system.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
@@ -66,7 +68,7 @@ export async function recordRun(
     startNs = cluster.clock.nowNs();
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
-    const traceNs = config.cluster === 'sim' ? startNs : Date.now() * 1e6;
+    const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
     recorder.observe({ type: 'start', traceNs });
     stages = new Stages(config, scenario, cluster, recorder, startNs, onProgress);
     await stages.run(stop);

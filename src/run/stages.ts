@@ -2,6 +2,7 @@ import { workloadByName } from '../../workloads/index.ts';
 import { withNodeNames } from '../base/network.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
 import { kindsOf } from '../nemesis/kinds.ts';
@@ -134,7 +135,7 @@ export class Stages {
     await sleepUntil(this.#cluster.clock, healedNs, stop);
     await this.#cluster.heal();
     // The simulator's clock waits for the machine, and a run must be the same whenever it is repeated.
-    const lookBack = this.#config.cluster === 'docker' ? watchMachine() : null;
+    const lookBack = getTraits(this.#config).usesContainers ? watchMachine() : null;
     if (!stop.stopped) this.#begin('healed');
     // On a busy machine, starting containers again can take all the time in which clients should see the store recover.
     const lateNs = this.#cluster.clock.nowNs() - healedNs;

@@ -1,4 +1,4 @@
-import type { Evidence, System } from '../contract/system.ts';
+import type { Evidence, PlaceName, System } from '../contract/system.ts';
 import { raftKv } from './raft-kv/raft-kv.ts';
 
 export { loadSystem } from './load-system.ts';
@@ -8,10 +8,13 @@ export function bundledSystem(cluster: 'sim' | 'docker'): System {
   return raftKv(cluster);
 }
 
-/** Whether an earlier run tested the bundled store. A user's store may have the same name, but it has no traces. */
-export function isBundledStore(record: {
-  readonly name: string;
-  readonly evidence: readonly Evidence[];
-}): boolean {
-  return record.evidence.includes('traces') && record.name === bundledSystem('sim').name;
+/** The bundled store, if an earlier run tested it. A user's store may have its name, but no traces. */
+export function findBundledStore(config: {
+  readonly cluster: PlaceName;
+  readonly system: { readonly name: string; readonly evidence: readonly Evidence[] };
+}): System | null {
+  const { cluster, system } = config;
+  if (cluster === 'processes' || !system.evidence.includes('traces')) return null;
+  const store = bundledSystem(cluster);
+  return store.name === system.name ? store : null;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
 import { planRun } from '../../run/plan/plan.ts';
-import { isBundledStore } from '../../systems/index.ts';
+import { findBundledStore } from '../../systems/index.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { readStore, repeatCommand } from './store.ts';
 
@@ -19,14 +19,19 @@ function read(text: string) {
 it('a file with only the name of the bundled store and claims is about that store', async () => {
   const { definition, system } = await read('name: raft-kv');
   expect(definition).toBeNull();
-  expect(isBundledStore(planRun({ seed: 1, system }).config.system)).toBe(true);
+  expect(findBundledStore(planRun({ seed: 1, system }).config)?.name).toBe('raft-kv');
   await expect(read('name: mine')).rejects.toThrow(/is missing/);
 });
 
 it('a file that describes a store is about that store, whatever its name', async () => {
   await expect(read('name: raft-kv\nnode: exit 7')).rejects.toThrow(/exited with code 7/);
   await expect(read('name: raft-kv\nnodee: ./mine')).rejects.toThrow(/no key 'nodee'/);
-  expect(isBundledStore({ name: 'raft-kv', evidence: ['leader', 'state'] })).toBe(false);
+  expect(
+    findBundledStore({
+      cluster: 'docker',
+      system: { name: 'raft-kv', evidence: ['leader', 'state'] },
+    }),
+  ).toBeNull();
   const job = { claim: '', cluster: 'sim', seed: 1, durationMs: 10_000, why: 'new seed' } as const;
   const command = repeatCommand({ path: 'raft-kv', definition: file }, DEFAULT_CLAIM, job);
   expect(command).toContain('--system raft-kv');

@@ -1,6 +1,8 @@
 import { rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { cleanKilledRun } from '../../containers/docker/leftovers/clean.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
@@ -14,16 +16,20 @@ import { resultOf } from './run-in-folder.ts';
  *
  * @returns the violations in these records, by seed
  */
-export async function recoverRuns(folder: string): Promise<ReadonlyMap<number, RunResult>> {
+export async function recoverRuns(
+  folder: string,
+  systems: readonly System[],
+): Promise<ReadonlyMap<number, RunResult>> {
   const violations = new Map<number, RunResult>();
   for (const { folder: killed, run, verdict } of listRuns(folder)) {
     if (verdict !== null) continue;
-    if (run?.config.cluster !== 'docker') {
+    if (run === null || !getTraits(run.config).usesContainers) {
       rmSync(killed, { recursive: true, force: true });
       continue;
     }
     await cleanKilledRun(run.runId, join(killed, RUN_FILES.nodes));
-    const recorded = await concludeFolder(killed);
+    const system = systems.find(({ cluster }) => cluster === run.config.cluster) ?? null;
+    const recorded = await concludeFolder(killed, () => system);
     await writeReport(killed);
     if (recorded.verdict !== 'violation') continue;
     const { seed, durationMs } = run.config;

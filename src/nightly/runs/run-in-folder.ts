@@ -1,5 +1,6 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { getTraits } from '../../contract/runtime.ts';
 import { writeReport } from '../../report/write.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
@@ -38,8 +39,9 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   rmSync(join(folder, RUN_FILES.junit), { force: true });
   if (isKept) await writeReport(folder);
   else rmSync(folder, { recursive: true, force: true });
-  // They take most of the space.
-  if (isKept && request.config.cluster === 'sim' && verdict.verdict === 'valid') dropTraces(folder);
+  // Traces take most of the space.
+  const { isRepeatable } = getTraits(request.config);
+  if (isKept && isRepeatable && verdict.verdict === 'valid') dropTraces(folder);
   return resultOf(verdict, request.config.durationMs, isKept ? basename(folder) : null);
 }
 

@@ -1,16 +1,19 @@
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import type { Tinypool } from 'tinypool';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
+import { startWorkers } from '../../run/simulate/simulator-pool.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
 import type { Job, RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
-import { SimPool } from './sim-pool.ts';
-import type { SimTask } from './worker.ts';
+import type { ShrinkTask, SimTask } from './tasks.ts';
 
 /** A run in the simulator takes seconds. One that hangs must not block its core for the rest of the night. */
 const SIM_LIMIT_MINUTES = 10;
@@ -18,7 +21,7 @@ const SIM_LIMIT_MINUTES = 10;
 const STOP_INTERVAL_MS = 100;
 
 export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
-  /** The store under test, in each place where it can run. The first one has most runs. */
+  /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];
   /** The `splitbrain.yaml` that describes it; null for the bundled store. */
   readonly definition: string | null;
@@ -30,7 +33,8 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop' | 'onCluster'> {
 export class Runner {
   readonly #request: RunnerRequest;
   readonly #folder: string;
-  readonly #pool: SimPool | null;
+  readonly #threads: number = availableParallelism();
+  readonly #pool: Tinypool | null;
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
@@ -39,17 +43,19 @@ export class Runner {
     this.#request = request;
     this.#folder = folder;
     const { systems, stop } = request;
-    this.#pool = systems.some(({ cluster }) => cluster === 'sim') ? new SimPool() : null;
+    const needsWorkers = systems.some((system) => getTraits(system).runsInWorker);
+    this.#pool = needsWorkers ? startWorkers(this.#threads) : null;
     this.#timer = setInterval(() => {
       if (stop.stopped) this.#abort.abort();
     }, STOP_INTERVAL_MS);
   }
 
-  /** Where runs can go on at the same time. Those in containers take turns. */
-  get places(): readonly Job['cluster'][] {
-    return this.#request.systems.flatMap(({ cluster }) =>
-      cluster === 'sim' ? Array<'sim'>(this.#pool?.size ?? 0).fill('sim') : [cluster],
-    );
+  /** The runtime of each run that can go on at the same time. Only workers run side by side. */
+  get lanes(): readonly Job['cluster'][] {
+    return this.#request.systems.flatMap((system) => {
+      const length = getTraits(system).runsInWorker ? this.#threads : 1;
+      return Array.from({ length }, () => system.cluster);
+    });
   }
 
   /**
@@ -76,13 +82,15 @@ export class Runner {
     const { seed, durationMs } = job;
     const options = { seed, durationMs, ...optionsOf(claim) };
     const { definition } = this.#request;
-    const task = { folder: join(this.#folder, run), options, definition, limitMs };
-    await this.#pool?.shrink(task, this.#abort.signal).catch(() => {});
+    const task: ShrinkTask = { folder: join(this.#folder, run), options, definition, limitMs };
+    await this.#pool
+      ?.run(task, { name: 'shrinkForNight', signal: this.#abort.signal })
+      .catch(() => {});
   }
 
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    await this.#pool?.close();
+    await this.#pool?.destroy();
   }
 
   #start(job: Job, claim: Claim, wanted: WantedRuns): Promise<RunResult> {
@@ -91,10 +99,10 @@ export class Runner {
     const { hasPlantedBug = false } = claim;
     const options = { seed, durationMs, ...optionsOf(claim) };
     const command = commandOf(claim, job);
-    const bundled = cluster === 'sim' ? [] : ['--cluster', cluster];
+    const bundled = cluster === systems[0].cluster ? [] : ['--cluster', cluster];
     const target = definition === null ? bundled : ['--system', forFile.path(definition)];
     const shared = { night: this.#folder, command, target, wanted };
-    if (cluster === 'sim' && this.#pool !== null) {
+    if (getTraits(job).runsInWorker && this.#pool !== null) {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, definition });
     }
     const store = systems.find((one) => one.cluster === cluster) ?? systems[0];
@@ -108,10 +116,11 @@ export class Runner {
     });
   }
 
-  async #simulate(pool: SimPool, task: SimTask): Promise<RunResult> {
+  async #simulate(pool: Tinypool, task: SimTask): Promise<RunResult> {
     const limit = AbortSignal.timeout(SIM_LIMIT_MINUTES * 60_000);
     try {
-      return await pool.run(task, AbortSignal.any([this.#abort.signal, limit]));
+      const signal = AbortSignal.any([this.#abort.signal, limit]);
+      return await pool.run(task, { name: 'runForNight', signal });
     } catch (error) {
       if (!limit.aborted) throw error;
       throw new HarnessError(`the run did not end within ${SIM_LIMIT_MINUTES} minutes`);

@@ -1,3 +1,4 @@
+import { getTraits } from '../../contract/runtime.ts';
 import { FAILED_RESTART } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
@@ -60,7 +61,7 @@ function adviceFor(verdict: VerdictFile, violation: Violation | null): Html | nu
 function rerun(run: RunFile, { verdict }: VerdictFile): Html {
   const again = repeatCommand(run);
   if (verdict !== 'violation') return command('Run it again', again);
-  return run.config.cluster === 'sim'
+  return getTraits(run.config).isRepeatable
     ? command('Reproduce the violation: the same seed gives the same history', again)
     : command(
         'Try to reproduce the violation: timing differs from run to run, so this makes 10 runs, the first one with the same faults',

@@ -1,3 +1,4 @@
+import { getTraits } from '../../contract/runtime.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import type { PageData } from '../data/page-data.ts';
 import { type Html, h } from '../html.ts';
@@ -33,10 +34,9 @@ function legend({ violation, violationName, keys, bands }: PageData): Html {
 
 /** The timeline of a run. */
 export function timelineSection({ config }: RunFile, data: PageData): Html {
-  const losses =
-    config.cluster === 'sim'
-      ? ' Even without faults, some operations can time out, because the simulator loses a few packets.'
-      : '';
+  const losses = getTraits(config).hasVirtualTime
+    ? ' Even without faults, some operations can time out, because the simulator loses a few packets.'
+    : '';
   return timeline(
     data,
     'Each row is a client. After an unknown outcome, it gets a new process number; the row keeps the first one. ' +

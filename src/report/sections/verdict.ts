@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import {
   FAILED_RESTART,
@@ -105,7 +106,7 @@ function leaderChangesNumber({ leaderChanges }: VerdictFile): Html {
 function lengthNumber({ config }: RunFile, { ending }: VerdictFile): Html {
   const planned = durationOfMs(config.durationMs);
   const nodes = countNoun(config.nodes.length, 'node');
-  const time = config.cluster === 'sim' ? 'simulated time' : 'run time';
+  const time = getTraits(config).hasVirtualTime ? 'simulated time' : 'run time';
   return ending.how === 'complete'
     ? number(planned, `${time}, ${nodes}`)
     : number(duration(ending.atNs), `of ${planned} recorded, ${nodes}`, true);

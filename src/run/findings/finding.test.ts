@@ -76,7 +76,11 @@ describe('the key of a finding', () => {
 
   it('is the one that nights have stored for each consistency', () => {
     expect(CONSISTENCIES.map((consistency) => `not ${promiseOf({ consistency })}`)).toEqual([
-      'not strictly serializable','not strong session serializable','not serializable','not snapshot isolated','not read committed'
+      'not strictly serializable',
+      'not strong session serializable',
+      'not serializable',
+      'not snapshot isolated',
+      'not read committed',
     ]);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../contract/system.ts';
+import { planRun, type RunOptions } from '../../index.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
-import { planRun, type RunOptions } from './plan.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 

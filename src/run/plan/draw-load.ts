@@ -1,5 +1,5 @@
 import type { Random } from '../../base/random.ts';
-import type { PlaceName } from '../../contract/system.ts';
+import type { RuntimeTraits } from '../../contract/runtime.ts';
 import { shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
@@ -32,7 +32,7 @@ const RELENTLESS_ELECTION_MS = 2000;
  * while one of them is removed and another one is cut off. In the simulator, three find most for their CPU time, and
  * seven least.
  */
-const NODE_COUNTS = { sim: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 7], others: [3, 5, 5, 5] } as const;
+const NODE_COUNTS = { virtual: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 7], real: [3, 5, 5, 5] } as const;
 
 /** Most bugs show when a fault begins or ends. Slower paces leave a node behind for longer. */
 const SIM_PACES: readonly Pace[] = [
@@ -50,17 +50,17 @@ const SIM_PACES: readonly Pace[] = [
  * Draws what the user did not choose. Each value has its own random numbers, so choosing one does not change
  * the others for the same seed.
  */
-export function drawNodeCount(random: Random, cluster: PlaceName): number {
-  return random.fork('nodes').pick(NODE_COUNTS[cluster === 'sim' ? 'sim' : 'others']);
+export function drawNodeCount(random: Random, { hasVirtualTime }: RuntimeTraits): number {
+  return random.fork('nodes').pick(hasVirtualTime ? NODE_COUNTS.virtual : NODE_COUNTS.real);
 }
 
 /** Containers need time to start, so only simulated nodes can be hit in the quickest succession. */
 export function drawPace(
   random: Random,
-  cluster: PlaceName,
+  { hasVirtualTime }: RuntimeTraits,
   { faultPhaseMs, electionTimeoutMs }: Pick<DrawOptions, 'faultPhaseMs' | 'electionTimeoutMs'>,
 ): Pace {
-  if (cluster !== 'sim') return 'brisk';
+  if (!hasVirtualTime) return 'brisk';
   const pace = random.fork('pace').pick(SIM_PACES);
   const isTooMuch = faultPhaseMs > MAX_RELENTLESS_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;

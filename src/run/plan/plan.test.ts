@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
+import { planRun } from '../../index.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { planPhases } from './phases.ts';
-import { planRun } from './plan.ts';
 
 describe('the plan of a run', () => {
   it('draws the same faults for the same seed, and others for another', () => {

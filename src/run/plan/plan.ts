@@ -1,6 +1,7 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import { drawScenario } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
@@ -9,7 +10,6 @@ import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesi
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
-import { bundledSystem } from '../../systems/index.ts';
 import { type MergedOptions, type RunOptions, withScenario } from '../run-options.ts';
 import { chooseWorkload } from './choose-workload.ts';
 import { type Drawn, type RunConfig, recordOf } from './config.ts';
@@ -18,6 +18,9 @@ import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './dura
 import { planPhases } from './phases.ts';
 
 export type { RunOptions };
+
+/** The options of a run whose system has been chosen. */
+export type PlanOptions = RunOptions & { readonly system: System };
 
 const DURATION_MS = 60_000;
 
@@ -39,10 +42,10 @@ export interface PlannedRun {
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied
  */
-export function planRun(given: RunOptions): PlannedRun {
+export function planRun(given: PlanOptions): PlannedRun {
   const options = withScenario(given);
   const { nameOf } = options;
-  const system = options.system ?? bundledSystem('sim');
+  const { system } = given;
   const seed = checkCount('the seed', options.seed, 0, 2 ** 32 - 1);
   const random = new Random(seed).fork('plan');
   const nodeCount = nodeCountOf(options, system, random);
@@ -54,7 +57,8 @@ export function planRun(given: RunOptions): PlannedRun {
   // Transactions need others to conflict with, also on a single node.
   const load = drawLoad(random, Math.max(nodeCount, work.consistency ? 5 : 1), healedMs);
   // Operations take most of the simulator's time, and those before and after the faults hardly find anything.
-  const isQuiet = system.cluster === 'sim' && (options.rate ?? options.scenario) === undefined;
+  const isQuiet =
+    getTraits(system).hasVirtualTime && (options.rate ?? options.scenario) === undefined;
   const base = {
     seed,
     cluster: system.cluster,
@@ -147,11 +151,13 @@ function drawnIn(options: RunOptions, { nodeCount }: System): readonly Drawn[] {
 
 function nodeCountOf(
   { nodes, scenario, nameOf }: MergedOptions,
-  { name, nodeCount, cluster }: System,
+  system: System,
   random: Random,
 ): number {
+  const { name, nodeCount } = system;
   if (nodeCount === undefined) {
-    const usual = scenario === undefined ? drawNodeCount(random, cluster) : SCENARIO_NODES;
+    const usual =
+      scenario === undefined ? drawNodeCount(random, getTraits(system)) : SCENARIO_NODES;
     return checkCount(nameOf('nodes'), nodes ?? usual, NODES.least, NODES.most);
   }
   if (nodes === undefined || nodes === nodeCount) return nodeCount;
@@ -190,7 +196,7 @@ function planFaults(
       options.faults ?? drawKinds(random.fork('faults'), { ...context, kinds: drawable });
     refuseImpossible(faults, system);
     if (options.faults !== undefined) refuseShort(base, faults);
-    const pace = drawPace(random, system.cluster, context);
+    const pace = drawPace(random, getTraits(system), context);
     // If not even one kind fits, the faults are shorter than an election.
     const timeoutMs = fitElectionTimeoutMs(base.durationMs, electionTimeoutMs, faults);
     const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: timeoutMs };

@@ -10,6 +10,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
@@ -45,7 +46,7 @@ export function makeRunFolder(
   startedAt: Date,
 ): { readonly runId: string; readonly folder: string } {
   const stamp = startedAt.toISOString().slice(0, 19).replaceAll(/[-:]/g, '');
-  const subject = config.cluster === 'sim' ? 'sim' : config.system.name;
+  const subject = getTraits(config).hasVirtualTime ? config.cluster : config.system.name;
   const base = `${subject}-${config.workload}-${stamp}-seed${config.seed}`;
   try {
     makeFolders(results);

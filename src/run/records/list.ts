@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
-import { messageOf } from '../../base/errors.ts';
+import { messageOf, UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
 import { omitVerdict } from '../findings/wording.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
@@ -70,4 +70,26 @@ export function resultOf({ run, verdict, problem }: ListedRun): readonly [string
   const report = forReader.command('report', runId);
   // Whether a process on another machine is alive is unknown.
   return [isAlive === false ? 'killed' : 'unknown', `for its verdict, run: ${report}`];
+}
+
+/**
+ * The folder of a run, by its folder, id or seed; without a name, that of the latest run.
+ *
+ * @throws UsageError if there is no such run
+ */
+export function findRun(name: string | undefined, results: string): string {
+  if (name !== undefined && existsSync(join(name, RUN_FILES.run))) return name;
+  const isNamed = ({ runId, config }: { runId: string; config: { seed: number } }) =>
+    name === undefined || runId === name || String(config.seed) === name;
+  const runs = listRuns(results);
+  const found = runs.findLast(({ run }) => run !== null && isNamed(run));
+  if (found !== undefined) return found.folder;
+  if (name === undefined) {
+    const { problem = null } = runs.at(-1) ?? {};
+    if (problem !== null) throw new UsageError(problem);
+    const run = forReader.command('run');
+    throw new UsageError(`there are no runs in '${results}'. To make one, run: ${run}`);
+  }
+  const list = forReader.command('list', '--results', results);
+  throw new UsageError(`there is no run '${name}' in '${results}'. To see all runs, run: ${list}`);
 }

@@ -1,24 +1,36 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/history-file.ts';
+import { UsageError } from '../../base/errors.ts';
+import { isRunning } from '../../base/process-identity.ts';
 import { saveTraces } from '../../containers/docker/leftovers/collect.ts';
-import { bundledSystem, isBundledStore } from '../../systems/index.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { System } from '../../contract/system.ts';
+import { findBundledStore } from '../../systems/index.ts';
+import type { RunConfig } from '../plan/config.ts';
 import { conclude } from '../verdict/conclude.ts';
-import { RUN_FILES, readRunFile, writeJson, writeWhole } from './folder.ts';
+import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
 import { junitOf } from './junit.ts';
 import type { RunObservation, RunRecords } from './records.ts';
 import type { VerdictFile } from './results.ts';
 
+/** Finds the system that a stored run tested. Null if this program does not have it. */
+type SystemFinder = (config: RunConfig) => System | null;
+
 /**
- * Reads the records of a run, even if it was killed.
+ * Reads the records of a run, even if it was killed. Its own system checks the traces. If that is
+ * not at hand, what the system found at the end of the run counts.
  *
  * @throws UsageError if the folder is not that of a run
  */
-export async function readRecords(folder: string): Promise<RunRecords> {
+export async function readRecords(
+  folder: string,
+  findSystem: SystemFinder = findBundledStore,
+): Promise<RunRecords> {
   const run = readRunFile(folder);
-  const { cluster, system } = run.config;
-  const store = cluster !== 'processes' && isBundledStore(system) ? bundledSystem(cluster) : null;
+  const system = findSystem(run.config);
+  const hasTraces = run.config.system.evidence.includes('traces');
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const [history, observations] = [RUN_FILES.history, RUN_FILES.observations].map((name) =>
     join(folder, name),
@@ -28,7 +40,10 @@ export async function readRecords(folder: string): Promise<RunRecords> {
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
-    checkTraces: (context) => store?.checkTraces?.(nodesFolder, context) ?? null,
+    checkTraces: (context) => {
+      if (system !== null) return system.checkTraces?.(nodesFolder, context) ?? null;
+      return hasTraces ? (readVerdictFile(folder)?.invariants ?? null) : null;
+    },
   };
 }
 
@@ -36,11 +51,33 @@ function isEmpty(file: string): boolean {
   return !existsSync(file) || statSync(file).size === 0;
 }
 
+/**
+ * Gives a run a verdict if it has none, because it was killed.
+ *
+ * @throws UsageError if it is still running
+ */
+export async function ensureVerdict(folder: string, findSystem: SystemFinder): Promise<void> {
+  const verdict = readVerdictFile(folder);
+  // If no Docker engine was running, the first verdict had to do without the nodes' traces.
+  const lacksTraces = verdict?.ending.how === 'killed' && verdict.invariants === null;
+  if (verdict !== null && !lacksTraces) return;
+  const { harness } = readRunFile(folder);
+  if (harness !== undefined && isRunning(harness) === true) {
+    throw new UsageError(
+      `${folder} has no verdict yet: process ${harness.pid} is still working on it. Wait for it, or stop it with Ctrl-C.`,
+    );
+  }
+  await concludeFolder(folder, findSystem);
+}
+
 /** Finds the verdict of a run that was killed before it had one. */
-export async function concludeFolder(folder: string): Promise<VerdictFile> {
+export async function concludeFolder(
+  folder: string,
+  findSystem: SystemFinder,
+): Promise<VerdictFile> {
   const { runId, config } = readRunFile(folder);
-  if (config.cluster === 'docker') await saveTraces(runId, join(folder, RUN_FILES.nodes));
-  return writeVerdict(folder, await readRecords(folder));
+  if (getTraits(config).usesContainers) await saveTraces(runId, join(folder, RUN_FILES.nodes));
+  return writeVerdict(folder, await readRecords(folder, findSystem));
 }
 
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {

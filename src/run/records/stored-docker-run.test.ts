@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { writeReport } from '../../report/write.ts';
+import { findBundledStore } from '../../systems/index.ts';
 import { readVerdictFile } from './folder.ts';
 import { concludeFolder } from './run-records.ts';
 
@@ -24,7 +25,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 test('the records of a run in containers still lead to its verdict, and to a report', async () => {
   const stored = readVerdictFile(folder);
   rmSync(join(folder, 'verdict.json'));
-  const { verdict, sentence, faults, invariants } = await concludeFolder(folder);
+  const { verdict, sentence, faults, invariants } = await concludeFolder(folder, findBundledStore);
   expect({ verdict, sentence, faults }).toEqual({
     verdict: stored?.verdict,
     sentence: stored?.sentence,

@@ -36,7 +36,8 @@ it('gives the same verdict as a run with a folder (seed 1)', async () => {
 });
 
 it('gives the same verdict in a thread (seed 1)', async () => {
-  const { wallDurationMs, ...summary } = await pool.run(OPTIONS);
+  const { system: _, ...options } = OPTIONS;
+  const { wallDurationMs, ...summary } = await pool.run(options);
   expect({ ...(await simulate(planRun(OPTIONS))), seed: 1 }).toMatchObject(summary);
 });
 

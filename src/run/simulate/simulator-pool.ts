@@ -2,7 +2,27 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Tinypool } from 'tinypool';
 import { packageFolder } from '../../base/package-folder.ts';
-import type { SimulationOptions, SimulationSummary } from './summary.ts';
+import type { RunOptions } from '../plan/plan.ts';
+import type { VerdictFile } from '../records/results.ts';
+
+/** A run of the bundled store in the simulator. Plain data, so that it can be sent to a thread. */
+export type SimulationOptions = Omit<RunOptions, 'system'>;
+
+/** The result of a simulated run. To get its records, repeat it with `executeRun` and the same options. */
+export interface SimulationSummary
+  extends Pick<
+    VerdictFile,
+    | 'verdict'
+    | 'sentence'
+    | 'reasons'
+    | 'operations'
+    | 'phases'
+    | 'rounds'
+    | 'effects'
+    | 'wallDurationMs'
+  > {
+  readonly seed: number;
+}
 
 /**
  * Runs many seeds of the bundled store in the simulator, on all cores and without folders. The verdicts are
@@ -15,23 +35,28 @@ export class SimulatorPool {
 
   constructor(threads: number = availableParallelism()) {
     this.threads = threads;
-    this.#pool = new Tinypool({
-      filename: join(packageFolder(), 'dist/bundle/simulate-worker.js'),
-      runtime: 'worker_threads',
-      minThreads: threads,
-      maxThreads: threads,
-      // The first runs of a thread take several times longer than all others.
-      isolateWorkers: false,
-    });
+    this.#pool = startWorkers(threads);
   }
 
   /** @throws UsageError if the options contradict each other */
   async run(options: SimulationOptions): Promise<SimulationSummary> {
-    return await this.#pool.run(options);
+    return await this.#pool.run(options, { name: 'simulateSeed' });
   }
 
   /** Ends all threads. Runs that are not finished reject. */
   async close(): Promise<void> {
     await this.#pool.destroy();
   }
+}
+
+/** Starts threads that do the tasks of `src/worker.ts`. */
+export function startWorkers(threads: number): Tinypool {
+  return new Tinypool({
+    filename: join(packageFolder(), 'dist/bundle/simulate-worker.js'),
+    runtime: 'worker_threads',
+    minThreads: threads,
+    maxThreads: threads,
+    // The first runs of a thread take several times longer than all others.
+    isolateWorkers: false,
+  });
 }

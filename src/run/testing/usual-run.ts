@@ -1,7 +1,8 @@
-import type { RunOptions } from '../plan/plan.ts';
+import { bundledSystem } from '../../systems/index.ts';
+import type { PlanOptions, RunOptions } from '../plan/plan.ts';
 
 /** Sets everything that the seed would decide otherwise, except for the faults themselves. */
-export function usualRun<T extends Partial<RunOptions>>(options: T): T & Partial<RunOptions> {
+export function usualRun<T extends Partial<RunOptions>>(options: T): T & Omit<PlanOptions, 'seed'> {
   const { faults, scenario } = options;
   const settings = { reads: 'index', snapshotEvery: 250, sessionTimeoutMs: 3_600_000 };
   return {
@@ -12,6 +13,7 @@ export function usualRun<T extends Partial<RunOptions>>(options: T): T & Partial
     keys: 10,
     ...(faults === undefined && scenario === undefined ? { faults: ['partition', 'crash'] } : {}),
     ...options,
+    system: options.system ?? bundledSystem('sim'),
     settings: { ...settings, ...options.settings },
   };
 }

@@ -3,6 +3,7 @@ import { workloadByName } from '../../../workloads/index.ts';
 import type { Advice } from '../../base/advice.ts';
 import { messageOf } from '../../base/errors.ts';
 import { withNodeNames } from '../../base/network.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { brokenAtNs } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
@@ -147,8 +148,8 @@ export function conclude(records: RunRecords): VerdictFile {
  * how soon a store of your own has to serve.
  */
 function isJudgedByService({ run, observations }: RunRecords): boolean {
-  const { cluster, system } = run.config;
-  if (cluster === 'sim') return true;
+  if (getTraits(run.config).hasVirtualTime) return true;
+  const { system } = run.config;
   const machine = ofType(observations, 'machine').at(-1);
   return system.evidence.includes('state') && machine !== undefined && wasIdleEnough(machine);
 }
@@ -218,19 +219,20 @@ function readTraces(
   { how }: Ending,
   violatedNs: number | undefined,
 ): ReadTraces {
-  const { cluster, nodes } = run.config;
+  const { nodes } = run.config;
+  const { hasVirtualTime } = getTraits(run.config);
   const traceNs = ofType(observations, 'start').at(-1)?.traceNs;
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
   const traced = checkTraces({
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
     nodes,
     // In containers, trace times come from wall clocks, which may be skewed.
-    hasTrueTime: cluster === 'sim',
+    hasTrueTime: hasVirtualTime,
     // If the harness was killed or failed, some traces may be shorter than others.
     isComplete: how === 'complete' || how === 'interrupted',
   });
   if (traced === null || traced.events === 0) return { invariants: null, story: [], advice: null };
-  const isSkewed = cluster !== 'sim' && faults.some(({ kind }) => kind === 'skew');
+  const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
   const findings = traced.findings.map((finding) => {
     const atNs = traceNs === undefined || isSkewed ? null : brokenAtNs(finding) - traceNs;
     return { ...finding, atNs };

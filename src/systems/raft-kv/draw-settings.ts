@@ -1,6 +1,7 @@
 import type { Random } from '../../base/random.ts';
 import type { Settings } from '../../contract/system.ts';
-import type { InternalSettings, ReadMode, SimSettings, StoreSettings } from './settings.ts';
+import type { InternalSettings, SimSettings } from './other-settings.ts';
+import type { ReadMode, StoreSettings } from './settings.ts';
 
 const READS: readonly ReadMode[] = ['index', 'index', 'lease', 'lease', 'log'];
 /** Clocks of real machines drift by less. */

@@ -1,13 +1,45 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Settings } from '../../contract/system.ts';
-import type { InternalSettings, SimSettings } from './settings.ts';
+import type { ServerConfig } from '../../node/protocol.ts';
+import type { MistakeName } from './mistakes.ts';
+
+/** Settings of a server that usually the seed chooses. Clients see no difference. */
+export type InternalSettings = Partial<
+  Pick<
+    ServerConfig,
+    | 'entriesPerRequest'
+    | 'entriesPerApplySlice'
+    | 'requestLength'
+    | 'inflightRequests'
+    | 'inflightLength'
+    | 'uncommittedLength'
+    | 'laggingLength'
+    | 'snapshotEveryWalBytes'
+    | 'snapshotPartLength'
+    | 'segmentBytes'
+    | 'preVote'
+    | 'checkQuorum'
+  >
+>;
+
+/** What only the simulator can choose. Default: a local network and a fast disk. */
+export type SimSettings = {
+  /** How much longer each sync of a disk takes, at most. */
+  readonly syncLatencyMs?: number;
+  /** How much longer each message takes. */
+  readonly linkLatencyMs?: number;
+  /** Whether everything that is sent goes through the code for sockets. */
+  readonly sendsBytes?: boolean;
+  /** A rule of Raft that the servers break. */
+  readonly mistake?: MistakeName;
+};
 
 type OtherSettings = InternalSettings & SimSettings;
 /** `switch`: true or false. A number: the least value. */
-type Limits<S> = Readonly<Record<keyof S, 'switch' | number>>;
+type SettingRanges<S> = Readonly<Record<keyof S, 'switch' | number>>;
 
-const OF_SERVERS: Limits<InternalSettings> = {
+const OF_SERVERS: SettingRanges<InternalSettings> = {
   preVote: 'switch',
   checkQuorum: 'switch',
   entriesPerRequest: 1,
@@ -21,7 +53,7 @@ const OF_SERVERS: Limits<InternalSettings> = {
   snapshotPartLength: 2,
   segmentBytes: 1,
 };
-const OF_SIMULATOR: Limits<Omit<SimSettings, 'mistake'>> = {
+const OF_SIMULATOR: SettingRanges<Omit<SimSettings, 'mistake'>> = {
   syncLatencyMs: 0,
   linkLatencyMs: 0,
   sendsBytes: 'switch',

@@ -2,42 +2,16 @@ import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Settings } from '../../contract/system.ts';
-import { type NodeId, READ_MODES, type ReadMode, type ServerConfig } from '../../node/protocol.ts';
-import { MISTAKE_NAMES, type MistakeName } from './mistakes.ts';
-import { chooseOtherSettings, otherSettingNames } from './other-settings.ts';
+import { type NodeId, READ_MODES, type ReadMode } from '../../node/protocol.ts';
+import { MISTAKE_NAMES } from './mistakes.ts';
+import {
+  chooseOtherSettings,
+  type InternalSettings,
+  otherSettingNames,
+  type SimSettings,
+} from './other-settings.ts';
 
 export { READ_MODES, type ReadMode };
-
-/** Settings of a server that usually the seed chooses. Clients see no difference. */
-export type InternalSettings = Partial<
-  Pick<
-    ServerConfig,
-    | 'entriesPerRequest'
-    | 'entriesPerApplySlice'
-    | 'requestLength'
-    | 'inflightRequests'
-    | 'inflightLength'
-    | 'uncommittedLength'
-    | 'laggingLength'
-    | 'snapshotEveryWalBytes'
-    | 'snapshotPartLength'
-    | 'segmentBytes'
-    | 'preVote'
-    | 'checkQuorum'
-  >
->;
-
-/** What only the simulator can choose. Default: a local network and a fast disk. */
-export type SimSettings = {
-  /** How much longer each sync of a disk takes, at most. */
-  readonly syncLatencyMs?: number;
-  /** How much longer each message takes. */
-  readonly linkLatencyMs?: number;
-  /** Whether everything that is sent goes through the code for sockets. */
-  readonly sendsBytes?: boolean;
-  /** A rule of Raft that the servers break. */
-  readonly mistake?: MistakeName;
-};
 
 /** The settings of the bundled store, as `run.json` has them. */
 export type StoreSettings = InternalSettings &

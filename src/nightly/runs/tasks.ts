@@ -1,4 +1,4 @@
-import { setPriority } from 'node:os';
+import { getPriority, setPriority } from 'node:os';
 import { forFile } from '../../base/command-line.ts';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
@@ -6,7 +6,6 @@ import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import { bundledSystem, loadSystem } from '../../systems/index.ts';
 import type { RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { type FolderRequest, isWanted, resultOf, runInFolder } from './run-in-folder.ts';
@@ -19,14 +18,6 @@ export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'nig
   readonly definition: string | null;
 }
 
-/** To load a program takes as long as a short run. */
-const loaded = new Map<string, Promise<System>>();
-
-/** Containers have deadlines, the simulator has none. But it must not starve on a busy machine. */
-const NICENESS = 5;
-// On Linux this is the priority of the thread alone.
-if (process.platform === 'linux') setPriority(0, NICENESS);
-
 /** The simplest run that fails like one of the night. */
 export interface ShrinkTask extends Pick<SimTask, 'options' | 'definition'> {
   /** The folder of the run that failed. */
@@ -34,14 +25,11 @@ export interface ShrinkTask extends Pick<SimTask, 'options' | 'definition'> {
   readonly limitMs: number;
 }
 
-export default async function runTask({
-  options,
-  hasPlantedBug,
-  definition,
-  ...rest
-}: SimTask): Promise<RunResult> {
+/** Does a run of the night in a worker thread. */
+export async function runTask(task: SimTask, store: System): Promise<RunResult> {
+  const { options, hasPlantedBug, definition: _, ...rest } = task;
+  lowerPriority();
   const stop = { stopped: false };
-  const store = await storeOf(definition);
   const system = hasPlantedBug ? withPlantedBug(store) : store;
   const planned = planRun({ ...options, system });
   // In memory it is faster. If the records turn out to be needed, the same seed gives the same run again.
@@ -52,15 +40,16 @@ export default async function runTask({
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
 }
 
-/** Beside the run, the simplest one stays; nothing if there is none. */
-export async function shrinkTask(task: ShrinkTask): Promise<void> {
+/** Looks for the simplest run in a worker thread, and keeps it beside the original one. */
+export async function shrinkTask(task: ShrinkTask, system: System): Promise<void> {
+  lowerPriority();
   const { folder, options, definition, limitMs } = task;
   const verdict = readVerdictFile(folder);
   if (verdict === null) return;
   const endMs = performance.now() + limitMs;
   const simplest = await shrinkRun({
     ...{ folder, verdict, startedAt: new Date() },
-    plan: planRun({ ...options, system: await storeOf(definition) }),
+    plan: planRun({ ...options, system }),
     target: definition === null ? [] : ['--system', forFile.path(definition)],
     stop: {
       get stopped() {
@@ -73,12 +62,10 @@ export async function shrinkTask(task: ShrinkTask): Promise<void> {
   await writeReport(folder);
 }
 
-async function storeOf(definition: string | null): Promise<System> {
-  return definition === null ? bundledSystem('sim') : await load(definition);
-}
+/** Containers have deadlines, the simulator has none. But it must not starve on a busy machine. */
+const NICENESS = 5;
 
-function load(definition: string): Promise<System> {
-  const known = loaded.get(definition) ?? loadSystem(definition);
-  loaded.set(definition, known);
-  return known;
+function lowerPriority(): void {
+  // On Linux this is the priority of the thread alone. Only root may raise it.
+  if (process.platform === 'linux' && getPriority() < NICENESS) setPriority(NICENESS);
 }

@@ -1,0 +1,37 @@
+import type { PlaceName } from '../base/place.ts';
+
+/** What follows for a run from where its nodes run. */
+export interface RuntimeTraits {
+  /** Whether the same seed gives the same run. */
+  readonly isRepeatable: boolean;
+  /**
+   * Whether all nodes and clients share a virtual clock. Then the speed of the machine does not
+   * matter, nodes restart at once, and the times in traces are true.
+   */
+  readonly hasVirtualTime: boolean;
+  /** Whether a whole run fits into one worker thread, so that each core can do one. */
+  readonly runsInWorker: boolean;
+  /** Whether nodes are containers. They load the machine, and outlive a harness that is killed. */
+  readonly usesContainers: boolean;
+  /** A generous estimate of the real time that a run takes besides waiting for real clocks. */
+  readonly overheadMs: number;
+}
+
+const REAL = { isRepeatable: false, hasVirtualTime: false, runsInWorker: false };
+
+const TRAITS: Readonly<Record<PlaceName, RuntimeTraits>> = {
+  sim: {
+    isRepeatable: true,
+    hasVirtualTime: true,
+    runsInWorker: true,
+    usesContainers: false,
+    overheadMs: 5000,
+  },
+  processes: { ...REAL, usesContainers: false, overheadMs: 10_000 },
+  docker: { ...REAL, usesContainers: true, overheadMs: 30_000 },
+};
+
+/** The traits of a `System`, or of a stored record of one, such as the configuration of a run. */
+export function getTraits({ cluster }: { readonly cluster: PlaceName }): RuntimeTraits {
+  return TRAITS[cluster];
+}
