@@ -1,4 +1,3 @@
-import type { Advice } from '../base/advice.ts';
 import type { NodeId } from '../base/network.ts';
 
 /** What a check of traces needs to know about the run. */
@@ -74,6 +73,15 @@ export interface TraceFinding {
   readonly isAtStart?: boolean;
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
+}
+/** What a violation points at. */
+export interface Advice {
+  /** The rule that keeps it from happening, in a sentence, with where it comes from. */
+  readonly rule: string;
+  /** Questions about the code, or about other evidence. */
+  readonly look: string;
+  /** How often the same kind of event went wrong in this run, and what set those apart from the others. */
+  readonly contrast?: string;
 }
 
 /** When the invariant was broken, on the clock of the traces: the time of the last event involved. */

@@ -1,5 +1,5 @@
 import type { HistoryEvent } from '../../../checker/history/event.ts';
-import { adviceFor } from '../../explain/wrong-answers.ts';
+import { adviceFor } from '../../run/findings/advice.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Violation } from '../data/violation.ts';

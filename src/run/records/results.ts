@@ -1,6 +1,5 @@
-import type { Advice } from '../../base/advice.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
-import type { StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
+import type { Advice, StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { FindingLabel } from '../findings/finding.ts';

@@ -1,16 +1,15 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { workloadByName } from '../../../workloads/index.ts';
-import type { Advice } from '../../base/advice.ts';
 import { messageOf } from '../../base/errors.ts';
 import { withNodeNames } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
-import { brokenAtNs } from '../../contract/trace-check.ts';
+import { type Advice, brokenAtNs } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
-import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../../explain/wrong-answers.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import { rateShortfall } from '../clients/rate.ts';
+import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../findings/advice.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import { phasesOf } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';

@@ -1,4 +1,4 @@
-import type { Advice } from '../../../../base/advice.ts';
+import type { Advice } from '../../../../contract/trace-check.ts';
 import type { Finding, InvariantName } from '../finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { historyOf } from '../../checker/testing/histories/history-of.ts';
-import { adviceFor } from './wrong-answers.ts';
+import { historyOf } from '../../../checker/testing/histories/history-of.ts';
+import { adviceFor } from './advice.ts';
 
 /** The advice if the operations with these numbers contradict each other. `@2` after a line is the node that answered. */
 function adviceOn(text: string, ...calls: readonly number[]): string {

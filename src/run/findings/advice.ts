@@ -1,10 +1,10 @@
-import type { Json } from '../../checker/history/event.ts';
-import { isList, sameJson } from '../../checker/history/json.ts';
-import { valueText } from '../../checker/history/text.ts';
-import type { HistoryEvent } from '../../checker/index.ts';
-import type { Advice } from '../base/advice.ts';
-import { nodeName } from '../base/network.ts';
-import { formatSeconds } from '../base/time.ts';
+import type { Json } from '../../../checker/history/event.ts';
+import { isList, sameJson } from '../../../checker/history/json.ts';
+import { valueText } from '../../../checker/history/text.ts';
+import type { HistoryEvent } from '../../../checker/index.ts';
+import { nodeName } from '../../base/network.ts';
+import { formatSeconds } from '../../base/time.ts';
+import type { Advice } from '../../contract/trace-check.ts';
 
 const READ_RULE = 'An answer includes every write that was acknowledged before the question.';
 const OLD_COPY =
