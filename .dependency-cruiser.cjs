@@ -39,7 +39,7 @@ const folders = {
     'workloads',
     'checker',
   ],
-  'src/report': ['src/base', contract, 'checker', 'src/explain', 'src/run'],
+  'src/report': ['src/base', contract, 'checker', 'workloads', 'src/explain', 'src/run'],
   'src/nightly': [
     'src/base',
     'checker',

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { EVENT_NS } from '../report/format.ts';
+import { EVENT_NS } from '../report/data/operations.ts';
 import { dataOf } from '../report/testing/html.ts';
 import { findRun } from '../run/records/list.ts';
 import { RUN_FORMAT } from '../run/records/results.ts';

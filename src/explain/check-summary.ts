@@ -1,4 +1,4 @@
-import type { CheckResult, Counterexample as Found } from '../../checker/index.ts';
+import type { CheckResult, Counterexample } from '../../checker/index.ts';
 import {
   ADJECTIVES,
   CONSISTENCIES,
@@ -7,7 +7,7 @@ import {
 import { type Anomaly, isOfTransactions } from '../../checker/transactions/result.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */
-export interface Counterexample {
+export interface CounterexampleSummary {
   readonly key: string | null;
   /** What is wrong, such as `lost element`, if a guarantee was checked. Default: not linearizable */
   readonly kind?: string;
@@ -42,7 +42,7 @@ export interface CheckSummary {
   /** The limit that the check reached; null if none. */
   readonly exhausted: string | null;
   /** One for each key that has a violation, earliest first. */
-  readonly counterexamples: readonly Counterexample[];
+  readonly counterexamples: readonly CounterexampleSummary[];
 }
 
 /** @param answeredAt when an operation was answered, by its id */
@@ -89,9 +89,17 @@ export function consistencyFacts(result: CheckResult): (readonly [name: string, 
 }
 
 function described(
-  { culprits, linearizedPrefix, violatingOperation, key, explanation, minimal, refutedBy }: Found,
+  {
+    culprits,
+    linearizedPrefix,
+    violatingOperation,
+    key,
+    explanation,
+    minimal,
+    refutedBy,
+  }: Counterexample,
   atNs: number,
-): Counterexample {
+): CounterexampleSummary {
   return {
     ...{ key, explanation, minimal, refutedBy, atNs, violatingOperation },
     conflictingOperations: culprits,

@@ -6,7 +6,7 @@ import { partOf } from '../../checker/history/visible.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
-import type { ReportedOperation } from './data/operations.ts';
+import { EVENT_NS, type ReportedOperation } from './data/operations.ts';
 
 const MAX_VALUE_LENGTH = 120;
 const groups = new Intl.NumberFormat('en-US');
@@ -20,9 +20,6 @@ export function count(value: number): string {
 export function countNoun(value: number, one: string, many: string = `${one}s`): string {
   return `${count(value)} ${value === 1 ? one : many}`;
 }
-
-/** How far apart the events of a history without times are drawn. */
-export const EVENT_NS = 1e7;
 
 /** A time of the run, in milliseconds: `12.345 s`. If the history has no times, the position of an event: `event 4`. */
 export function moment(ns: number, areEvents = false): string {

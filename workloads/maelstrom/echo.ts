@@ -1,7 +1,7 @@
 import { sameJson } from '../../checker/history/json.ts';
 import { plural } from '../../src/base/plural.ts';
 import type { Invocation, Workload, WrongAnswer } from '../workload.ts';
-import { type Ended, pairEvents } from './pair-events.ts';
+import { listOperations, type RecordedOperation } from './operations.ts';
 
 /** Nodes return what they get. This shows whether they speak the protocol. */
 export const echo: Workload = {
@@ -10,7 +10,7 @@ export const echo: Workload = {
   model: 'echo',
   guarantee: {
     describe: 'every text came back',
-    check: (history, nameOf) => changedTexts(pairEvents(history, nameOf)),
+    check: (history, nameOf) => changedTexts(listOperations(history, nameOf)),
   },
   reads: [],
   writes: ['echo'],
@@ -23,7 +23,7 @@ export const echo: Workload = {
 };
 
 /** The first text that came back changed, as a list. Empty if there is none. */
-function changedTexts(operations: readonly Ended[]): readonly WrongAnswer[] {
+function changedTexts(operations: readonly RecordedOperation[]): readonly WrongAnswer[] {
   const changed = operations.filter(
     ({ type, input, output }) => type === 'ok' && !sameJson(input, output),
   );

@@ -2,7 +2,7 @@ import type { Json } from '../../checker/history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../checker/history/json.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Generator, Invocation, Workload, WrongAnswer } from '../workload.ts';
-import { type Ended, pairEvents } from './pair-events.ts';
+import { listOperations, type RecordedOperation } from './operations.ts';
 
 /** As long as in Maelstrom. */
 export const SETTLE_MS = 10_000;
@@ -15,7 +15,7 @@ interface Words {
   readonly element: string;
 }
 
-type Adds = ReadonlyMap<JsonKey, Ended>;
+type Adds = ReadonlyMap<JsonKey, RecordedOperation>;
 
 /** Clients add elements, and any node may return them later. At the end, all nodes must have them. */
 export const gSet: Workload = workloadOf(
@@ -39,7 +39,7 @@ function workloadOf(name: string, describe: string, words: Words): Workload {
     guarantee: {
       describe: `every node returned all acknowledged ${words.element}s`,
       settleMs: SETTLE_MS,
-      check: (history, nameOf) => checkElements(pairEvents(history, nameOf), words),
+      check: (history, nameOf) => checkElements(listOperations(history, nameOf), words),
     },
     reads: ['read'],
     writes: [words.add],
@@ -72,7 +72,10 @@ class ElementGenerator implements Generator {
   }
 }
 
-function checkElements(operations: readonly Ended[], words: Words): readonly WrongAnswer[] {
+function checkElements(
+  operations: readonly RecordedOperation[],
+  words: Words,
+): readonly WrongAnswer[] {
   const reads = operations.filter(({ f, type }) => f === 'read' && type === 'ok');
   const adds = operations.filter(({ f }) => f === words.add);
   const byElement: Adds = new Map(adds.map((add) => [jsonKey(add.input), add]));
@@ -80,7 +83,11 @@ function checkElements(operations: readonly Ended[], words: Words): readonly Wro
 }
 
 /** Elements in answers that nobody had tried to add, or whose add had certainly not been done. One for each node. */
-function madeUpElements(reads: readonly Ended[], adds: Adds, words: Words): WrongAnswer[] {
+function madeUpElements(
+  reads: readonly RecordedOperation[],
+  adds: Adds,
+  words: Words,
+): WrongAnswer[] {
   const found = new Map<string, WrongAnswer>();
   for (const read of reads) {
     if (found.has(read.by)) continue;
@@ -105,9 +112,13 @@ function madeUpElements(reads: readonly Ended[], adds: Adds, words: Words): Wron
 }
 
 /** Elements that a node lacks at the end, although they were acknowledged, or had been read. */
-function lostElements(reads: readonly Ended[], adds: Adds, words: Words): WrongAnswer[] {
+function lostElements(
+  reads: readonly RecordedOperation[],
+  adds: Adds,
+  words: Words,
+): WrongAnswer[] {
   /** How clients know that an element is there. */
-  const proofs = new Map<JsonKey, Ended>();
+  const proofs = new Map<JsonKey, RecordedOperation>();
   const unclear = new Set<JsonKey>();
   for (const [key, add] of adds) {
     if (add.type === 'ok') proofs.set(key, add);
@@ -125,7 +136,7 @@ function lostElements(reads: readonly Ended[], adds: Adds, words: Words): WrongA
     const [lost, ...others] = [...proofs].filter(([key]) => !returned.has(key));
     if (lost === undefined || found.has(read.by)) continue;
     const [key, proof] = lost;
-    const add = adds.get(key) as Ended;
+    const add = adds.get(key) as RecordedOperation;
     const why =
       proof === add
         ? `which had been ${words.added} at ${add.endedAt}`
@@ -141,6 +152,6 @@ function lostElements(reads: readonly Ended[], adds: Adds, words: Words): WrongA
   return [...found.values()];
 }
 
-function elementsOf({ output }: Ended): readonly Json[] {
+function elementsOf({ output }: RecordedOperation): readonly Json[] {
   return isList(output) ? output : [];
 }

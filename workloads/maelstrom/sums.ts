@@ -2,7 +2,7 @@ import { plural } from '../../src/base/plural.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Generator, Invocation, Workload, WrongAnswer } from '../workload.ts';
 import { SETTLE_MS } from './elements.ts';
-import { type Ended, pairEvents } from './pair-events.ts';
+import { listOperations, type RecordedOperation } from './operations.ts';
 
 const READ_PERCENT = 40;
 /** The same amounts as in Maelstrom. */
@@ -30,7 +30,7 @@ function workloadOf(name: string, describe: string, least: number): Workload {
     guarantee: {
       describe: 'every node returned the sum of all acknowledged additions',
       settleMs: SETTLE_MS,
-      check: (history, nameOf) => wrongSums(pairEvents(history, nameOf)),
+      check: (history, nameOf) => wrongSums(listOperations(history, nameOf)),
     },
     reads: ['read'],
     writes: ['add'],
@@ -61,8 +61,8 @@ class AmountGenerator implements Generator {
 }
 
 /** Sums at the end that differ from the acknowledged one for no possible reason. One for each node. */
-function wrongSums(operations: readonly Ended[]): readonly WrongAnswer[] {
-  const amounts = (type: Ended['type']) =>
+function wrongSums(operations: readonly RecordedOperation[]): readonly WrongAnswer[] {
+  const amounts = (type: RecordedOperation['type']) =>
     operations
       .filter((one) => one.f === 'add' && one.type === type)
       .map(({ input }) => Number(input));

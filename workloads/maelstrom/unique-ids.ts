@@ -1,7 +1,7 @@
 import { type JsonKey, jsonKey } from '../../checker/history/json.ts';
 import { plural } from '../../src/base/plural.ts';
 import type { Invocation, Workload, WrongAnswer } from '../workload.ts';
-import { type Ended, pairEvents } from './pair-events.ts';
+import { listOperations, type RecordedOperation } from './operations.ts';
 
 const GENERATE: Invocation = { f: 'generate', value: null };
 
@@ -12,7 +12,7 @@ export const uniqueIds: Workload = {
   model: 'unique-ids',
   guarantee: {
     describe: 'all ids are unique',
-    check: (history, nameOf) => repeatedIds(pairEvents(history, nameOf)),
+    check: (history, nameOf) => repeatedIds(listOperations(history, nameOf)),
   },
   reads: [],
   writes: ['generate'],
@@ -24,9 +24,9 @@ export const uniqueIds: Workload = {
 };
 
 /** The first id that was generated twice, as a list. Empty if there is none. */
-function repeatedIds(operations: readonly Ended[]): readonly WrongAnswer[] {
-  const first = new Map<JsonKey, Ended>();
-  const repeated: (readonly [Ended, Ended])[] = [];
+function repeatedIds(operations: readonly RecordedOperation[]): readonly WrongAnswer[] {
+  const first = new Map<JsonKey, RecordedOperation>();
+  const repeated: (readonly [RecordedOperation, RecordedOperation])[] = [];
   for (const one of operations.filter(({ type }) => type === 'ok')) {
     const earlier = first.get(jsonKey(one.output));
     if (earlier === undefined) first.set(jsonKey(one.output), one);

@@ -1,4 +1,9 @@
 import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
+import type { Paired } from '../../../checker/history/pairing.ts';
+import { type EventPair, pairEvents } from '../../../workloads/pair-events.ts';
+
+/** How far apart the events of a history without times are drawn. */
+export const EVENT_NS = 1e7;
 
 /** How an operation ended, as its client saw it. */
 export type ReportedOutcome = 'ok' | 'fail' | 'info';
@@ -27,19 +32,15 @@ function timeOf(event: HistoryEvent): number {
   return event.time ?? event.index * 1000;
 }
 
-function operation(
-  call: HistoryEvent,
-  process: number,
-  end: HistoryEvent | null,
-): ReportedOperation {
+function reportOperation({ call, answer: end }: EventPair): ReportedOperation {
   return {
     index: call.index,
-    process,
+    process: call.process,
     f: call.f,
     key: call.key ?? null,
     startNs: timeOf(call),
     endNs: end === null ? null : timeOf(end),
-    outcome: end === null || end.type === 'invoke' ? 'info' : end.type,
+    outcome: end?.type ?? 'info',
     input: call.value,
     output: end?.value,
     error: end?.error ?? null,
@@ -49,26 +50,34 @@ function operation(
   };
 }
 
-/**
- * Pairs calls with completions, in order of the calls. Accepts incomplete histories, because a report
- * must show whatever was recorded: a call without a completion is `info`, and a completion without a
- * call is ignored.
- */
+/** The operations of a run, in the order of their calls. A call without an answer is `info`. */
 export function operationsOf(events: readonly HistoryEvent[]): ReportedOperation[] {
-  const open = new Map<number, HistoryEvent>();
-  const operations: ReportedOperation[] = [];
-  for (const event of events) {
-    // Clients of a run have numbers; the only name is nemesis.
-    if (typeof event.process === 'string') continue;
-    const call = open.get(event.process);
-    if (event.type === 'invoke') {
-      if (call) operations.push(operation(call, event.process, null));
-      open.set(event.process, event);
-    } else if (call) {
-      operations.push(operation(call, event.process, event));
-      open.delete(event.process);
-    }
-  }
-  for (const [process, call] of open) operations.push(operation(call, process, null));
-  return operations.sort((a, b) => a.startNs - b.startNs || a.index - b.index);
+  return pairEvents(events)
+    .map(reportOperation)
+    .sort((a, b) => a.startNs - b.startNs || a.index - b.index);
+}
+
+/** The operations of any other history, which the checker has paired. */
+export function reportedOperations({ table, clock, givenUpAt }: Paired): ReportedOperation[] {
+  const unit = clock === 'time' ? 1 : EVENT_NS;
+  return table.list.map((operation): ReportedOperation => {
+    const { id, process, f, key, input, output, outcome, error, callAt, returnAt } = operation;
+    // Not by spreading, which is slow for a million operations.
+    const endAt = Number.isFinite(returnAt) ? returnAt : givenUpAt?.get(id);
+    return {
+      index: id,
+      process,
+      f,
+      key,
+      input,
+      output,
+      node: null,
+      startNs: callAt * unit,
+      endNs: endAt === undefined ? null : endAt * unit,
+      outcome: outcome === 'mismatch' ? 'fail' : outcome,
+      error: outcome === 'mismatch' ? 'mismatch' : (error ?? null),
+      logIndex: operation.logIndex ?? null,
+      term: operation.term ?? null,
+    };
+  });
 }

@@ -1,6 +1,6 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isTransaction } from '../../../checker/history/steps.ts';
-import type { Counterexample } from '../../explain/check-summary.ts';
+import type { CounterexampleSummary } from '../../explain/check-summary.ts';
 import { isRead } from './is-read.ts';
 import type { ReportedOperation } from './operations.ts';
 
@@ -97,7 +97,7 @@ function isRelevant(op: ReportedOperation): boolean {
 function conflictingIn({
   conflictingOperations = [],
   anomaly,
-}: Counterexample): ReadonlySet<number> {
+}: CounterexampleSummary): ReadonlySet<number> {
   const isReadable = conflictingOperations.length <= MAX_CONFLICTING;
   return new Set(isReadable ? conflictingOperations : anomaly?.cycle.map(({ from }) => from));
 }
@@ -144,7 +144,7 @@ function windowOf(
 /** Finds a counterexample in the history; null if there is none, or if the history lacks it. */
 export function violationOf(
   operations: readonly ReportedOperation[],
-  counterexample: Counterexample | null,
+  counterexample: CounterexampleSummary | null,
 ): Violation | null {
   const operation = operations.find((op) => op.index === counterexample?.violatingOperation);
   if (!counterexample || !operation) return null;

@@ -7,9 +7,9 @@ import { consistencyFacts, promiseOf, summaryOf } from '../../explain/check-summ
 import type { VerdictFile } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';
 import { pageDataOf } from '../data/collect.ts';
-import type { ReportedOperation } from '../data/operations.ts';
+import { EVENT_NS, type ReportedOperation, reportedOperations } from '../data/operations.ts';
 import { violationOf } from '../data/violation.ts';
-import { count, countNoun, durationOfMs, EVENT_NS } from '../format.ts';
+import { count, countNoun, durationOfMs } from '../format.ts';
 import { h } from '../html.ts';
 import { renderPage } from '../page.ts';
 import { anomalyFigure } from '../sections/cycle.ts';
@@ -19,7 +19,6 @@ import { historyTimeline } from '../sections/timeline.ts';
 import { advice, badge } from '../sections/verdict.ts';
 import { violationSection } from '../sections/violation.ts';
 import { adviceOn } from './advice.ts';
-import { reportedOperations } from './operations.ts';
 
 /** What a page should say about a history beside its result. */
 export interface HistoryReportOptions {

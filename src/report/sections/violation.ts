@@ -1,16 +1,16 @@
 import { nodeName } from '../../base/network.ts';
-import type { Counterexample } from '../../explain/check-summary.ts';
+import type { CounterexampleSummary } from '../../explain/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { isRead } from '../data/is-read.ts';
 import type { LogLine, MessageLine } from '../data/node-logs.ts';
-import type { ReportedOperation } from '../data/operations.ts';
+import { EVENT_NS, type ReportedOperation } from '../data/operations.ts';
 import {
   type RelatedOperation,
   readValue,
   type Violation,
   writtenValue,
 } from '../data/violation.ts';
-import { countNoun, duration, EVENT_NS, moment, operationText, valueText } from '../format.ts';
+import { countNoun, duration, moment, operationText, valueText } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { type Column, details, section, table } from './parts.ts';
 
@@ -163,7 +163,7 @@ export function violationSection(
 }
 
 /** Whether the explanation says more than the picture of its cycle. */
-function isLongerThanCycle({ explanation, anomaly }: Counterexample): boolean {
+function isLongerThanCycle({ explanation, anomaly }: CounterexampleSummary): boolean {
   return !explanation.endsWith(anomaly?.cycle.at(-1)?.reason ?? '');
 }
 
@@ -190,7 +190,7 @@ function messageTable(messages: readonly MessageLine[]): Html {
 }
 
 /** Violations of other keys often have the same cause. If something else than a model was checked, there are no keys. */
-function otherViolations(others: readonly Counterexample[], names: Names): Html {
+function otherViolations(others: readonly CounterexampleSummary[], names: Names): Html {
   const hasKinds = others.some(({ kind }) => kind !== undefined);
   const title = hasKinds
     ? countNoun(others.length, 'more wrong answer')

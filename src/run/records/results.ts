@@ -146,7 +146,7 @@ export interface StreamRecord {
     /** On the run's clock. */
     readonly foundNs: number;
     readonly key: string | null;
-    /** As in `Counterexample`. */
+    /** As in `CounterexampleSummary`. */
     readonly violatingOperation: number;
   } | null;
   /** How many keys were too expensive to check during the run, and when it gave up on the first. */

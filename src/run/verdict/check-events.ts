@@ -4,6 +4,7 @@ import {
   checkTransactions,
   type HistoryEvent,
 } from '../../../checker/index.ts';
+import { findAnswer } from '../../../workloads/pair-events.ts';
 import { type CheckSummary, summaryOf } from '../../explain/check-summary.ts';
 
 /** Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest first. */
@@ -21,7 +22,5 @@ export function checkEvents(
 
 /** When the violating operation was answered: from then on the history was not linearizable. */
 export function answeredAtNs(events: readonly HistoryEvent[], invokeIndex: number): number {
-  const call = events[invokeIndex];
-  const answer = events.find((event, i) => i > invokeIndex && event.process === call?.process);
-  return answer?.time ?? call?.time ?? 0;
+  return findAnswer(events, invokeIndex)?.time ?? events[invokeIndex]?.time ?? 0;
 }

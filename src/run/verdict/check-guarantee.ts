@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { Workload } from '../../../workloads/index.ts';
 import { nodeName } from '../../base/network.ts';
-import type { CheckSummary, Counterexample } from '../../explain/check-summary.ts';
+import type { CheckSummary, CounterexampleSummary } from '../../explain/check-summary.ts';
 import { answeredAtNs } from './check-events.ts';
 
 /** Checks the history of a workload whose nodes need not be linearizable. Null if it has no guarantee. */
@@ -13,7 +13,7 @@ export function checkGuarantee(
   if (guarantee === undefined) return null;
   const counterexamples = guarantee
     .check(events, (node) => nodeName(node, nodeNames))
-    .map(({ kind, explanation, operation, contradicts }): Counterexample => {
+    .map(({ kind, explanation, operation, contradicts }): CounterexampleSummary => {
       return {
         key: null,
         kind,

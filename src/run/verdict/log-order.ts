@@ -1,5 +1,6 @@
 import { keyText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { pairEvents } from '../../../workloads/pair-events.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
 
@@ -10,11 +11,6 @@ type Indexed = HistoryEvent & { readonly logIndex: number };
 export interface LogOrderProblem extends WrongAnswer {
   /** Those that contradict each other. The last one is wrong. */
   readonly answers: readonly HistoryEvent[];
-}
-
-interface Call {
-  readonly event: HistoryEvent;
-  readonly before: Indexed | null;
 }
 
 /**
@@ -28,26 +24,18 @@ export function logOrderProblems(
   history: readonly HistoryEvent[],
   reads: readonly string[],
 ): readonly LogOrderProblem[] {
-  /** The answer with the highest index so far. */
-  let highest: Indexed | null = null;
-  /** The last call of each process, and the highest answer before it. */
-  const calls = new Map<HistoryEvent['process'], Call>();
+  /** The answers that had a higher log index than all earlier ones. */
+  const highest: Indexed[] = [];
   const writes = new Map<number, Indexed>();
   let reversed: LogOrderProblem | null = null;
   let shared: LogOrderProblem | null = null;
-  for (const event of history) {
-    if (event.type === 'invoke') calls.set(event.process, { event, before: highest });
-    if (!isIndexed(event)) continue;
+  for (const { call, answer: event } of pairEvents(history)) {
+    if (event === null || !isIndexed(event)) continue;
     const isRead = reads.includes(event.f);
-    const call = calls.get(event.process);
-    const before = call?.before ?? null;
-    if (
-      call !== undefined &&
-      before !== null &&
-      event.logIndex < before.logIndex + (isRead ? 0 : 1)
-    ) {
+    const before = highest.findLast(({ index }) => index < call.index);
+    if (before !== undefined && event.logIndex < before.logIndex + (isRead ? 0 : 1)) {
       const verb = isRead ? 'saw the log only up to' : 'became log';
-      const when = `called at ${secondsText(call.event)}, answered at ${secondsText(event)}`;
+      const when = `called at ${secondsText(call)}, answered at ${secondsText(event)}`;
       reversed ??= {
         kind: isRead ? 'outdated state' : 'answers out of order',
         detail: `${operationText(event)} (${when}) ${verb} entry ${event.logIndex}, but ${earlierText(before, reads)}`,
@@ -66,7 +54,7 @@ export function logOrderProblems(
       };
     }
     if (!isRead) writes.set(event.logIndex, event);
-    if (highest === null || event.logIndex > highest.logIndex) highest = event;
+    if (event.logIndex > (highest.at(-1)?.logIndex ?? -Infinity)) highest.push(event);
   }
   return [reversed, shared].filter((problem) => problem !== null);
 }
@@ -81,7 +69,7 @@ function earlierText(event: Indexed, reads: readonly string[]): string {
 /** A cas that found another value is also in the log. */
 function isIndexed(event: HistoryEvent): event is Indexed {
   const isDone = event.type === 'ok' || (event.type === 'fail' && event.error === 'mismatch');
-  return isDone && event.process !== 'nemesis' && event.logIndex !== undefined;
+  return isDone && event.logIndex !== undefined;
 }
 
 function operationText({ process, f, key = '' }: HistoryEvent): string {

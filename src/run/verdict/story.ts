@@ -1,5 +1,6 @@
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { LeaderRecord, StoryLine } from '../records/results.ts';
@@ -17,7 +18,6 @@ export function acknowledgedAlone(
   reads: readonly string[],
   untilNs = 0,
 ): HistoryEvent | null {
-  const calls = new Map<HistoryEvent['process'], number>();
   const isCutOff = (node: number, fromNs: number, toNs: number) =>
     faults.some(
       ({ withoutMajority = [], startNs, endNs }) =>
@@ -26,12 +26,9 @@ export function acknowledgedAlone(
         startNs < fromNs &&
         toNs < (endNs ?? Number.POSITIVE_INFINITY),
     );
-  for (const event of history) {
-    const { process, type, f, node, time = 0 } = event;
-    if (time > untilNs) return null;
-    if (type === 'invoke') calls.set(process, time);
-    if (type !== 'ok' || node === undefined || reads.includes(f)) continue;
-    if (isCutOff(node, calls.get(process) ?? time, time)) return event;
+  for (const { call, answer } of pairEvents(history.filter(({ time = 0 }) => time <= untilNs))) {
+    if (answer?.type !== 'ok' || answer.node === undefined || reads.includes(answer.f)) continue;
+    if (isCutOff(answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
   }
   return null;
 }
@@ -50,8 +47,8 @@ export function wrongAnswersOf(
   const { violatingOperation, conflictingOperations = [] } = first;
   const others = conflictingOperations.filter((call) => call !== violatingOperation);
   return [...others.slice(0, MAX_ANSWERS), violatingOperation].flatMap((call) => {
-    const { process, value } = history[call] ?? {};
-    const answer = history.slice(call + 1).find((event) => event.process === process);
+    const value = history[call]?.value;
+    const answer = findAnswer(history, call);
     // The answer to a write may not repeat its value.
     return answer === undefined ? [] : { ...(value !== undefined && { value }), ...answer };
   });

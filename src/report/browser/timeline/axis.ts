@@ -1,5 +1,6 @@
 import { formatSeconds } from '../../../base/time.ts';
-import { EVENT_NS, moment } from '../../format.ts';
+import { EVENT_NS } from '../../data/operations.ts';
+import { moment } from '../../format.ts';
 import type { View } from '../view.ts';
 
 /** The layout of the timeline's canvas, in CSS pixels. */
