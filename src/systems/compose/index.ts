@@ -6,8 +6,8 @@ import { ComposeCluster } from '../../containers/compose-cluster.ts';
 import { findCompose } from '../../containers/docker/compose-tool.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
+import { waitForFirstWrite } from './client/first-write.ts';
 import { loadClient, UserClientFactory } from './client/index.ts';
-import { waitForWrites } from './client/wait-for-writes.ts';
 import type { OptionalMessage, SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 import { chooseSettings } from './settings.ts';
@@ -31,7 +31,10 @@ class WritableCluster extends ComposeCluster {
 
   override async start(): Promise<void> {
     await super.start();
-    const problem = await waitForWrites(this, { ...this.#definition, transacts: this.#transacts });
+    const problem = await waitForFirstWrite(this, {
+      ...this.#definition,
+      transacts: this.#transacts,
+    });
     if (problem === null) return await this.checkClocks();
     const settings = Object.entries(this.#settings).map(([name, value]) => `${name}=${value}`);
     const doctor = forReader.command(

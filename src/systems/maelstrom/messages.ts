@@ -1,4 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
+import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 
 /** The body of a message of Maelstrom's protocol. */
 export interface Body {
@@ -52,4 +53,20 @@ export function isError(reply: Body, code?: number): reply is ErrorBody {
 
 export function isDefinite({ code }: ErrorBody): boolean {
   return DEFINITE_CODES.has(code);
+}
+
+/** Whether the reply to a read says that the key has no value, which is no failure. */
+export function isMissingKey(reply: Body): boolean {
+  return isError(reply, ERROR_CODES.keyDoesNotExist);
+}
+
+/** Whether the reply to a cas says that the key has another value than `from`. */
+export function isMismatch(reply: Body, from: Json): boolean {
+  // If `from` is null, a missing key matches: the store just cannot create a key by cas.
+  return isError(reply, ERROR_CODES.preconditionFailed) || (isMissingKey(reply) && from !== null);
+}
+
+/** The error as the history records it. */
+export function nameError({ code, text }: ErrorBody): string {
+  return code === ERROR_CODES.notSupported ? NOT_SUPPORTED : (text ?? `error ${code}`);
 }

@@ -2,10 +2,18 @@ import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
 import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
-import { type Completion, type Invocation, NOT_SUPPORTED } from '../../../workloads/workload.ts';
+import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import { parseWithDigits } from './long-numbers.ts';
-import { type Body, ERROR_CODES, type ErrorBody, isDefinite, isError } from './messages.ts';
+import {
+  type Body,
+  type ErrorBody,
+  isDefinite,
+  isError,
+  isMismatch,
+  isMissingKey,
+  nameError,
+} from './messages.ts';
 import { gridOf } from './topology.ts';
 
 /** The field of a reply that has the result. */
@@ -160,16 +168,11 @@ export function completionOf(
 
 function completionOfError(workload: string, operation: Invocation, reply: ErrorBody): Completion {
   const { f, value } = operation;
-  const { code, text } = reply;
-  const isMissing = code === ERROR_CODES.keyDoesNotExist;
-  if (!(workload in WORKLOADS) && f === 'read' && isMissing) return { type: 'ok', value: null };
-  if (!(workload in WORKLOADS) && f === 'cas') {
-    const [from] = value as readonly [Json, Json];
-    // If `from` is null, the value matched: the store just cannot create a key by cas.
-    const isMismatch = code === ERROR_CODES.preconditionFailed || (isMissing && from !== null);
-    if (isMismatch) return { type: 'fail', value, error: 'mismatch' };
+  if (usesKeys(workload) && f === 'read' && isMissingKey(reply)) return { type: 'ok', value: null };
+  if (usesKeys(workload) && f === 'cas' && isMismatch(reply, (value as readonly [Json, Json])[0])) {
+    return { type: 'fail', value, error: 'mismatch' };
   }
-  const error = code === ERROR_CODES.notSupported ? NOT_SUPPORTED : (text ?? `error ${code}`);
+  const error = nameError(reply);
   if (!isDefinite(reply)) return withoutReply(operation, error);
   return { type: 'fail', value, error, isRefused: true };
 }

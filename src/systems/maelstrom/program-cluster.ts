@@ -20,6 +20,7 @@ import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import { BoundedFile } from './bounded-file.ts';
+import { waitForFirstWrite } from './first-write.ts';
 import { NodeLog } from './node-log.ts';
 import { setupRequests, usesKeys } from './operations.ts';
 import { nodeNamesOf } from './program-definition.ts';
@@ -29,7 +30,6 @@ import { ProgramSession } from './program-session.ts';
 import { RareMessages } from './rare-messages.ts';
 import { Router } from './router.ts';
 import { usesLinks } from './uses-links.ts';
-import { waitForWrite } from './wait-for-write.ts';
 
 /** Where the programs run. */
 export interface Place {
@@ -274,7 +274,9 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   async #waitUntilReady(programs: readonly ProgramNode[]): Promise<string | null> {
     const { workload, electionTimeoutMs } = this.#config;
     const hasWrites = usesKeys(workload) || hasTransactions(workload);
-    return hasWrites ? await waitForWrite(programs, workload, this.clock, electionTimeoutMs) : null;
+    return hasWrites
+      ? await waitForFirstWrite(programs, workload, this.clock, electionTimeoutMs)
+      : null;
   }
 
   /** Stops a node in the middle of its work. False if it is not up. */

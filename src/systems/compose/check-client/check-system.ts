@@ -6,8 +6,8 @@ import type { Session, SessionOptions } from '../../../../workloads/workload.ts'
 import type { NodeAddress } from '../../../containers/client-factory.ts';
 import { ComposeCluster } from '../../../containers/compose-cluster.ts';
 import type { Cluster, Link, NodeId, Settings } from '../../../contract/system.ts';
+import { waitForFirstWrite } from '../client/first-write.ts';
 import { loadClient, UserClientFactory } from '../client/index.ts';
-import { waitForWrites } from '../client/wait-for-writes.ts';
 import { readDefinition } from '../read-definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { catchStrayErrors } from './catch-stray-errors.ts';
@@ -71,7 +71,7 @@ export async function checkSystem(
   try {
     await cluster.start();
     const transacts = definition.consistency !== undefined;
-    const problem = await waitForWrites(cluster, { ...definition, transacts });
+    const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
     if (problem !== null) return [{ name: 'a node accepts writes', problem }];
     const nodes = finder.addresses.map((address) => ({ ...address, settings }));
     const leads = await checkLeads(finder, nodes);

@@ -4,9 +4,9 @@ import { sameJson } from '../../../../checker/history/json.ts';
 import type { Step } from '../../../../checker/history/steps.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
+import { anyWrite } from '../client/first-write.ts';
 import { ClientSession } from '../client/session.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
-import { anyWrite } from '../client/wait-for-writes.ts';
 import { Wire, type WireState } from './wire.ts';
 
 const POLL_MS = 20;

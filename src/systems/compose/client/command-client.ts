@@ -1,12 +1,19 @@
 import { within } from '../../../base/within.ts';
 import { environmentOf } from '../../../containers/project/environment.ts';
-import type { Body } from '../../maelstrom/messages.ts';
+import {
+  type Body,
+  isDefinite,
+  isError,
+  isMismatch,
+  isMissingKey,
+  nameError,
+} from '../../maelstrom/messages.ts';
 import type { OptionalMessage } from '../definition.ts';
 import { CommandProcess } from './command-process.ts';
-import { assertSuccess, resultOfCas, resultOfRead } from './messages.ts';
 import {
   type Connection,
   type ConnectOptions,
+  DefiniteError,
   SETUP_TIMEOUT_MS,
   type UserClient,
 } from './user-client.ts';
@@ -60,10 +67,16 @@ export class CommandClient implements UserClient {
     const process = await this.#acquire(options);
     const request = (body: Body) => process.request(options.name, body);
     return {
-      read: async (key) => resultOfRead(await request({ type: 'read', key })),
+      read: async (key) => {
+        const reply = await request({ type: 'read', key });
+        return isMissingKey(reply) ? null : (assertSuccess(reply).value ?? null);
+      },
       write: async (key, value) => assertSuccess(await request({ type: 'write', key, value })),
       cas: async (key, from, to) => {
-        return resultOfCas(await request({ type: 'cas', key, from, to }), from);
+        const reply = await request({ type: 'cas', key, from, to });
+        if (isMismatch(reply, from)) return false;
+        assertSuccess(reply);
+        return true;
       },
       transact: async (txn) => assertSuccess(await request({ type: 'txn', txn })).txn,
       close: () => this.#release(options, process),
@@ -124,6 +137,12 @@ export class CommandClient implements UserClient {
     process.kill();
     this.#processes.delete(process);
   }
+}
+
+/** @throws Error if the reply is an error, with `definite` if its code says so */
+function assertSuccess(reply: Body): Body {
+  if (!isError(reply)) return reply;
+  throw isDefinite(reply) ? new DefiniteError(nameError(reply)) : new Error(nameError(reply));
 }
 
 function keyOf({ host, port }: ConnectOptions): string {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Completion } from '../../../../workloads/workload.ts';
 import type { Cluster, SessionOptions } from '../../../contract/system.ts';
-import { waitForWrites } from './wait-for-writes.ts';
+import { waitForFirstWrite } from './first-write.ts';
 
 const SERVICES = { nodes: ['a', 'b'], port: 4001 };
 
@@ -14,7 +14,11 @@ function clusterOf(answer: (node: number, attempt: number) => Partial<Completion
     opened.add(home);
     return { invoke: async () => ({ type: 'fail', value: 1, ...answer(home, ++attempts) }) };
   };
-  const clock = { nowNs: () => 0, sleep: async () => {} };
+  let nowNs = 0;
+  const sleep = async (ms: number) => {
+    nowNs += ms * 1e6;
+  };
+  const clock = { nowNs: () => nowNs, sleep };
   return { nodes: [1, 2], clock, session } as Partial<Cluster> as Cluster;
 }
 
@@ -22,12 +26,12 @@ test('a store is ready when one of its nodes accepts a write', async () => {
   const elected = clusterOf((node, attempt) => ({
     type: node === 2 && attempt > 5 ? 'ok' : 'info',
   }));
-  expect(await waitForWrites(elected, SERVICES)).toBeNull();
+  expect(await waitForFirstWrite(elected, SERVICES)).toBeNull();
 });
 
 test('if no node accepts a write, the reason of each node is returned', async () => {
   const refusing = clusterOf((node) => ({ error: `no ${node}` }));
-  expect(await waitForWrites(refusing, SERVICES, 20)).toBe(
+  expect(await waitForFirstWrite(refusing, SERVICES)).toBe(
     'no node accepted a write on port 4001. a: no 1; b: no 2',
   );
 });

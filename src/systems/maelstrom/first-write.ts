@@ -1,14 +1,12 @@
 import { hasTransactions, transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Scheduler } from '../../base/clock.ts';
+import { waitForWrite } from '../wait-for-write.ts';
 import type { Body } from './messages.ts';
 import { ERROR_CODES, isError } from './messages.ts';
 import { requestOf } from './operations.ts';
 import type { ProgramNode } from './program-node.ts';
 
 const REPLY_TIMEOUT_MS = 1000;
-/** Long, because some programs take their time to elect the first leader. */
-const WRITE_TIMEOUT_MS = 20_000;
-const WRITE_TIMEOUT_ELECTIONS = 4;
 const POLL_MS = 50;
 /** No workload uses it. */
 const KEY = 'k0';
@@ -18,7 +16,7 @@ const KEY = 'k0';
  *
  * @returns a sentence that says why none did; null if one did
  */
-export async function waitForWrite(
+export async function waitForFirstWrite(
   programs: readonly ProgramNode[],
   workload: string,
   clock: Scheduler,
@@ -28,28 +26,30 @@ export async function waitForWrite(
     ? transactionOf(['append', KEY, 0])
     : { f: 'write', key: KEY, value: 0 };
   const request = requestOf(workload, write);
-  const timeoutMs = Math.max(WRITE_TIMEOUT_MS, WRITE_TIMEOUT_ELECTIONS * electionTimeoutMs);
-  const untilNs = clock.nowNs() + timeoutMs * 1e6;
-  const said = new Map<string, string>();
-  while (clock.nowNs() < untilNs) {
-    for (const program of programs) {
+  return await waitForWrite({
+    nodes: programs,
+    clock,
+    pollMs: POLL_MS,
+    electionTimeoutMs,
+    write: async (program) => {
       const reply = await program.ask(request, REPLY_TIMEOUT_MS);
       if (reply?.type === `${write.f}_ok`) return null;
-      if (!program.machine.isUp) return program.describe('ended after the first write');
-      if (reply !== null && isError(reply, ERROR_CODES.notSupported)) {
-        return (
-          `${program.name} has no '${write.f}'. If your nodes are not a key-value store, name what they do, ` +
-          'as in --workload broadcast.'
-        );
+      if (!program.machine.isUp) {
+        return { reason: program.describe('ended after the first write'), isFinal: true };
       }
-      said.set(program.name, describeReply(reply));
-    }
-    await clock.sleep(POLL_MS);
-  }
-  const replies = [...said].map(([name, reply]) => `${name}: ${reply}`).join('; ');
-  const exception = programs.map((program) => program.describeException()).find(Boolean);
-  const reason = exception ?? programs[0]?.describeLog();
-  return `no node accepted ${JSON.stringify(request)} within ${timeoutMs / 1000} s. ${replies}. ${reason}`;
+      if (reply !== null && isError(reply, ERROR_CODES.notSupported)) {
+        const fix =
+          'If your nodes are not a key-value store, name what they do, as in --workload broadcast.';
+        return { reason: `${program.name} has no '${write.f}'. ${fix}`, isFinal: true };
+      }
+      return { reason: describeReply(reply) };
+    },
+    describeTimeout: (replies, timeoutMs) => {
+      const exception = programs.map((program) => program.describeException()).find(Boolean);
+      const reason = exception ?? programs[0]?.describeLog();
+      return `no node accepted ${JSON.stringify(request)} within ${timeoutMs / 1000} s. ${replies}. ${reason}`;
+    },
+  });
 }
 
 function describeReply(reply: Body | null): string {
