@@ -1,4 +1,5 @@
 import type { NodeId } from './network.ts';
+import { formatSeconds, NS_PER_MS } from './time.ts';
 
 /** Many programs answer first, and then read their disk. An exit so soon after the first answer is part of the start. */
 const SETTLE_MS = 2000;
@@ -23,8 +24,8 @@ export class RestartError extends Error {
  */
 export function describeStartMoment(servedMs: number | null): string | null {
   if (servedMs === null) return 'while it was starting again';
-  const seconds = (servedMs / 1000).toFixed(1);
-  return servedMs < SETTLE_MS ? `just after it had started again (${seconds} s)` : null;
+  const seconds = formatSeconds(servedMs * NS_PER_MS, 1);
+  return servedMs < SETTLE_MS ? `just after it had started again (${seconds})` : null;
 }
 
 /** Whether a log says that the disk is full. Only the simulator fills disks on purpose. */

@@ -3,6 +3,7 @@ import { nameOf } from '../../checker/history/json.ts';
 import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
 import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
+import { inflect } from '../base/plural.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';
@@ -16,9 +17,9 @@ export function count(value: number): string {
   return groups.format(value);
 }
 
-/** `1 fault`, `12,345 faults`. */
-export function countNoun(value: number, one: string, many: string = `${one}s`): string {
-  return `${count(value)} ${value === 1 ? one : many}`;
+/** Like `plural`, with thousands separators: `12,345 faults`. */
+export function countNoun(value: number, one: string, many?: string): string {
+  return `${count(value)} ${inflect(value, one, many)}`;
 }
 
 /** A time of the run, in milliseconds: `12.345 s`. If the history has no times, the position of an event: `event 4`. */

@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { NS_PER_MS } from '../base/time.ts';
 
 /** How busy this machine was while a store in containers should have served. */
 export interface MachineRecord {
@@ -20,7 +21,7 @@ export function watchMachine(): () => MachineRecord {
     delays.disable();
     const [lastMinute = 0] = loadavg();
     return {
-      longestDelayMs: Math.round(delays.max / 1e6),
+      longestDelayMs: Math.round(delays.max / NS_PER_MS),
       loadPerCore: lastMinute / availableParallelism(),
     };
   };

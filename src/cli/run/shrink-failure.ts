@@ -1,5 +1,5 @@
 import { forReader } from '../../base/command-line.ts';
-import { plural } from '../../base/plural.ts';
+import { inflect, plural } from '../../base/plural.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { writeReport } from '../../report/write.ts';
@@ -101,5 +101,5 @@ function descriptionOf({ verdict, shrunk: { repeated } }: ShrunkOutcome): string
   const often = repeated ? `, in ${repeated.failed} of ${repeated.runs} repetitions` : '';
   if (faults.length === 0) return `it fails without any fault${often}`;
   const what = faults.map((fault) => fault.what).join('; ');
-  return `${plural(faults.length, 'fault')} ${faults.length === 1 ? 'is' : 'are'} enough${often}: ${what}`;
+  return `${plural(faults.length, 'fault')} ${inflect(faults.length, 'is', 'are')} enough${often}: ${what}`;
 }

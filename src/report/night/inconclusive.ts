@@ -1,3 +1,4 @@
+import { inflect } from '../../base/plural.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { headline } from '../sections/headline.ts';
@@ -14,7 +15,7 @@ export function describeInconclusive(
   page: Pick<NightPage, 'inconclusive' | 'nights'>,
 ): string | null {
   const [some, all] = [countInconclusive(page), page.nights.at(-1)?.runs ?? 0];
-  const verb = some === 1 ? 'was' : 'were';
+  const verb = inflect(some, 'was', 'were');
   return some === 0 ? null : `${count(some)} of ${countNoun(all, 'run')} ${verb} inconclusive`;
 }
 
@@ -22,7 +23,7 @@ export function describeInconclusive(
 export function describeSeeds({ runs, seeds }: InconclusiveRow): string {
   if (seeds.length === 0) return countNoun(runs, 'run');
   const more = runs > seeds.length ? ` and ${count(runs - seeds.length)} more` : '';
-  const noun = seeds.length === 1 ? 'seed' : 'seeds';
+  const noun = inflect(seeds.length, 'seed');
   return `${countNoun(runs, 'run')}, ${noun} ${seeds.join(', ')}${more}`;
 }
 

@@ -1,3 +1,4 @@
+import { inflect } from '../../base/plural.ts';
 import { asset } from '../assets.ts';
 import { count, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -45,10 +46,8 @@ function top(page: NightPage): Html {
   const { upheld, broken } = countExpected(claims);
   const numbers: readonly (readonly [string, string])[] = [
     [`${upheld + broken} of ${claims.length}`, 'claims as expected'],
-    [count(found), found === 1 ? 'new violation' : 'new violations'],
-    ...(errors === 0
-      ? []
-      : [[count(errors), errors === 1 ? 'test error' : 'test errors'] as const]),
+    [count(found), inflect(found, 'new violation')],
+    ...(errors === 0 ? [] : [[count(errors), inflect(errors, 'test error')] as const]),
     [count(night?.runs ?? 0), 'runs this night'],
     ...(inconclusive === 0 ? [] : [[count(inconclusive), 'of them inconclusive'] as const]),
     [count(night?.operations ?? 0), 'operations checked'],

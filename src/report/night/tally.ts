@@ -1,3 +1,4 @@
+import { inflect } from '../../base/plural.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import { FAILED_RESTART, OUTAGE } from '../../run/findings/finding.ts';
 import type { ClaimRow } from './night-page-data.ts';
@@ -19,7 +20,7 @@ export function tallyText(claims: readonly ClaimRow[]): string {
     ...(upheld === 0 ? [] : [`${upheld} upheld`]),
     ...(broken === 0 ? [] : [`${broken} known to be broken`]),
   ];
-  const noun = claims.length === 1 ? 'claim' : 'claims';
+  const noun = inflect(claims.length, 'claim');
   const detail = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
   return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
 }

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { inflect } from '../../base/plural.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ShrunkFile } from '../../run/shrink/shrink-run.ts';
 import { countNoun, moment } from '../format.ts';
@@ -42,12 +43,12 @@ export function needText({ faults, isMinimal, repeated }: SimplestRun, done: num
   const rest =
     others <= 0
       ? ''
-      : ` ${countNoun(others, done === 0 ? 'fault' : 'other fault')} of the original run ${others === 1 ? 'is' : 'are'} not needed for that.`;
+      : ` ${countNoun(others, done === 0 ? 'fault' : 'other fault')} of the original run ${inflect(others, 'is', 'are')} not needed for that.`;
   const often =
     repeated === undefined ? '' : `, in ${repeated.failed} of ${repeated.runs} repetitions`;
   if (done === 0) return `It needs no fault${often}.${rest}`;
-  const enough = `${countNoun(done, 'fault')} ${done === 1 ? 'is' : 'are'} enough${often}`;
+  const enough = `${countNoun(done, 'fault')} ${inflect(done, 'is', 'are')} enough${often}`;
   if (repeated !== undefined) return `${enough}.${rest}`;
   if (!isMinimal) return `${enough}. Fewer may be: the search was stopped.${rest}`;
-  return `${enough}, and without ${done === 1 ? 'it' : 'any of them'} this failure did not happen.${rest}`;
+  return `${enough}, and without ${inflect(done, 'it', 'any of them')} this failure did not happen.${rest}`;
 }

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { inflect } from '../../base/plural.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import {
@@ -98,7 +99,7 @@ function effectsNumber({ faults }: VerdictFile): Html {
 function leaderChangesNumber({ leaderChanges }: VerdictFile): Html {
   if (leaderChanges === null) return null;
   const { total, duringFaults } = leaderChanges;
-  const changes = total === 1 ? 'leader change seen' : 'leader changes seen';
+  const changes = inflect(total, 'leader change seen', 'leader changes seen');
   return number(count(total), `${changes}, ${duringFaults} during faults`);
 }
 

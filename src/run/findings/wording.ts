@@ -1,4 +1,4 @@
-import { plural } from '../../base/plural.ts';
+import { inflect, plural } from '../../base/plural.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { promiseOf } from '../../explain/check-summary.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';
@@ -87,7 +87,7 @@ function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): s
   if (check === null || check.operations === 0) return `${cut}; no operation was recorded`;
   if (check.verdict !== 'valid') return `${cut}; the check ended early: ${check.exhausted}`;
   if (check.guarantee !== undefined) return `${cut}; until then, no answer was wrong`;
-  const verb = check.operations === 1 ? 'is' : 'are';
+  const verb = inflect(check.operations, 'is', 'are');
   return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} ${promiseOf(check)}`;
 }
 

@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { workloadByName } from '../../../workloads/index.ts';
 import { messageOf } from '../../base/errors.ts';
 import { withNodeNames } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { type Advice, brokenAtNs } from '../../contract/trace-check.ts';
@@ -164,7 +165,7 @@ function ofType<T extends RunObservation['type']>(
 
 /** A run without an `end` record was killed. Its last record says how far it got. */
 function endingOf({ run, history, observations }: RunRecords): Ending {
-  const ofNs = run.config.durationMs * 1e6;
+  const ofNs = run.config.durationMs * NS_PER_MS;
   const end = ofType(observations, 'end').at(-1);
   if (end === undefined) {
     const times = observations.map((one) => ('atNs' in one ? one.atNs : 0));

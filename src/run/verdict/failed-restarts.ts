@@ -1,3 +1,4 @@
+import { inflect } from '../../base/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
 
@@ -19,7 +20,7 @@ export function explainFailedRestarts(
   return {
     failedRestarts: restarts.map(({ node, message }) => {
       const names = findCauses(node, measured).map(({ id, kind }) => `${id} (${kind})`);
-      const noun = names.length === 1 ? 'fault' : 'faults';
+      const noun = inflect(names.length, 'fault');
       return names.length === 0 ? message : `after ${noun} ${names.join(', ')}, ${message}`;
     }),
     faults: measured.map((fault) =>

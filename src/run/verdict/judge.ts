@@ -1,5 +1,5 @@
 import { nodeName } from '../../base/network.ts';
-import { plural } from '../../base/plural.ts';
+import { inflect, plural } from '../../base/plural.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
@@ -250,7 +250,7 @@ function describeValidRun({ check, faults }: RunFacts): string {
   if (guarantee !== undefined) {
     return `${guarantee}, after ${plural(operations, 'operation')} ${under}`;
   }
-  const verb = operations === 1 ? 'is' : 'are';
+  const verb = inflect(operations, 'is', 'are');
   const noun = check?.consistency === undefined ? 'operation' : 'transaction';
   const what = `${plural(operations, noun)} on ${plural(partitions, 'key')} ${verb} ${promiseOf(check)}`;
   return `${what}, ${under}`;

@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../base/plural.ts';
+import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { Observation } from '../../contract/system.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
@@ -59,12 +60,12 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
   if (healed === undefined || final === undefined) return [];
   const before = warmUp === undefined ? [] : outagesIn(records, warmUp);
   const after = outagesIn(records, healed);
-  const finalS = Math.round((final.endNs - healed.startNs) / 1e9);
+  const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
-    after.push(`${plural(unreadKeys, 'key')} could not be read for ${finalS} s`);
+    after.push(`${plural(unreadKeys, 'key')} could not be read for ${lasted}`);
   }
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
-    after.push(`the nodes did not reach the same state within ${finalS} s (${convergence.detail})`);
+    after.push(`the nodes did not reach the same state within ${lasted} (${convergence.detail})`);
   }
   const doing = roles.map(roleText).join(', ');
   return [
@@ -86,7 +87,7 @@ export function endlessOutage(
   if (warmUp === undefined || healed === undefined || final === undefined) return [];
   const countOk = (some: readonly PhaseRecord[]) =>
     some.reduce((sum, { okReads, okWrites }) => sum + okReads + okWrites, 0);
-  const lastedMs = (final.endNs - healed.startNs) / 1e6;
+  const lastedMs = (final.endNs - healed.startNs) / NS_PER_MS;
   const isLong = lastedMs >= Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
   if (countOk([warmUp]) === 0 || countOk([healed, final]) > 0 || !isLong) return [];
   const errors = new Map<string, number>();
@@ -97,8 +98,8 @@ export function endlessOutage(
   }
   const [commonest] = [...errors].sort(([, a], [, b]) => b - a);
   const why = commonest === undefined ? '' : `; the most frequent error was '${commonest[0]}'`;
-  const lastedS = Math.round(lastedMs / 1000);
-  return [`no operation succeeded for ${lastedS} s after the last fault had healed${why}`];
+  const lasted = formatSeconds(final.endNs - healed.startNs, 0);
+  return [`no operation succeeded for ${lasted} after the last fault had healed${why}`];
 }
 
 /** Finds the longest time in a phase in which clients tried to write, but no write was answered. */
@@ -118,15 +119,16 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): st
       lastWriteNs = time;
       if (type === 'ok' || error === 'mismatch') end(time);
       else if (type !== 'invoke') unanswered += 1;
-    } else if (type === 'ok' && time - lastWriteNs > WITHOUT_WRITES_MS * 1e6) {
+    } else if (type === 'ok' && time - lastWriteNs > WITHOUT_WRITES_MS * NS_PER_MS) {
       end(lastWriteNs);
       sinceNs = time;
     }
   }
   end(endNs);
-  const longestS = Math.round(longestNs / 1e9);
   const limitMs = Math.max(SERVES_WITHIN_MS, SERVES_WITHIN_ELECTIONS * electionTimeoutMs);
-  return longestNs < limitMs * 1e6 ? [] : [`no write succeeded for ${longestS} s`];
+  return longestNs < limitMs * NS_PER_MS
+    ? []
+    : [`no write succeeded for ${formatSeconds(longestNs, 0)}`];
 }
 
 function roleText({ node, isUp, role = 'up', term }: NodeRoles[number]): string {

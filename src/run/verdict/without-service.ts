@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 
 /** Shorter gaps between two answers are normal when few clients work. */
 const MIN_GAP_NS = 1e9;
@@ -18,5 +19,5 @@ export function withoutServiceMs(
     if (atNs - lastNs >= MIN_GAP_NS) sumNs += atNs - lastNs;
     lastNs = atNs;
   }
-  return Math.round(sumNs / 1e6);
+  return Math.round(sumNs / NS_PER_MS);
 }

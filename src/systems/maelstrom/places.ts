@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { requireProcessGroups } from '../../base/process-groups.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import { ProcessGuard } from '../../processes/process-guard.ts';
 import { ProcessMachine } from '../../processes/process-machine.ts';
 import { RealTime } from '../../processes/real-time.ts';
@@ -42,7 +43,7 @@ export async function preparePlace(definition: ProgramDefinition): Promise<MakeP
     const clock = new Timeline(seed);
     return {
       clock,
-      timeMs: () => clock.nowNs() / 1e6,
+      timeMs: () => clock.nowNs() / NS_PER_MS,
       makeMachine: (_, random, events) => {
         return new WasmMachine({ program, args, env, timeline: clock, random, events });
       },

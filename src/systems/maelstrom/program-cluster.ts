@@ -6,6 +6,7 @@ import { HarnessError, ProgramError } from '../../base/errors.ts';
 import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
 import { clientHostOf, type NodeId, nodeName } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -116,7 +117,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       onSent: ({ from, to, body, text }) => {
         this.#ambush.noticed(from.id, rareMessages.rarityOf(body.type));
         this.#messages?.write(
-          `{"time":${place.timeMs() * 1e6},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
+          `{"time":${place.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
         );
       },
     });

@@ -1,6 +1,7 @@
 import type { Scheduler } from '../../base/clock.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
+import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import type { Body, Message } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
@@ -64,7 +65,7 @@ export class ProgramNode {
       log: (bytes) => options.log.write(bytes),
       ended: (how) => this.#onEnded(how),
     });
-    this.#epochMs = (this.machine.clock?.wallMs ?? 0) - options.clock.nowNs() / 1e6;
+    this.#epochMs = (this.machine.clock?.wallMs ?? 0) - options.clock.nowNs() / NS_PER_MS;
   }
 
   /** How far the machine's wall clock is off; null if nobody knows. */
@@ -72,7 +73,7 @@ export class ProgramNode {
     const { clock } = this.machine;
     return clock === undefined
       ? null
-      : clock.wallMs - this.#epochMs - this.#options.clock.nowNs() / 1e6;
+      : clock.wallMs - this.#epochMs - this.#options.clock.nowNs() / NS_PER_MS;
   }
 
   /** How often its program has started. */
@@ -107,12 +108,12 @@ export class ProgramNode {
     if (!this.machine.isUp) return 'ended before it answered init';
     if (reply?.type === 'init_ok') {
       this.#servingNs = clock.nowNs();
-      const slowMs = (RESTART_FACTOR * (this.#servingNs - startNs)) / 1e6;
+      const slowMs = (RESTART_FACTOR * (this.#servingNs - startNs)) / NS_PER_MS;
       if (start === 1) this.#startTimeoutMs = Math.max(START_TIMEOUT_MS, Math.ceil(slowMs));
       return null;
     }
     return reply === null
-      ? `did not answer init within ${Math.round(this.#startTimeoutMs / 1000)} s`
+      ? `did not answer init within ${formatSeconds(this.#startTimeoutMs * NS_PER_MS, 0)}`
       : `answered init with ${JSON.stringify(reply)}, not with {"type":"init_ok"}`;
   }
 
@@ -126,7 +127,7 @@ export class ProgramNode {
         this.#waiting.delete(id);
         done(reply);
       };
-      const timer = clock.after(timeoutMs * 1e6, () => end(null));
+      const timer = clock.after(timeoutMs * NS_PER_MS, () => end(null));
       this.#waiting.set(id, end);
       this.deliver(CONTROL, JSON.stringify({ ...body, msg_id: id }));
     });
@@ -216,7 +217,7 @@ export class ProgramNode {
 
   #onEnded(how: string): void {
     const nowNs = this.#options.clock.nowNs();
-    const servedMs = this.#servingNs === null ? null : (nowNs - this.#servingNs) / 1e6;
+    const servedMs = this.#servingNs === null ? null : (nowNs - this.#servingNs) / NS_PER_MS;
     this.#reset();
     this.#options.onEnded(how, servedMs);
   }

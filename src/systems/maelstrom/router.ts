@@ -2,6 +2,7 @@ import type { Json } from '../../../checker/history/event.ts';
 import type { Scheduler } from '../../base/clock.ts';
 import type { ClientHost, NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import { SimNetwork } from '../../simulator/network.ts';
 import { OpenRequests } from '../../simulator/open-requests.ts';
 import { parseMarked, stringifyMarked } from './long-numbers.ts';
@@ -112,7 +113,9 @@ export class Router {
         this.#clients.delete(client);
         done(answer);
       };
-      const timeout = clock.after(timeoutMs * 1e6, () => end({ error: 'timeout', isSent: true }));
+      const timeout = clock.after(timeoutMs * NS_PER_MS, () =>
+        end({ error: 'timeout', isSent: true }),
+      );
       const onBroken = () => {
         clock.after(CONNECTION_NS, () => end({ error: 'connection lost', isSent: true }));
       };

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock.ts';
 import type { ClientHost, NodeId } from '../../../base/network.ts';
 import type { OfferedRequests } from '../../../base/offered-requests.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { ClientReply } from '../../../node/protocol.ts';
 import type { SimNetwork } from '../../../simulator/network.ts';
 import type { OpenRequests } from '../../../simulator/open-requests.ts';
@@ -63,7 +64,7 @@ export class SimClient implements StoreClient {
       open.delete(node.id, onBroken);
       done(reply);
     };
-    const timeout = timeline.after(timeoutMs * 1e6, () => end(inDoubt('timeout')));
+    const timeout = timeline.after(timeoutMs * NS_PER_MS, () => end(inDoubt('timeout')));
     const onBroken = () => timeline.after(CONNECTION_NS, () => end(inDoubt('connection_lost')));
     open.add(node.id, onBroken);
     offered.add(this.#host, node.id);

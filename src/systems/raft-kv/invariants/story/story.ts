@@ -44,7 +44,7 @@ export function storyOf(
     const { node, time } = line;
     return {
       ...{ node, time, text, states: states[at] ?? {} },
-      ...messageOf(line, requests),
+      ...describeMessage(line, requests),
       ...leadershipOf(line),
       ...(told === wrong && { isWrong: true }),
       ...(told !== wrong && needed.includes(told) && { isPremise: true }),
@@ -153,7 +153,7 @@ function join(one: TraceLine, next: TraceLine): TraceLine | null {
 }
 
 /** The message that caused this event, and where the answer went. */
-function messageOf(
+function describeMessage(
   line: TraceLine,
   requests: ReadonlyMap<string, Cause>,
 ): Pick<StoryEvent, 'from' | 'to' | 'message'> {
