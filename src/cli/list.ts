@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { type ListedRun, listRuns, resultOf } from '../run/records/list.ts';
+import { describeResult, type ListedRun, listRuns } from '../run/records/list.ts';
 import { print, printJson, printLine } from './terminal/print.ts';
 import { alignColumns } from './terminal/table.ts';
 import { columnsOf } from './terminal/text.ts';
@@ -51,6 +51,6 @@ export function tableOf(runs: readonly ListedRun[], columns: number): readonly s
 }
 
 function rowOf(listed: ListedRun): readonly string[] {
-  const [verdict, result] = resultOf(listed);
+  const [verdict, result] = describeResult(listed);
   return [basename(listed.folder), verdict, result];
 }

@@ -55,7 +55,7 @@ async function runAndShow(args: NightlyArguments): Promise<NightOutcome> {
   const isChosen = args.duration !== undefined;
   const claims = fitClaims(store.claims, store.system, { durationMs, isChosen });
   const view = new NightView(args.quiet || args.json);
-  const systems = await placesOf(store, args.docker, (line) => view.say(line));
+  const systems = await chooseSystems(store, args.docker, (line) => view.say(line));
   const version = await store.system.version(store.system.chooseSettings({}));
   const commit = commitOf(dirname(store.file));
   const interrupt = new Interrupt(() => view.clear());
@@ -107,7 +107,7 @@ function nightCommand({
  *
  * @throws UsageError if the user requires Docker, and it does not work
  */
-async function placesOf(
+async function chooseSystems(
   store: ClaimedStore,
   docker: NightlyArguments['docker'],
   say: (line: string) => void,

@@ -96,7 +96,7 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
   process.exitCode = EXIT_CODES[worstOf(verdicts)];
 }
 
-interface Done {
+interface FinishedRun {
   readonly planned: PlannedRun;
   readonly outcome: RunOutcome;
   readonly report: string;
@@ -105,7 +105,7 @@ interface Done {
 }
 
 /** Whether a run failed, unexpectedly, where it can be repeated exactly. */
-function canShrink({ shrink, quiet, json }: RunArguments, done: Done): boolean {
+function canShrink({ shrink, quiet, json }: RunArguments, done: FinishedRun): boolean {
   const { planned, outcome, isInterrupted } = done;
   const { run, verdict } = outcome;
   const isFailure = verdict.verdict === 'violation' && expectedIn(run, verdict) === undefined;
@@ -113,13 +113,13 @@ function canShrink({ shrink, quiet, json }: RunArguments, done: Done): boolean {
   return isWanted && isFailure && planned.system.makeClusterInMemory !== undefined;
 }
 
-async function shrinkOnce(args: RunArguments, { planned, outcome }: Done): Promise<void> {
+async function shrinkOnce(args: RunArguments, { planned, outcome }: FinishedRun): Promise<void> {
   const { folder, verdict } = outcome;
   const target = targetWords(args, forFile.path);
   await shrinkFailure({ folder, plan: planned, verdict, target, startedAt: new Date() });
 }
 
-async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Promise<Done> {
+async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Promise<FinishedRun> {
   const planned = planRun(runOptionsOf(args, seed, await chooseTarget(args)));
   const { system } = planned;
   const view = progressView(isSilent, process.stderr);

@@ -9,8 +9,8 @@ import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
+import { PhaseRunner, type Progress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
-import { type Progress, Stages } from './stages.ts';
 import { Stop } from './stop.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
 import { TransactionWatch } from './verdict/transaction-watch.ts';
@@ -58,7 +58,7 @@ export async function recordRun(
   const stop = new Stop(orders.stop);
   const streamCheck = streamCheckFor(orders, stop);
   let startNs = 0;
-  let stages: Stages | null = null;
+  let phases: PhaseRunner | null = null;
   let failure: string | null = null;
   let refusal: UsageError | null = null;
   const nowNs = () => cluster.clock.nowNs() - startNs;
@@ -70,13 +70,13 @@ export async function recordRun(
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
     recorder.observe({ type: 'start', traceNs });
-    stages = new Stages(config, scenario, cluster, recorder, startNs, onProgress);
-    await stages.run(stop);
+    phases = new PhaseRunner(config, scenario, cluster, recorder, startNs, onProgress);
+    await phases.run(stop);
   } catch (error) {
     if (error instanceof RestartError) {
       recorder.observe({ type: 'failed restart', node: error.node, message: error.message });
     } else failure = messageOf(error);
-    if (stages === null && error instanceof UsageError) refusal = error;
+    if (phases === null && error instanceof UsageError) refusal = error;
   }
   const atNs = nowNs();
   try {
@@ -87,7 +87,7 @@ export async function recordRun(
   recorder.observe({
     type: 'end',
     atNs,
-    isComplete: stages?.isComplete ?? false,
+    isComplete: phases?.isComplete ?? false,
     failure,
     stream: streamCheck?.end() ?? null,
     wallDurationMs: Math.round(performance.now() - beganMs),

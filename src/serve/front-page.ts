@@ -12,7 +12,7 @@ import { type Row, section, table } from '../report/sections/parts.ts';
 import { badge } from '../report/sections/verdict.ts';
 import { omitVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
-import { type ListedRun, listSingleRuns, resultOf } from '../run/records/list.ts';
+import { describeResult, type ListedRun, listSingleRuns } from '../run/records/list.ts';
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
 
@@ -92,7 +92,7 @@ function nightRow(results: string, night: ListedNight): Row {
 
 function runRow(listed: ListedRun): Row {
   const { folder, run, verdict } = listed;
-  const [word, result] = resultOf(listed);
+  const [word, result] = describeResult(listed);
   const name = run === null ? basename(folder) : date(run.startedAt);
   const subject = run === null ? '' : `${run.config.system.name}, seed ${run.config.seed}: `;
   return {

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import type { Progress } from '../../run/stages.ts';
+import type { Progress } from '../../run/phase-runner.ts';
 import { progressView } from './progress.ts';
 
 const PROGRESS: Progress = {

@@ -1,7 +1,7 @@
 import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
-import type { Progress } from '../../run/stages.ts';
+import type { Progress } from '../../run/phase-runner.ts';
 import { truncate } from './text.ts';
 
 /**

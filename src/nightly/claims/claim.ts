@@ -20,13 +20,13 @@ export interface Claim {
   readonly expect: 'linearizable' | 'violation';
   /** Whether the clients of its runs are broken on purpose. */
   readonly hasPlantedBug?: boolean;
-  readonly evidence: Evidence;
+  readonly evidence: RequiredEvidence;
   /** The length of its runs, if the night's usual one is too short for its faults. */
   readonly durationMs?: number;
 }
 
 /** What runs without a violation must add up to before a claim counts as upheld. */
-export interface Evidence {
+export interface RequiredEvidence {
   readonly operations: number;
   /** In the time of the cluster. */
   readonly timeMs: number;
@@ -35,7 +35,7 @@ export interface Evidence {
 }
 
 /** For claims that name none, and for stores without claims. Each store supports these faults. */
-export const DEFAULT_EVIDENCE: Evidence = {
+export const DEFAULT_EVIDENCE: RequiredEvidence = {
   operations: 10_000,
   timeMs: 600_000,
   faults: { partition: 5, crash: 5, pause: 5 },

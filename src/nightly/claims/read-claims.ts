@@ -16,8 +16,8 @@ import {
   type Claim,
   DEFAULT_CLAIM,
   DEFAULT_EVIDENCE,
-  type Evidence,
   PLANTED_BUG,
+  type RequiredEvidence,
 } from './claim.ts';
 import { type ClaimEntry, parseClaims } from './claims-schema.ts';
 
@@ -142,7 +142,7 @@ function pathOf(scenario: string, file: string): string {
 function evidenceOf(
   { evidence = {}, scenario }: ClaimEntry,
   possible: readonly FaultKind[],
-): Evidence {
+): RequiredEvidence {
   const { operations, time, faults } = evidence;
   const kinds = faults === undefined ? [] : parseKinds(Object.keys(faults).join() || 'none');
   const impossible = kinds.find((kind) => !possible.includes(kind));

@@ -8,7 +8,7 @@ import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
 import type { RunResult } from '../records.ts';
-import { resultOf } from './run-in-folder.ts';
+import { summarizeRun } from './run-in-folder.ts';
 
 /**
  * Cleans up after the runs that a killed night left unfinished. Their seeds run again, but what a run in
@@ -33,7 +33,7 @@ export async function recoverRuns(
     await writeReport(killed);
     if (recorded.verdict !== 'violation') continue;
     const { seed, durationMs } = run.config;
-    violations.set(seed, resultOf(recorded, durationMs, basename(killed)));
+    violations.set(seed, summarizeRun(recorded, durationMs, basename(killed)));
   }
   return violations;
 }

@@ -42,7 +42,7 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   // Traces take most of the space.
   const { isRepeatable } = getTraits(request.config);
   if (isKept && isRepeatable && verdict.verdict === 'valid') dropTraces(folder);
-  return resultOf(verdict, request.config.durationMs, isKept ? basename(folder) : null);
+  return summarizeRun(verdict, request.config.durationMs, isKept ? basename(folder) : null);
 }
 
 function dropTraces(folder: string): void {
@@ -53,7 +53,7 @@ function dropTraces(folder: string): void {
   writeFileSync(join(nodes, 'README'), note);
 }
 
-export function resultOf(file: VerdictFile, durationMs: number, run: string | null): RunResult {
+export function summarizeRun(file: VerdictFile, durationMs: number, run: string | null): RunResult {
   const { verdict, sentence, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   return {

@@ -8,7 +8,7 @@ import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import type { RunResult } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
-import { type FolderRequest, isWanted, resultOf, runInFolder } from './run-in-folder.ts';
+import { type FolderRequest, isWanted, runInFolder, summarizeRun } from './run-in-folder.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
 export interface SimTask extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted'> {
@@ -35,7 +35,8 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   // In memory it is faster. If the records turn out to be needed, the same seed gives the same run again.
   if (rest.wanted.verdicts.length === 0) {
     const verdict = await simulate(planned);
-    if (!isWanted(rest.wanted, verdict)) return resultOf(verdict, planned.config.durationMs, null);
+    if (!isWanted(rest.wanted, verdict))
+      return summarizeRun(verdict, planned.config.durationMs, null);
   }
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
 }

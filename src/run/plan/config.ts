@@ -10,7 +10,7 @@ import type {
 } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 
-export type Drawn = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys' | 'faults';
+export type DrawnOption = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys' | 'faults';
 
 /** A run as a pure value. Together with `scenario.json`, it is enough to repeat the run. */
 export interface RunConfig {
@@ -28,7 +28,7 @@ export interface RunConfig {
    * What the seed decided because the user did not. Clients need not reach a drawn rate, and a drawn kind of
    * fault need not have an effect.
    */
-  readonly drawn?: readonly Drawn[];
+  readonly drawn?: readonly DrawnOption[];
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
   readonly durationMs: number;
   /** The number of clients. */

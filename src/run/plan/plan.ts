@@ -12,7 +12,7 @@ import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenar
 import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
 import { type MergedOptions, type RunOptions, withScenario } from '../run-options.ts';
 import { chooseWorkload } from './choose-workload.ts';
-import { type Drawn, type RunConfig, recordOf } from './config.ts';
+import { type DrawnOption, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
 import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './duration.ts';
 import { planPhases } from './phases.ts';
@@ -134,11 +134,11 @@ function needsOf(
 }
 
 /** What the seed decides. With a scenario, that does not include the kinds of fault and the number of nodes. */
-function drawnIn(options: RunOptions, { nodeCount }: System): readonly Drawn[] {
+function drawnIn(options: RunOptions, { nodeCount }: System): readonly DrawnOption[] {
   const { scenario } = options;
   const { nodes = nodeCount ?? scenario, faults = scenario, ...rest } = options;
   const { workload, concurrency, rate, keys } = rest;
-  const chosen: Readonly<Record<Drawn, unknown>> = {
+  const chosen: Readonly<Record<DrawnOption, unknown>> = {
     nodes,
     workload,
     concurrency,
@@ -146,7 +146,7 @@ function drawnIn(options: RunOptions, { nodeCount }: System): readonly Drawn[] {
     keys,
     faults,
   };
-  return (Object.keys(chosen) as Drawn[]).filter((name) => chosen[name] === undefined);
+  return (Object.keys(chosen) as DrawnOption[]).filter((name) => chosen[name] === undefined);
 }
 
 function nodeCountOf(

@@ -56,7 +56,7 @@ function read(folder: string): ListedRun {
 }
 
 /** A word for the result of a run, and a phrase with the details. */
-export function resultOf({ run, verdict, problem }: ListedRun): readonly [string, string] {
+export function describeResult({ run, verdict, problem }: ListedRun): readonly [string, string] {
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
   const { runId, harness, config } = run;
   if (verdict !== null) {

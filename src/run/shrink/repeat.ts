@@ -28,7 +28,7 @@ export interface RunWatcher {
 export type SharedRequest = Omit<RunRequest, keyof PlannedRun | 'stop'>;
 
 /** How often a plan was run, and the first of these runs that failed. */
-export interface Tally {
+export interface PlanTally {
   readonly plan: PlannedRun;
   outcome: RunOutcome | null;
   failed: number;
@@ -47,8 +47,8 @@ export class RealRepeater implements Repeater {
   readonly #shared: SharedRequest;
   readonly #watcher: RunWatcher | undefined;
   #runs = 0;
-  #current: Tally | null = null;
-  #lastFailed: Tally | null = null;
+  #current: PlanTally | null = null;
+  #lastFailed: PlanTally | null = null;
 
   constructor(original: VerdictFile, shared: SharedRequest, watcher?: RunWatcher) {
     this.#original = original;
@@ -57,7 +57,7 @@ export class RealRepeater implements Repeater {
   }
 
   /** Goes on counting if its plan is run again. Null if no plan has failed. */
-  get lastFailed(): Readonly<Tally> | null {
+  get lastFailed(): Readonly<PlanTally> | null {
     return this.#lastFailed;
   }
 
@@ -84,7 +84,7 @@ export class RealRepeater implements Repeater {
     return outcome.verdict;
   }
 
-  #tallyOf(plan: PlannedRun): Tally {
+  #tallyOf(plan: PlannedRun): PlanTally {
     const known = [this.#lastFailed, this.#current].find((tally) => tally?.plan === plan);
     this.#current = known ?? { plan, outcome: null, failed: 0, runs: 0 };
     return this.#current;

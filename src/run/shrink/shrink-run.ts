@@ -9,7 +9,7 @@ import { RUN_FILES, writeJson } from '../records/folder.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
-import { type Failure, type Simplest, shrink } from './shrink.ts';
+import { type FailedRun, type Simplest, shrink } from './shrink.ts';
 
 /** Beside the records of a run that failed: the simplest run that fails in the same way. */
 const FOLDER = 'shrunk';
@@ -43,12 +43,12 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
   /** The words of a command that choose the same store. */
   readonly target: readonly string[];
   readonly stop: StopSignal;
-  readonly onProgress?: (best: Failure) => void;
+  readonly onProgress?: (best: FailedRun) => void;
   readonly watcher?: RunWatcher;
 }
 
 /** The result of a search, with the records of a run. */
-interface Found extends Simplest, Pick<ShrunkFile, 'repeated'> {
+interface SearchResult extends Simplest, Pick<ShrunkFile, 'repeated'> {
   readonly outcome: RunOutcome;
 }
 
@@ -94,7 +94,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
 async function searchExactly(
   request: ShrinkRunRequest,
   shared: SharedRequest,
-): Promise<Found | null> {
+): Promise<SearchResult | null> {
   const best = await shrink({ ...request, repeater: exactRepeater });
   if (best === null) return null;
   const { scenario } = best;
@@ -106,7 +106,7 @@ async function searchExactly(
 async function searchForReal(
   request: ShrinkRunRequest,
   shared: SharedRequest,
-): Promise<Found | null> {
+): Promise<SearchResult | null> {
   const { verdict, watcher, stop } = request;
   const repeater = new RealRepeater(verdict, shared, watcher);
   const best = await shrink({ ...request, repeater });

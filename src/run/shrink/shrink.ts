@@ -17,7 +17,7 @@ import {
 import type { Repeater } from './repeat.ts';
 
 /** A run that failed, as a scenario that repeats it. */
-export interface Failure {
+export interface FailedRun {
   readonly scenario: WholeScenario;
   readonly verdict: VerdictFile;
 }
@@ -29,7 +29,7 @@ export interface ShrinkRequest {
   /** Ends the search. What was found so far counts. */
   readonly stop: StopSignal;
   readonly repeater: Repeater;
-  readonly onProgress?: (best: Failure) => void;
+  readonly onProgress?: (best: FailedRun) => void;
 }
 
 /** What fails in rare moments only may still fail with another seed. */
@@ -38,7 +38,7 @@ const OTHER_SEEDS = 5;
 const TRIES = 3;
 
 /** The simplest failure that was found. */
-export interface Simplest extends Failure {
+export interface Simplest extends FailedRun {
   /** Whether each of its faults is needed: without it, nothing failed with any seed that was tried. */
   readonly isMinimal: boolean;
 }
@@ -59,16 +59,20 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   if (best === null) return null;
   const reductions = [shorter, fewerSteps, earlier, lessLoad, plainer(system.plainSettings ?? {})];
   for (const seeds of repeater.isExact ? [1, 1 + OTHER_SEEDS] : [1]) {
-    for (let last: Failure | null = null; last !== best && !stop.stopped; ) {
+    for (let last: FailedRun | null = null; last !== best && !stop.stopped; ) {
       last = best;
       for (const reduction of reductions) best = await reduce(best, reduction, seeds);
     }
   }
   return { ...best, isMinimal: !stop.stopped };
 
-  async function reduce(failure: Failure, reduction: Reduction, seeds: number): Promise<Failure> {
+  async function reduce(
+    failure: FailedRun,
+    reduction: Reduction,
+    seeds: number,
+  ): Promise<FailedRun> {
     let least = failure;
-    for (let next: Failure | null = least; next !== null; ) {
+    for (let next: FailedRun | null = least; next !== null; ) {
       next = null;
       for (const proposal of reduction(least.scenario)) {
         next = await attempts.fail(proposal, seeds);
@@ -98,7 +102,7 @@ class Attempts {
   }
 
   /** @returns the first failure with one of some seeds, beginning with that of the scenario */
-  async fail(scenario: WholeScenario, seeds: number): Promise<Failure | null> {
+  async fail(scenario: WholeScenario, seeds: number): Promise<FailedRun | null> {
     for (let more = 0; more < seeds; more++) {
       const own = withRun(scenario, { seed: (scenario.run.seed + more) >>> 0 });
       const key = JSON.stringify(own);
@@ -111,7 +115,7 @@ class Attempts {
     return null;
   }
 
-  async #try(scenario: WholeScenario): Promise<Failure | null> {
+  async #try(scenario: WholeScenario): Promise<FailedRun | null> {
     try {
       const plan = planRun({ seed: scenario.run.seed, system: this.#system, scenario });
       for (let tries = this.#repeater.isExact ? 1 : TRIES; tries > 0; tries--) {

@@ -8,9 +8,9 @@ import type { Cluster, Settings } from '../../contract/system.ts';
 import type { ClientFinding } from '../compose/index.ts';
 import { chooseSettings } from '../compose/settings.ts';
 import { usesKeys } from './operations.ts';
-import { preparePlace } from './places.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import type { ProgramDefinition } from './program-definition.ts';
+import { prepareRuntime } from './runtimes.ts';
 
 const KEY = 'k0';
 const TIMEOUT_MS = 2000;
@@ -73,10 +73,10 @@ export async function checkProgram(
 ): Promise<readonly ClientFinding[]> {
   const { nodeCount, workload = 'register' } = definition;
   const environment = environmentOf(chooseSettings(definition, chosen));
-  const place = (await preparePlace(definition))({ environment, dataFolder: null });
+  const runtime = (await prepareRuntime(definition))({ environment, dataFolder: null });
   const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const cluster = new ProgramCluster(config, place);
+  const cluster = new ProgramCluster(config, runtime);
   onCluster(cluster);
   const started = { name: `${nodeCount} nodes start` };
   try {

@@ -1,8 +1,8 @@
 import { environmentOf } from '../../containers/project/environment.ts';
 import { chooseSettings } from '../compose/settings.ts';
-import type { MakePlace } from './places.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import type { ProgramDefinition } from './program-definition.ts';
+import type { MakeRuntime } from './runtimes.ts';
 
 /** What the nodes of a program can do. */
 export interface ProgramOffer {
@@ -23,15 +23,15 @@ export interface ProgramOffer {
  */
 export async function findOffer(
   definition: ProgramDefinition,
-  makePlace: MakePlace,
+  makeRuntime: MakeRuntime,
   workload: string,
 ): Promise<ProgramOffer> {
   const { electionTimeoutMs } = definition;
   const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
   const environment = environmentOf(chooseSettings(definition, {}));
-  const place = makePlace({ environment, dataFolder: null });
+  const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, place);
+  const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, runtime);
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();

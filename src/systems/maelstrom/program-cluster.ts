@@ -33,7 +33,7 @@ import { Router } from './router.ts';
 import { usesLinks } from './uses-links.ts';
 
 /** Where the programs run. */
-export interface Place {
+export interface ProgramRuntime {
   readonly clock: Scheduler;
   /** The time in its logs, in ms since 1970. The simulator begins then. */
   timeMs(): number;
@@ -65,7 +65,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
   readonly #config: ProgramClusterConfig;
-  readonly #place: Place;
+  readonly #runtime: ProgramRuntime;
   readonly #router: Router;
   readonly #programs = new Map<NodeId, ProgramNode>();
   /** All messages between nodes; null if no files are written. */
@@ -83,12 +83,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   #fail: (error: Error) => void = () => {};
   #isStopped = false;
 
-  constructor(config: ProgramClusterConfig, place: Place) {
+  constructor(config: ProgramClusterConfig, runtime: ProgramRuntime) {
     super();
     const random = new Random(config.seed).fork('cluster');
     this.#config = config;
-    this.#place = place;
-    this.clock = place.clock;
+    this.#runtime = runtime;
+    this.clock = runtime.clock;
     this.nodes = config.nodes;
     this.failure = new Promise((resolve) => {
       this.#fail = (error) => {
@@ -104,20 +104,20 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     for (const id of config.nodes) {
       this.#programs.set(id, this.#makeProgram(id, random.fork(`node ${id}`)));
     }
-    this.#ambush = new Ambush(random.fork('ambush'), place.clock, {
+    this.#ambush = new Ambush(random.fork('ambush'), runtime.clock, {
       crash: (id, losesUnsynced) => this.#strike(id, losesUnsynced),
       restart: (id) => void this.restart(id),
     });
     const rareMessages = new RareMessages();
     this.#router = new Router({
-      clock: place.clock,
+      clock: runtime.clock,
       random,
       nodes: new Map([...this.#programs.values()].map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#onMistake(id, problem),
       onSent: ({ from, to, body, text }) => {
         this.#ambush.noticed(from.id, rareMessages.rarityOf(body.type));
         this.#messages?.write(
-          `{"time":${place.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
+          `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
         );
       },
     });
@@ -156,7 +156,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     this.#isStopped = true;
     await Promise.all([...this.#programs.values()].map((program) => program.close()));
     this.#messages?.close();
-    this.#place.close();
+    this.#runtime.close();
   }
 
   session(i: number, { home, pinnedTo, timeoutMs }: SessionOptions): Session {
@@ -300,8 +300,8 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       names,
       setup: setupRequests(this.#config.workload, names),
       clock: this.clock,
-      log: new NodeLog(nodesFolder && join(nodesFolder, `${id}.log`), () => this.#place.timeMs()),
-      makeMachine: (events) => this.#place.makeMachine(id, random, events),
+      log: new NodeLog(nodesFolder && join(nodesFolder, `${id}.log`), () => this.#runtime.timeMs()),
+      makeMachine: (events) => this.#runtime.makeMachine(id, random, events),
       onMessage: (message, atNs) => {
         const laterNs = atNs - this.clock.nowNs();
         if (laterNs <= 0) this.#router.send(this.#program(id), message);

@@ -5,9 +5,9 @@ import type { Ability, ClusterConfig, Evidence, System } from '../../contract/sy
 import { chooseSettings } from '../compose/settings.ts';
 import { findOffer, type ProgramOffer } from './find-offer.ts';
 import { usesKeys } from './operations.ts';
-import { type MakePlace, preparePlace } from './places.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { isWebAssembly, nodeNamesOf, type ProgramDefinition } from './program-definition.ts';
+import { type MakeRuntime, prepareRuntime } from './runtimes.ts';
 import { versionOf } from './version.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
@@ -52,12 +52,12 @@ export async function programSystem(
   workload: string = 'register',
 ): Promise<System> {
   const { name, command, folder, nodeCount, electionTimeoutMs } = definition;
-  const makePlace = await preparePlace(definition);
+  const makeRuntime = await prepareRuntime(definition);
   const isKeyValue = usesKeys(workload);
-  const offer = await findOffer(definition, makePlace, isKeyValue ? 'register' : workload);
+  const offer = await findOffer(definition, makeRuntime, isKeyValue ? 'register' : workload);
   const isSimulated = isWebAssembly(command);
   const clusterOf = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
-    makeCluster(definition, makePlace, { ...config, nodesFolder }, offer.tellsLeader);
+    makeCluster(definition, makeRuntime, { ...config, nodesFolder }, offer.tellsLeader);
   return {
     name,
     cluster: isSimulated ? 'sim' : 'processes',
@@ -93,14 +93,14 @@ const IN_MEMORY =
 
 function makeCluster(
   definition: ProgramDefinition,
-  makePlace: MakePlace,
+  makeRuntime: MakeRuntime,
   config: Omit<ClusterConfig, 'nodesFolder'> & { readonly nodesFolder: string | null },
   tellsLeader: boolean,
 ): ProgramCluster {
   const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
   const environment = environmentOf(chooseSettings(definition, settings));
-  const place = makePlace({ seed: config.seed, environment, dataFolder: nodesFolder });
+  const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
   const { electionTimeoutMs } = definition;
   const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
-  return new ProgramCluster(shared, place);
+  return new ProgramCluster(shared, runtime);
 }

@@ -10,7 +10,7 @@ const MIN_ARROW_PX = 40;
 export const LABEL_PX = 22;
 
 /** Where an operation's bar is, in CSS pixels. */
-interface Place {
+interface BarBox {
   readonly from: number;
   readonly to: number;
   readonly top: number;
@@ -18,7 +18,7 @@ interface Place {
 }
 
 /** The bar is cut at the left edge, to keep the names of the rows free. */
-function placeOf(data: PageData, view: View, layout: Layout, i: number): Place {
+function locateBar(data: PageData, view: View, layout: Layout, i: number): BarBox {
   const x = (ns: number): number => Math.max(layout.gutter, xOf(view, layout, ns));
   const top = layout.lanesTop + cell(data.operations.lane, i) * layout.laneHeight;
   return {
@@ -29,7 +29,7 @@ function placeOf(data: PageData, view: View, layout: Layout, i: number): Place {
   };
 }
 
-function isVisible({ from, to }: Place, { gutter, width }: Layout): boolean {
+function isVisible({ from, to }: BarBox, { gutter, width }: Layout): boolean {
   return to > gutter && from <= width;
 }
 
@@ -44,16 +44,16 @@ export function paintBounds(
   layout: Layout,
   operation: number,
 ): void {
-  const place = placeOf(data, view, layout, operation);
+  const bar = locateBar(data, view, layout, operation);
   ctx.fillStyle = color('violation');
-  for (const x of [place.from, place.to]) {
+  for (const x of [bar.from, bar.to]) {
     if (x <= layout.gutter || x > layout.width) continue;
     for (let y = layout.lanesTop - 4; y < layout.height - LABEL_PX; y += 8)
       ctx.fillRect(x - 0.6, y, 1.2, 5);
   }
 }
 
-function paintOutline(ctx: CanvasRenderingContext2D, { from, to, top, bottom }: Place): void {
+function paintOutline(ctx: CanvasRenderingContext2D, { from, to, top, bottom }: BarBox): void {
   ctx.strokeRect(from - 1.5, top + 1, Math.max(6, to - from + 3), bottom - top - 3);
 }
 
@@ -61,7 +61,7 @@ function paintOutline(ctx: CanvasRenderingContext2D, { from, to, top, bottom }: 
  * An arrow from the write of a value to its read. It runs between two rows, where it hides no operation. The
  * write may be left of the canvas.
  */
-function paintArrow(ctx: CanvasRenderingContext2D, write: Place, read: Place): void {
+function paintArrow(ctx: CanvasRenderingContext2D, write: BarBox, read: BarBox): void {
   const isBelow = write.top > read.top;
   const startX = Math.min((write.from + write.to) / 2, read.from - 20);
   const betweenY = isBelow ? read.bottom : read.top - 1;
@@ -83,7 +83,7 @@ function paintArrow(ctx: CanvasRenderingContext2D, write: Place, read: Place): v
 function paintLabel(
   ctx: CanvasRenderingContext2D,
   layout: Layout,
-  { from }: Place,
+  { from }: BarBox,
   text: string,
 ): void {
   ctx.font = '600 11.5px system-ui, sans-serif';
@@ -107,18 +107,18 @@ export function paintViolation(
   layout: Layout,
   operation: number,
 ): void {
-  const place = placeOf(data, view, layout, operation);
+  const bar = locateBar(data, view, layout, operation);
   ctx.fillStyle = color('violation');
   ctx.strokeStyle = color('violation');
   ctx.lineWidth = 1.6;
   const isExplained = operation === data.violation?.operation;
   const { conflicting = [], writers = [] } = (isExplained && data.violation) || {};
-  const others = conflicting.map((i) => placeOf(data, view, layout, i));
+  const others = conflicting.map((i) => locateBar(data, view, layout, i));
   for (const other of others) if (isVisible(other, layout)) paintOutline(ctx, other);
-  if (!isVisible(place, layout)) return;
+  if (!isVisible(bar, layout)) return;
   for (const writer of writers) {
-    const write = placeOf(data, view, layout, writer);
-    if (place.from - write.from > MIN_ARROW_PX) paintArrow(ctx, write, place);
+    const write = locateBar(data, view, layout, writer);
+    if (bar.from - write.from > MIN_ARROW_PX) paintArrow(ctx, write, bar);
   }
-  paintLabel(ctx, layout, place, `${data.violationName}: ${data.operations.text[operation]}`);
+  paintLabel(ctx, layout, bar, `${data.violationName}: ${data.operations.text[operation]}`);
 }

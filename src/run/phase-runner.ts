@@ -44,7 +44,7 @@ export interface Progress {
 }
 
 /** Everything that happens on a running cluster: clients, faults, recovery and final reads. */
-export class Stages {
+export class PhaseRunner {
   readonly #config: RunConfig;
   readonly #scenario: Scenario;
   readonly #steering: Steering;

@@ -9,11 +9,11 @@ import { RealTime } from '../../processes/real-time.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { readProgram } from '../../simulator/wasi/read-program.ts';
 import { WasmMachine } from '../../simulator/wasi/wasm-machine.ts';
-import type { Place } from './program-cluster.ts';
+import type { ProgramRuntime } from './program-cluster.ts';
 import { isWebAssembly, type ProgramDefinition, wordsOf } from './program-definition.ts';
 
 /** What differs between the clusters of one program. */
-export interface PlaceOptions {
+export interface RuntimeOptions {
   /** Decides the time of day in the simulator. Default: midnight. */
   readonly seed?: number;
   readonly environment: Readonly<Record<string, string>>;
@@ -21,14 +21,14 @@ export interface PlaceOptions {
   readonly dataFolder: string | null;
 }
 
-export type MakePlace = (options: PlaceOptions) => Place;
+export type MakeRuntime = (options: RuntimeOptions) => ProgramRuntime;
 
 /**
  * Prepares a program for many clusters.
  *
  * @throws UsageError if it is no program for WebAssembly, although its name says so, or if this system cannot stop it
  */
-export async function preparePlace(definition: ProgramDefinition): Promise<MakePlace> {
+export async function prepareRuntime(definition: ProgramDefinition): Promise<MakeRuntime> {
   const { command, folder } = definition;
   if (!isWebAssembly(command)) {
     requireProcessGroups(
@@ -54,8 +54,8 @@ export async function preparePlace(definition: ProgramDefinition): Promise<MakeP
 
 function processes(
   { command, folder }: ProgramDefinition,
-  { environment, dataFolder }: PlaceOptions,
-): Place {
+  { environment, dataFolder }: RuntimeOptions,
+): ProgramRuntime {
   const clock = new RealTime();
   // The programs run in another folder.
   const data = resolve(dataFolder ?? mkdtempSync(join(tmpdir(), 'splitbrain-nodes-')));
