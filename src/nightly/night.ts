@@ -13,14 +13,14 @@ import {
   findUnfinished,
   makeNightFolder,
   NIGHT_PAGE,
+  pruneValidRuns,
   readNightFolders,
   type StoredNight,
 } from './night-folder.ts';
 import { pageOf, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import type { Job, NightRecord, RunResult } from './records.ts';
-import { pruneValidRuns } from './runs/prune.ts';
-import { recoverRuns } from './runs/recover.ts';
+import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import type {
@@ -7,12 +9,11 @@ import type {
   NightPage,
   TrendPoint,
 } from '../report/night/night-page-data.ts';
-import { renderNight } from '../report/night/render-night.ts';
+import { renderFailure, renderNight } from '../report/night/render-night.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { writeMissingReports } from './failure-pages.ts';
-import { type Failure, failuresOf } from './failures.ts';
+import { type Failure, failureKey, failuresOf } from './failures.ts';
 import { junitOf } from './junit.ts';
 import { NIGHT_PAGE, pathFrom, type StoredNight } from './night-folder.ts';
 import type { Tally } from './records.ts';
@@ -149,4 +150,21 @@ function pointOf(
 
 function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((1000 * part) / whole) / 10;
+}
+
+/**
+ * Gives each failure a page. Most have the report of a run. But a run may have failed before it recorded anything, and the
+ * reports of earlier nights may have been deleted.
+ *
+ * @param folder that of the night
+ */
+function writeMissingReports(folder: string, page: NightPage): NightPage {
+  const complete = (failure: FailureRow): FailureRow => {
+    if (failure.href !== null && existsSync(join(folder, failure.href))) return failure;
+    const hash = createHash('sha256').update(failureKey(failure)).digest('hex');
+    const href = `failure-${hash.slice(0, 8)}.html`;
+    writeWhole(join(folder, href), renderFailure(page.system, failure));
+    return { ...failure, href };
+  };
+  return { ...page, failures: page.failures.map(complete) };
 }

@@ -1,11 +1,15 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { cleanKilledRun } from '../../containers/docker/leftovers/clean.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
+import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
+import { concludeFolder } from '../../run/records/run-records.ts';
 import { executeRun, type RunRequest } from '../../run/run.ts';
 import type { RunResult } from '../records.ts';
 
@@ -68,4 +72,32 @@ export function summarizeRun(file: VerdictFile, durationMs: number, run: string 
 /** A night groups runs by their first finding, which is the most serious one. */
 function readFirstKey(file: VerdictFile): string {
   return readFindings(file)[0]?.key ?? '';
+}
+
+/**
+ * Cleans up after the runs that a killed night left unfinished. Their seeds run again, but what a run in
+ * containers has recorded can never be repeated.
+ *
+ * @returns the violations in these records, by seed
+ */
+export async function recoverRuns(
+  folder: string,
+  systems: readonly System[],
+): Promise<ReadonlyMap<number, RunResult>> {
+  const violations = new Map<number, RunResult>();
+  for (const { folder: killed, run, verdict } of listRuns(folder)) {
+    if (verdict !== null) continue;
+    if (run === null || !getTraits(run.config).usesContainers) {
+      rmSync(killed, { recursive: true, force: true });
+      continue;
+    }
+    await cleanKilledRun(run.runId, join(killed, RUN_FILES.nodes));
+    const system = systems.find(({ cluster }) => cluster === run.config.cluster) ?? null;
+    const recorded = await concludeFolder(killed, () => system);
+    await writeReport(killed);
+    if (recorded.verdict !== 'violation') continue;
+    const { seed, durationMs } = run.config;
+    violations.set(seed, summarizeRun(recorded, durationMs, basename(killed)));
+  }
+  return violations;
 }

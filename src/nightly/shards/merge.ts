@@ -1,7 +1,7 @@
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import { isRunning } from '../../base/process-identity.ts';
+import { isRunning, thisProcess } from '../../base/process-identity.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { NightOutcome } from '../night.ts';
@@ -15,9 +15,10 @@ import {
   saveNight,
 } from '../night-folder.ts';
 import { pageOf, writeIndex } from '../page.ts';
-import type { NightRecord } from '../records.ts';
+import type { NightRecord, Tally } from '../records.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
-import { sumOfShards } from './sum.ts';
+
+import { sumOf } from '../tally.ts';
 
 export interface MergeRequest {
   readonly results: string;
@@ -143,4 +144,38 @@ function problemOf(shards: readonly StoredNight[]): string | null {
 function copyRuns(from: string, to: string): void {
   const runs = foldersIn(from).filter((name) => existsSync(join(from, name, RUN_FILES.report)));
   for (const name of runs) cpSync(join(from, name), join(to, name), { recursive: true });
+}
+
+/** What the shards did together. Times are those of all machines. */
+function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightRecord {
+  const nights = shards.map(({ night }) => night);
+  const sum = (pick: (night: NightRecord) => number) =>
+    nights.reduce((total, night) => total + pick(night), 0);
+  const { shard: _, ...shared } = first;
+  return {
+    ...shared,
+    endedAt:
+      nights
+        .map(({ endedAt }) => endedAt ?? '')
+        .toSorted()
+        .at(-1) || null,
+    harness: thisProcess(),
+    budgetMs: sum(({ budgetMs }) => budgetMs),
+    spentMs: sum(({ spentMs }) => spentMs),
+    busyMs: sum(({ busyMs }) => busyMs),
+    seeds: sum(({ seeds }) => seeds),
+    running: [],
+    tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),
+  };
+}
+
+function sumTallies(tallies: readonly Tally[]): readonly Tally[] {
+  const sums = new Map<string, Tally>();
+  for (const tally of tallies) {
+    const key = JSON.stringify([tally.claim, tally.conditions]);
+    const before = sums.get(key);
+    const examples = { ...before?.examples, ...tally.examples };
+    sums.set(key, before === undefined ? tally : { ...sumOf([before, tally]), examples });
+  }
+  return [...sums.values()];
 }

@@ -1,10 +1,10 @@
-import type { Generator, Guarantee, Workload } from '../../../workloads/index.ts';
+import type { Generator, Guarantee, Invocation, Workload } from '../../../workloads/index.ts';
+import { nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence } from '../verdict/convergence.ts';
-import { askEachNode } from './ask-each-node.ts';
 import type { Client } from './client.ts';
 import { readThroughEachNode } from './read-each-node.ts';
 
@@ -21,6 +21,17 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** Called with the number of keys that no client could read. */
   readonly onRead: (unreadKeys: number) => void;
+}
+
+/** All faults have healed by then, so a node that works answers long before this. */
+const ANSWER_MS = 10_000;
+
+interface AskOptions {
+  readonly cluster: Cluster;
+  /** At least one. They must be idle. */
+  readonly clients: readonly Client[];
+  readonly operations: readonly Invocation[];
+  readonly stop: StopSignal;
 }
 
 /** Lets the clients find out what the nodes know after all faults have healed, and whether they agree. */
@@ -55,4 +66,31 @@ async function askSettledNodes(
   const { clock } = cluster;
   await sleepUntil(clock, clock.nowNs() + settleMs * NS_PER_MS, stop);
   return await askEachNode({ cluster, clients, operations: generator.finalOperations(), stop });
+}
+
+/**
+ * Does the final operations of a workload with a guarantee: once through every node. Unlike a replica of a linearizable
+ * store, no node may refuse them. The answers go into the history, where the guarantee is checked.
+ */
+async function askEachNode(options: AskOptions): Promise<Convergence> {
+  const { cluster, clients, operations, stop } = options;
+  const problems: string[] = [];
+  const queue = [...cluster.nodes];
+  const drain = async (client: Client) => {
+    for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
+      client.pinTo(node);
+      for (const operation of operations) {
+        const untilNs = cluster.clock.nowNs() + ANSWER_MS * NS_PER_MS;
+        const answer = await client.doUntilOk(operation, untilNs, stop);
+        if (answer?.type === 'ok') continue;
+        problems.push(
+          `${nodeName(node)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
+        );
+      }
+    }
+  };
+  await Promise.all(clients.map(drain));
+  const isReached = problems.length === 0;
+  const detail = isReached ? 'every node answered at the end' : problems.join('; ');
+  return { reached: isReached, diverged: false, detail };
 }

@@ -1,3 +1,6 @@
+import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
+import { workloadByName } from '../../../workloads/index.ts';
+import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -10,11 +13,10 @@ import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesi
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
-import { type MergedOptions, type RunOptions, withScenario } from '../run-options.ts';
-import { chooseWorkload } from './choose-workload.ts';
 import { type DrawnOption, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
 import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './duration.ts';
+import { type MergedOptions, type RunOptions, withScenario } from './options.ts';
 import { planPhases } from './phases.ts';
 
 export type { RunOptions };
@@ -229,5 +231,47 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
   if (impossible === undefined) return;
   throw new UsageError(
     `--faults: ${system.name} does not support '${impossible}'. It supports ${possibleFaultsText(system)}.`,
+  );
+}
+
+/**
+ * What the clients of a run do, and what their transactions must be.
+ *
+ * @throws UsageError if the system or the other options do not allow it
+ */
+function chooseWorkload(
+  options: MergedOptions,
+  system: System,
+  random: Random,
+): Pick<RunConfig, 'workload' | 'consistency'> {
+  const { consistency: asked, nameOf } = options;
+  const supported = new Set([...system.workloads, ...(system.workloadsOnRequest ?? [])]);
+  const implied = asked === undefined ? undefined : [...supported].find(hasTransactions);
+  const workload = options.workload ?? implied ?? random.fork('workload').pick(system.workloads);
+  const { guarantee } = workloadByName(workload);
+  if (!supported.has(workload)) {
+    throw new UsageError(
+      `${nameOf('workload')}: ${system.name} does not support '${workload}'. It supports ${[...supported].join(', ')}.`,
+    );
+  }
+  if (
+    options.workload !== undefined &&
+    guarantee !== undefined &&
+    options.stopOnViolation === true
+  ) {
+    throw new UsageError(
+      `--stop-on-violation: the workload '${workload}' is only checked at the end. Remove the option.`,
+    );
+  }
+  if (!hasTransactions(workload)) {
+    if (asked === undefined) return { workload };
+    const who = implied === undefined ? system.name : `the workload '${workload}'`;
+    throw new UsageError(`${nameOf('consistency')}: ${who} has no transactions. Leave it out.`);
+  }
+  const name = asked ?? system.consistency ?? DEFAULT_CONSISTENCY;
+  const consistency = CONSISTENCIES.find((each) => each === name);
+  if (consistency !== undefined) return { workload, consistency };
+  throw new UsageError(
+    `${nameOf('consistency')}: there is no '${name}'. Choose from ${CONSISTENCIES.join(', ')}.`,
   );
 }

@@ -9,22 +9,19 @@ import { type Advice, brokenAtNs } from '../../contract/trace-check.ts';
 import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
-import { rateShortfall } from '../clients/rate.ts';
 import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../findings/advice.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import { phasesOf } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import type { Ending, InvariantsRecord, StoryLine, VerdictFile } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
-import { checkEvents } from './check-events.ts';
-import { checkGuarantee } from './check-guarantee.ts';
+import { checkEvents, checkGuarantee } from './check-history.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
-import { countRounds } from './rounds.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
+import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import { acknowledgedAlone, leadersBefore, withAnswers, wrongAnswersOf } from './story.ts';
-import { withoutServiceMs } from './without-service.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /**

@@ -1,9 +1,9 @@
-import { UsageError } from '../base/errors.ts';
-import type { System } from '../contract/system.ts';
-import type { FaultKind } from '../nemesis/faults/list.ts';
-import { scenarioPath } from '../nemesis/scenario/named-scenarios.ts';
-import { readScenario, type ScenarioSource } from '../nemesis/scenario/read-scenario.ts';
-import type { RunNeeds, Scenario } from '../nemesis/scenario/scenario.ts';
+import { UsageError } from '../../base/errors.ts';
+import type { System } from '../../contract/system.ts';
+import type { FaultKind } from '../../nemesis/faults/list.ts';
+import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
+import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
+import type { RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
 
 /** What a user can choose. The seed decides the rest, except for the duration. */
 export interface RunOptions extends RunNeeds {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PhaseRecord } from '../records/results.ts';
-import { rateShortfall } from './rate.ts';
+import { countRounds, rateShortfall } from './statistics.ts';
 
 const phase = (name: PhaseRecord['name'], seconds: number, okReads: number): PhaseRecord => ({
   name,
@@ -33,4 +33,16 @@ describe('the rate that clients reached', () => {
     ).toBeNull();
     expect(rateShortfall([], { rate: 2000, concurrency: 10 })).toBeNull();
   });
+});
+
+const roundsWith = (...problems: readonly (string | null)[]) =>
+  problems.map((problem, i) => ({ round: i + 1, problem }));
+
+it('names the most common problem of the rounds in which the scenario did not happen', () => {
+  expect(countRounds(roundsWith('no target', null, 'no leader', 'no leader'))).toEqual({
+    total: 4,
+    happened: 1,
+    problem: 'no leader',
+  });
+  expect(countRounds(roundsWith(null, null))).toEqual({ total: 2, happened: 2 });
 });

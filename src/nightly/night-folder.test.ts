@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../cli/testing/command.ts';
-import { nightOf, PROMISE, tallyOf, VALID } from '../testing/nights.ts';
-import { pruneValidRuns } from './prune.ts';
+import { temporaryFolder } from '../cli/testing/command.ts';
+import { pruneValidRuns } from './night-folder.ts';
+import { nightOf, PROMISE, tallyOf, VALID } from './testing/nights.ts';
 
 it('removes the oldest valid runs beyond the limit, and no failures', () => {
   const { path, remove } = temporaryFolder();
