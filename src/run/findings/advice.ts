@@ -8,17 +8,17 @@ import type { Advice } from '../../contract/trace-check.ts';
 
 const READ_RULE = 'An answer includes every write that was acknowledged before the question.';
 const OLD_COPY =
-  'How does a node make sure that it still leads, and has applied everything, before it answers (Raft §8)?';
+  'How does a node make sure that it still leads, and has applied everything, before it answers?';
 const LOST_WRITE =
-  'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader (Raft §5.3, §5.4)?';
+  'Did a majority have it on disk when it was acknowledged? Can a node without it become the leader?';
 const TWICE: Advice = {
-  rule: 'Every command takes effect at one moment, and only once (Raft §8).',
+  rule: 'Every command takes effect at one moment, and only once.',
   look: 'Did two nodes lead at the same time? Was a request applied again because the client had repeated it?',
 };
 
 /** For a write that was acknowledged by a node that reached no majority. */
 export const ACKNOWLEDGED_ALONE: Advice = {
-  rule: 'A write is acknowledged only when a majority has it on disk (Raft §5.3).',
+  rule: 'A write is acknowledged only when a majority has it on disk.',
   look: 'A node acknowledged a write while a partition cut it off from a majority. What does it wait for before it answers?',
 };
 
