@@ -1,13 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import type { Tinypool } from 'tinypool';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
-import { startWorkers } from '../../run/simulate/simulator-pool.ts';
+import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf } from '../claims/read-claims.ts';
 import type { Job, RunResult } from '../records.ts';
@@ -34,7 +33,7 @@ export class Runner {
   readonly #request: RunnerRequest;
   readonly #folder: string;
   readonly #threads: number = availableParallelism();
-  readonly #pool: Tinypool | null;
+  readonly #pool: Workers | null;
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
@@ -116,7 +115,7 @@ export class Runner {
     });
   }
 
-  async #simulate(pool: Tinypool, task: SimTask): Promise<RunResult> {
+  async #simulate(pool: Workers, task: SimTask): Promise<RunResult> {
     const limit = AbortSignal.timeout(SIM_LIMIT_MINUTES * 60_000);
     try {
       const signal = AbortSignal.any([this.#abort.signal, limit]);

@@ -31,7 +31,7 @@ export interface SimulationSummary
 export class SimulatorPool {
   /** How many runs are in progress at the same time. Others wait. */
   readonly threads: number;
-  readonly #pool: Tinypool;
+  readonly #pool: Workers;
 
   constructor(threads: number = availableParallelism()) {
     this.threads = threads;
@@ -49,8 +49,15 @@ export class SimulatorPool {
   }
 }
 
-/** Starts threads that do the tasks of `src/worker.ts`. */
-export function startWorkers(threads: number): Tinypool {
+/** What is used of `Tinypool`, whose own types compile only with those of the DOM. */
+export interface Workers {
+  /** Calls the function of this name in `src/worker.ts`. Rejects if `signal` aborts it. */
+  run<Result>(task: object, options: { name: string; signal?: AbortSignal }): Promise<Result>;
+  destroy(): Promise<void>;
+}
+
+/** Starts threads for runs in the simulator. */
+export function startWorkers(threads: number): Workers {
   return new Tinypool({
     filename: join(packageFolder(), 'dist/bundle/simulate-worker.js'),
     runtime: 'worker_threads',
