@@ -1,10 +1,16 @@
 import type { NodeId } from './network.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
 
-/** Many programs answer first, and then read their disk. An exit so soon after the first answer is part of the start. */
+/**
+ * Many programs answer first, and then read their disk. An exit so soon after the first answer is
+ * part of the start.
+ */
 const SETTLE_MS = 2000;
 
-/** A node did not start again after a fault had stopped it. Unlike a `HarnessError`, this is a finding about the store. */
+/**
+ * A node did not start again after a fault had stopped it. Unlike a `HarnessError`, this is a
+ * finding about the store.
+ */
 export class RestartError extends Error {
   override readonly name = 'RestartError';
   readonly node: NodeId;

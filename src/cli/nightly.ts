@@ -80,7 +80,10 @@ async function runAndShow(args: NightlyArguments): Promise<NightOutcome> {
   return outcome;
 }
 
-/** The command that starts a night or continues it. It does not depend on how splitbrain was started. */
+/**
+ * The command that starts a night or continues it. It does not depend on how splitbrain was
+ * started.
+ */
 function nightCommand({
   budget,
   system,

@@ -62,7 +62,9 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
   },
 };
 
-/** A results folder may come from somebody else, so the user sees what it names before that starts. */
+/**
+ * A results folder may come from somebody else, so the user sees what it names before that starts.
+ */
 function announce({ node, system }: TargetArguments): void {
   if (node !== undefined) tellLine(`Starting the command that the run names: ${node}`);
   if (system !== undefined)

@@ -5,7 +5,9 @@ export interface TraceContext {
   readonly nodes: readonly NodeId[];
   /** Whether timestamps of different nodes can be compared, as in the simulator. */
   readonly hasTrueTime: boolean;
-  /** Whether every trace reaches the end of the run. After a kill, traces end at different moments. */
+  /**
+   * Whether every trace reaches the end of the run. After a kill, traces end at different moments.
+   */
   readonly isComplete: boolean;
   /** When clients saw the first violation, on the clock of the traces. Missing if they saw none. */
   readonly violatedNs?: number;
@@ -46,7 +48,10 @@ export interface TraceCheck {
   readonly starts: Readonly<Record<NodeId, number>>;
   /** Broken invariants, earliest first. */
   readonly findings: readonly TraceFinding[];
-  /** What led to the first violation, in the order of time. Missing if there is none, or nobody can tell. */
+  /**
+   * What led to the first violation, in the order of time. Missing if there is none, or nobody can
+   * tell.
+   */
   readonly story?: readonly StoryEvent[];
   /** What the first finding points at. Missing if clients saw something wrong before. */
   readonly advice?: Advice;
@@ -67,7 +72,9 @@ export interface TraceFinding {
   readonly invariant: string;
   /** What happened, in a sentence. */
   readonly message: string;
-  /** The events that contradict each other. `time` is in nanoseconds, on the clock of the traces. */
+  /**
+   * The events that contradict each other. `time` is in nanoseconds, on the clock of the traces.
+   */
   readonly events: readonly { readonly time: number; readonly node: NodeId }[];
   /** Whether a node found this when it read its disk, and refused to start. */
   readonly isAtStart?: boolean;
@@ -80,11 +87,16 @@ export interface Advice {
   readonly rule: string;
   /** Questions about the code, or about other evidence. */
   readonly look: string;
-  /** How often the same kind of event went wrong in this run, and what set those apart from the others. */
+  /**
+   * How often the same kind of event went wrong in this run, and what set those apart from the
+   * others.
+   */
   readonly contrast?: string;
 }
 
-/** When the invariant was broken, on the clock of the traces: the time of the last event involved. */
+/**
+ * When the invariant was broken, on the clock of the traces: the time of the last event involved.
+ */
 export function brokenAtNs({ events }: Pick<TraceFinding, 'events'>): number {
   return Math.max(0, ...events.map(({ time }) => time));
 }

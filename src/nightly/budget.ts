@@ -64,8 +64,9 @@ export class Budget {
   }
 
   /**
-   * Makes no runs in this runtime for twice the usual length of one, or until there is no time for another one.
-   * Containers need almost half of a small machine, on which the simulator tests far more.
+   * Makes no runs in this runtime for twice the usual length of one, or until there is no time for
+   * another one. Containers need almost half of a small machine, on which the simulator tests far
+   * more.
    */
   async pause(cluster: Job['cluster'], stop: StopSignal): Promise<void> {
     const endMs = performance.now() + PAUSE_RUNS * this.#durationMs;

@@ -4,8 +4,9 @@ import { findRecoveryProblem } from '../run/findings/finding.ts';
 import { type JunitCase, junitXml } from '../run/records/junit-xml.ts';
 
 /**
- * A night as JUnit XML, for CI systems: a case for each claim, and one for the night itself. A claim that
- * lacks evidence is skipped. Outages and failed restarts have a case of their own, and so have inconclusive runs.
+ * A night as JUnit XML, for CI systems: a case for each claim, and one for the night itself. A
+ * claim that lacks evidence is skipped. Outages and failed restarts have a case of their own, and
+ * so have inconclusive runs.
  */
 export function junitOf(page: NightPage): string {
   const { system, verdict, sentence, claims } = page;

@@ -27,8 +27,8 @@ export interface StoredNight {
 }
 
 /**
- * All nights of a system in a results folder, oldest first. These files are all that a night remembers. Shards
- * count only after they were merged.
+ * All nights of a system in a results folder, oldest first. These files are all that a night
+ * remembers. Shards count only after they were merged.
  */
 export function readNights(results: string, store: StoreIdentity): readonly StoredNight[] {
   return readNightFolders(results).filter(
@@ -78,7 +78,8 @@ export function findUnfinished(
   const found = nights.findLast(({ night }) => night.endedAt === null && night.command === command);
   if (found === undefined) return null;
   const { harness } = found.night;
-  // A night from another container counts as dead, because it was killed together with its container.
+  // A night from another container counts as dead, because it was killed together with its
+  // container.
   if (isRunning(harness) === true) {
     throw new UsageError(
       `process ${harness.pid} is still working on ${found.folder}. Wait for it, stop it, or choose another folder with --results.`,
@@ -134,7 +135,10 @@ export function pathFrom(from: string, folder: string, file: string): string {
 /** How much space the valid runs of all nights may take. */
 const MAX_VALID_BYTES = 200_000_000;
 
-/** Removes the oldest valid runs beyond a limit. Failures stay, and so does what the nights have learned. */
+/**
+ * Removes the oldest valid runs beyond a limit. Failures stay, and so does what the nights have
+ * learned.
+ */
 export function pruneValidRuns(
   nights: readonly StoredNight[],
   bytesMax: number = MAX_VALID_BYTES,

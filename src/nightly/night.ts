@@ -52,8 +52,8 @@ const SHRINK_MS = 60_000;
 const PAGE_INTERVAL_MS = 10_000;
 
 /**
- * Tests the claims of a store until the budget is spent. Everything that a run showed is on the disk
- * before the next one starts, so the same command continues a night that was killed.
+ * Tests the claims of a store until the budget is spent. Everything that a run showed is on the
+ * disk before the next one starts, so the same command continues a night that was killed.
  */
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const store = { name: request.systems[0].name, definition: request.definition };
@@ -201,7 +201,10 @@ class Night {
     await this.#runner.shrink(job, claim, run, Math.min(SHRINK_MS, this.#budget.leftMs));
   }
 
-  /** The verdicts after which the records of a run stay. The simulator can repeat all others exactly. */
+  /**
+   * The verdicts after which the records of a run stay. The simulator can repeat all others
+   * exactly.
+   */
   #wantedOf({ cluster, why }: Job, claim: Claim): readonly Verdict[] {
     const failures = ['violation', 'error', 'inconclusive'] as const;
     const example = this.#journal.needsExample(claim) ? (['valid'] as const) : [];

@@ -20,7 +20,10 @@ import type { Tally } from './records.ts';
 import { runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
-/** Writes the page of a night into its folder, also as `junit.xml`. Returns its path, and the page with all its links. */
+/**
+ * Writes the page of a night into its folder, also as `junit.xml`. Returns its path, and the page
+ * with all its links.
+ */
 export function writeIndex(
   folder: string,
   given: NightPage,
@@ -153,8 +156,8 @@ function percent(part: number, whole: number): number {
 }
 
 /**
- * Gives each failure a page. Most have the report of a run. But a run may have failed before it recorded anything, and the
- * reports of earlier nights may have been deleted.
+ * Gives each failure a page. Most have the report of a run. But a run may have failed before it
+ * recorded anything, and the reports of earlier nights may have been deleted.
  *
  * @param folder that of the night
  */

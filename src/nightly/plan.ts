@@ -8,7 +8,7 @@ import { ownsSeed } from './shards/shard.ts';
 import { runsIn } from './tally.ts';
 
 /** Of failures that look alike, so many seeds are run again. */
-export const SEEDS_PER_FAILURE = 5;
+const SEEDS_PER_FAILURE = 5;
 /** How often each of them is run again, unless its seed repeats a run exactly. */
 const REPETITIONS = 3;
 /** After so many runs without the expected violation, the night is an error. */
@@ -31,8 +31,8 @@ export interface Situation {
 export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> & Partial<Job>;
 
 /**
- * Decides which run comes next: first the seeds that have failed, then what is expected to fail, then
- * claims that lack evidence, then new seeds.
+ * Decides which run comes next: first the seeds that have failed, then what is expected to fail,
+ * then claims that lack evidence, then new seeds.
  *
  * @returns null if all claims expect a violation, and each was found
  */

@@ -7,8 +7,8 @@ import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**
- * `results/night-<time>/night.json`: one line with everything that a night knows, replaced after each
- * run. Its size does not depend on the number of runs.
+ * `results/night-<time>/night.json`: one line with everything that a night knows, replaced after
+ * each run. Its size does not depend on the number of runs.
  */
 export interface NightRecord {
   readonly format: 2;
@@ -16,7 +16,10 @@ export interface NightRecord {
   readonly number: number;
   /** The name of the store. */
   readonly system: string;
-  /** Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Missing in nights of older versions. */
+  /**
+   * Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Missing in
+   * nights of older versions.
+   */
   readonly definition?: string | null;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
@@ -74,7 +77,9 @@ export interface Tally {
   /** The inconclusive runs, by reason. Missing in nights of older versions. */
   readonly inconclusive?: readonly InconclusiveRuns[];
   readonly containerRuns: number;
-  /** How many runs it took until the first violation that refutes the claim; null if there was none. */
+  /**
+   * How many runs it took until the first violation that refutes the claim; null if there was none.
+   */
   readonly foundAfter: number | null;
   /** Only valid runs count for these. */
   readonly operations: number;

@@ -28,7 +28,10 @@ export function runsIn({ runs }: Tally): number {
   return runs.valid + runs.violation + runs.inconclusive + runs.error;
 }
 
-/** Whether a run shows that the store is not what a claim says. An outage or a failed restart does not. */
+/**
+ * Whether a run shows that the store is not what a claim says. An outage or a failed restart does
+ * not.
+ */
 export function refutesClaim({ verdict, what }: Pick<RunResult, 'verdict' | 'what'>): boolean {
   return verdict === 'violation' && findRecoveryProblem(what) === null;
 }
@@ -79,7 +82,9 @@ export function withRun(
   return { ...sumOf([tally, one]), examples: { ...one.examples, ...examples } };
 }
 
-/** Adds up tallies of one claim, in the order of their runs. The examples are those of the latest. */
+/**
+ * Adds up tallies of one claim, in the order of their runs. The examples are those of the latest.
+ */
 export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
   return tallies.reduce((sum, tally) => ({
     claim: sum.claim,

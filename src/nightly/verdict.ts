@@ -16,8 +16,8 @@ export interface NightFacts {
 }
 
 /**
- * The verdict of a night. It is valid only if every claim has its evidence, and each violation that is
- * expected was found tonight.
+ * The verdict of a night. It is valid only if every claim has its evidence, and each violation that
+ * is expected was found tonight.
  */
 export function verdictOf(facts: NightFacts): {
   readonly verdict: Verdict;

@@ -22,7 +22,10 @@ export function countNoun(value: number, one: string, many?: string): string {
   return `${count(value)} ${inflect(value, one, many)}`;
 }
 
-/** A time of the run, in milliseconds: `12.345 s`. If the history has no times, the position of an event: `event 4`. */
+/**
+ * A time of the run, in milliseconds: `12.345 s`. If the history has no times, the position of an
+ * event: `event 4`.
+ */
 export function moment(ns: number, areEvents = false): string {
   if (areEvents) return `event ${Math.round(ns / EVENT_NS)}`;
   return formatSeconds(ns);

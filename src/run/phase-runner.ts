@@ -24,7 +24,9 @@ import { Watch } from './watch.ts';
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
 
-/** Healing may take this share of the time for recovery. If it takes more, the run is made longer. */
+/**
+ * Healing may take this share of the time for recovery. If it takes more, the run is made longer.
+ */
 const HEALING_SHARE = 0.25;
 
 /** How far a run has got, for the progress display. */
@@ -127,17 +129,20 @@ export class PhaseRunner {
     this.#begin('warm-up');
     const working = this.#clients.map((client) => client.work(finalNs, stop));
     let clients = Promise.all(working);
-    // Errors of the clients are thrown where `clients` is awaited, so they must end what comes before.
+    // Errors of the clients are thrown where `clients` is awaited, so they must end what comes
+    // before.
     clients.catch(() => stop.set());
     await sleepUntil(this.#cluster.clock, faultsNs, stop);
     if (!stop.stopped) this.#begin('faults');
     await this.#faults(faultsNs, healedNs, stop);
     await sleepUntil(this.#cluster.clock, healedNs, stop);
     await this.#cluster.heal();
-    // The simulator's clock waits for the machine, and a run must be the same whenever it is repeated.
+    // The simulator's clock waits for the machine, and a run must be the same whenever it is
+    // repeated.
     const lookBack = getTraits(this.#config).usesContainers ? watchMachine() : null;
     if (!stop.stopped) this.#begin('healed');
-    // On a busy machine, starting containers again can take all the time in which clients should see the store recover.
+    // On a busy machine, starting containers again can take all the time in which clients should
+    // see the store recover.
     const lateNs = this.#cluster.clock.nowNs() - healedNs;
     if (lateNs > HEALING_SHARE * healedMs * NS_PER_MS) {
       const goOn = async (client: Client, i: number) => {

@@ -43,7 +43,8 @@ export function clusterOptionsOf(
 }
 
 /**
- * Starts a cluster, runs clients and faults on it, and stops it. If something fails, the records say so.
+ * Starts a cluster, runs clients and faults on it, and stops it. If something fails, the records
+ * say so.
  *
  * @param files null to keep the records only in memory
  * @throws UsageError if the system cannot be tested as it is, so that nothing was recorded
@@ -97,7 +98,10 @@ export async function recordRun(
   return recorder;
 }
 
-/** The check that sets `stop` at the first violation; null if it was not requested, or there is no model. */
+/**
+ * The check that sets `stop` at the first violation; null if it was not requested, or there is no
+ * model.
+ */
 function streamCheckFor(
   { config, onViolation }: RunOrders,
   stop: Stop,

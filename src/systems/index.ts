@@ -8,7 +8,9 @@ export function bundledSystem(cluster: 'sim' | 'docker'): System {
   return raftKv(cluster);
 }
 
-/** The bundled store, if an earlier run tested it. A user's store may have its name, but no traces. */
+/**
+ * The bundled store, if an earlier run tested it. A user's store may have its name, but no traces.
+ */
 export function findBundledStore(config: {
   readonly cluster: PlaceName;
   readonly system: { readonly name: string; readonly evidence: readonly Evidence[] };

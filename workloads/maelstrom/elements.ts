@@ -17,7 +17,9 @@ interface Words {
 
 type Adds = ReadonlyMap<JsonKey, RecordedOperation>;
 
-/** Clients add elements, and any node may return them later. At the end, all nodes must have them. */
+/**
+ * Clients add elements, and any node may return them later. At the end, all nodes must have them.
+ */
 export const gSet: Workload = workloadOf(
   'g-set',
   'Clients add elements to one set, which nodes may exchange later.',
@@ -58,7 +60,10 @@ class ElementGenerator implements Generator {
     this.#add = add;
   }
 
-  /** Reads return the whole set. So they become rarer while it grows, even if a process should only read. */
+  /**
+   * Reads return the whole set. So they become rarer while it grows, even if a process should only
+   * read.
+   */
   next(_process: number, only?: 'reads' | 'writes'): Invocation {
     const isRead = this.#random.int(500 + this.#added) < 200;
     if (isRead && only !== 'writes') return { f: 'read', value: null };
@@ -82,7 +87,10 @@ function checkElements(
   return [...madeUpElements(reads, byElement, words), ...lostElements(reads, byElement, words)];
 }
 
-/** Elements in answers that nobody had tried to add, or whose add had certainly not been done. One for each node. */
+/**
+ * Elements in answers that nobody had tried to add, or whose add had certainly not been done. One
+ * for each node.
+ */
 function madeUpElements(
   reads: readonly RecordedOperation[],
   adds: Adds,

@@ -8,7 +8,10 @@ const READ_PERCENT = 40;
 /** The same amounts as in Maelstrom. */
 const AMOUNTS = { least: -5, most: 4 };
 
-/** Clients add to one counter, and any node may count that later. At the end, all nodes must have the sum. */
+/**
+ * Clients add to one counter, and any node may count that later. At the end, all nodes must have
+ * the sum.
+ */
 export const gCounter: Workload = workloadOf(
   'g-counter',
   'Clients add to one counter. Nodes may exchange the amounts later.',
@@ -60,7 +63,9 @@ class AmountGenerator implements Generator {
   }
 }
 
-/** Sums at the end that differ from the acknowledged one for no possible reason. One for each node. */
+/**
+ * Sums at the end that differ from the acknowledged one for no possible reason. One for each node.
+ */
 function wrongSums(operations: readonly RecordedOperation[]): readonly WrongAnswer[] {
   const amounts = (type: RecordedOperation['type']) =>
     operations

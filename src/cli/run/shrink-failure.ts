@@ -40,8 +40,8 @@ function timeLimit(isExact: boolean): StopSignal {
 }
 
 /**
- * Looks for a simpler run that fails like the one in a folder, and writes its report. Prints what is needed to fail, and
- * where the report is.
+ * Looks for a simpler run that fails like the one in a folder, and writes its report. Prints what
+ * is needed to fail, and where the report is.
  *
  * @returns null if there is none
  */

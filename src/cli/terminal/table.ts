@@ -25,6 +25,6 @@ export function alignColumns(
 }
 
 /** `String.padEnd` for text that may have wide characters. */
-export function padEnd(text: string, width: number): string {
+function padEnd(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - stringWidth(text)));
 }

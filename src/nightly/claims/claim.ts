@@ -7,15 +7,17 @@ export interface Claim {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
-  /** If there is one, the claim is about transactions, which must be this instead of linearizable. */
+  /**
+   * If there is one, the claim is about transactions, which must be this instead of linearizable.
+   */
   readonly consistency?: Consistency;
   /** Kinds of fault in each run. Default: drawn from the seed. */
   readonly faults?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
   readonly scenario?: string;
   /**
-   * `violation`: the store is known not to be linearizable with these settings. A night that does not
-   * find a violation cannot find others either.
+   * `violation`: the store is known not to be linearizable with these settings. A night that does
+   * not find a violation cannot find others either.
    */
   readonly expect: 'linearizable' | 'violation';
   /** Whether the clients of its runs are broken on purpose. */
@@ -48,7 +50,9 @@ export const DEFAULT_CLAIM: Claim = {
   evidence: DEFAULT_EVIDENCE,
 };
 
-/** For stores that are not known to violate anything, so that each night has a violation to find. */
+/**
+ * For stores that are not known to violate anything, so that each night has a violation to find.
+ */
 export const PLANTED_BUG: Claim = {
   ...DEFAULT_CLAIM,
   name: 'Planted bug: clients that sometimes read old values',
@@ -56,7 +60,10 @@ export const PLANTED_BUG: Claim = {
   hasPlantedBug: true,
 };
 
-/** A claim's name on one line. In YAML, a name that is written on several lines may end with a line break. */
+/**
+ * A claim's name on one line. In YAML, a name that is written on several lines may end with a line
+ * break.
+ */
 export function nameOnOneLine(name: string): string {
   return name.trim().replaceAll(/\s+/g, ' ');
 }

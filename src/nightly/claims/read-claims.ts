@@ -24,8 +24,8 @@ import { type ClaimEntry, parseClaims } from './claims-schema.ts';
 const TEXT_KEYS = { names: ['name', 'scenario'], settings: 'set' };
 
 /**
- * The claims in a `splitbrain.yaml`. A store without any claims to be linearizable. If no claim expects a
- * violation, a planted bug is added.
+ * The claims in a `splitbrain.yaml`. A store without any claims to be linearizable. If no claim
+ * expects a violation, a planted bug is added.
  *
  * @param system decides which settings and faults are possible
  * @throws UsageError that names the file, the line and the fix
@@ -56,7 +56,8 @@ export function readClaims(file: string, system: System): readonly Claim[] {
 /**
  * Makes sure that each claim's faults fit into its runs.
  *
- * @param isChosen whether the user chose this length. Otherwise runs are made longer where they must be
+ * @param isChosen whether the user chose this length. Otherwise runs are made longer where they
+ *   must be
  * @throws UsageError if the user's length is too short
  */
 export function fitClaims(

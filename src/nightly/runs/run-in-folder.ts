@@ -25,7 +25,10 @@ export interface FolderRequest
 export interface WantedRuns {
   /** All with these verdicts. */
   readonly verdicts: readonly Verdict[];
-  /** And each that is not valid, unless its `what` is listed here, because the night has a report of it. */
+  /**
+   * And each that is not valid, unless its `what` is listed here, because the night has a report of
+   * it.
+   */
   readonly known: readonly string[];
 }
 
@@ -75,8 +78,8 @@ function readFirstKey(file: VerdictFile): string {
 }
 
 /**
- * Cleans up after the runs that a killed night left unfinished. Their seeds run again, but what a run in
- * containers has recorded can never be repeated.
+ * Cleans up after the runs that a killed night left unfinished. Their seeds run again, but what a
+ * run in containers has recorded can never be repeated.
  *
  * @returns the violations in these records, by seed
  */

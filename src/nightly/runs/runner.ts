@@ -14,7 +14,10 @@ import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
 
-/** A run in the simulator takes seconds. One that hangs must not block its core for the rest of the night. */
+/**
+ * A run in the simulator takes seconds. One that hangs must not block its core for the rest of the
+ * night.
+ */
 const SIM_LIMIT_MINUTES = 10;
 /** How soon runs in the simulator end when the night is stopped. */
 const STOP_INTERVAL_MS = 100;
@@ -73,7 +76,8 @@ export class Runner {
   }
 
   /**
-   * Looks for the simplest run that fails like one in the simulator. The night goes on without it if that fails.
+   * Looks for the simplest run that fails like one in the simulator. The night goes on without it
+   * if that fails.
    *
    * @param run the folder of the run, in that of the night
    */

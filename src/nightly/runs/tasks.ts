@@ -32,7 +32,8 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   const stop = { stopped: false };
   const system = hasPlantedBug ? withPlantedBug(store) : store;
   const planned = planRun({ ...options, system });
-  // In memory it is faster. If the records turn out to be needed, the same seed gives the same run again.
+  // In memory it is faster. If the records turn out to be needed, the same seed gives the same run
+  // again.
   if (rest.wanted.verdicts.length === 0) {
     const verdict = await simulate(planned);
     if (!isWanted(rest.wanted, verdict))

@@ -31,8 +31,8 @@ export interface MergeRequest {
 }
 
 /**
- * Makes one night of its shards, in the results folder. The shards stay as they are. If some of them were
- * merged before, the new night replaces the old one.
+ * Makes one night of its shards, in the results folder. The shards stay as they are. If some of
+ * them were merged before, the new night replaces the old one.
  *
  * @throws UsageError if the shards do not belong together
  */
@@ -140,7 +140,10 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   return `${noun} ${which.join(', ')} did not finish. Run ${them} again, then merge again: ${again}`;
 }
 
-/** Copies the runs that a shard kept, but none that was interrupted. Their names contain the seed, which only this shard has. */
+/**
+ * Copies the runs that a shard kept, but none that was interrupted. Their names contain the seed,
+ * which only this shard has.
+ */
 function copyRuns(from: string, to: string): void {
   const runs = foldersIn(from).filter((name) => existsSync(join(from, name, RUN_FILES.report)));
   for (const name of runs) cpSync(join(from, name), join(to, name), { recursive: true });

@@ -13,9 +13,9 @@ const MAX_CONFLICTING = 12;
 const MAX_WINDOW_NS = 5e9;
 
 /**
- * How an operation relates to the violating one. `writer`: it wrote the value that was read. `origin`: it
- * wrote the value that the writer, a cas, expected. `replacer`: it replaced the value that was read before the
- * violating operation was called.
+ * How an operation relates to the violating one. `writer`: it wrote the value that was read.
+ * `origin`: it wrote the value that the writer, a cas, expected. `replacer`: it replaced the value
+ * that was read before the violating operation was called.
  */
 export type Relation =
   | 'violating'
@@ -88,7 +88,9 @@ function isConcurrent(op: ReportedOperation, violating: ReportedOperation): bool
   return endOf(op) >= violating.startNs && op.startNs <= endOf(violating);
 }
 
-/** A failed operation did not happen. Only a cas that found another value says something: it read. */
+/**
+ * A failed operation did not happen. Only a cas that found another value says something: it read.
+ */
 function isRelevant(op: ReportedOperation): boolean {
   return op.outcome !== 'fail' || op.error === 'mismatch';
 }
@@ -120,9 +122,9 @@ function chooseRelated(
 }
 
 /**
- * The time that the timeline shows first: the operations that contradict each other, because the verdict names them,
- * and from the write of the value that was read to a little after the violation. If that write is unknown or too long
- * ago, it begins a few operations earlier.
+ * The time that the timeline shows first: the operations that contradict each other, because the
+ * verdict names them, and from the write of the value that was read to a little after the
+ * violation. If that write is unknown or too long ago, it begins a few operations earlier.
  */
 function windowOf(
   related: readonly ReportedOperation[],

@@ -40,8 +40,8 @@ const meaningsOf = (promise: string): Record<CheckResult['verdict'], string> => 
 });
 
 /**
- * Renders a checked history as a single HTML file without external resources: what went wrong, and every operation on a
- * timeline. Events of the process `nemesis` are shown there, too.
+ * Renders a checked history as a single HTML file without external resources: what went wrong, and
+ * every operation on a timeline. Events of the process `nemesis` are shown there, too.
  *
  * @throws HistoryError if the history is malformed
  */

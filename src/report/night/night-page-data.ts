@@ -18,7 +18,9 @@ export interface ClaimRow {
   /** What the evidence lacks most; null if nothing is missing. */
   readonly missing: string | null;
   readonly runs: number;
-  /** How many of them proved nothing. Missing in nights of older versions, like `recoveryProblems`. */
+  /**
+   * How many of them proved nothing. Missing in nights of older versions, like `recoveryProblems`.
+   */
   readonly inconclusiveRuns?: number;
   /** How many of them had an outage or a failed restart, which do not refute it. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;

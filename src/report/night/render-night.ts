@@ -89,7 +89,9 @@ function about(page: NightPage): Html {
   ];
 }
 
-/** Renders the page of a night as a single HTML file. It links only to reports and to other nights. */
+/**
+ * Renders the page of a night as a single HTML file. It links only to reports and to other nights.
+ */
 export function renderNight(page: NightPage): string {
   const day = date(page.startedAt).slice(0, 10);
   return renderPage({

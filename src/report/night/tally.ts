@@ -31,7 +31,10 @@ export function promiseIn(claims: readonly ClaimRow[]): string {
   return new Set(promises).size > 1 ? 'consistent' : (promises[0] ?? promiseOf(claims[0] ?? null));
 }
 
-/** The runs of a claim that neither support nor refute it, such as `2 inconclusive, 1 with an outage`. Empty if none. */
+/**
+ * The runs of a claim that neither support nor refute it, such as
+ * `2 inconclusive, 1 with an outage`. Empty if none.
+ */
 export function describeOtherRuns({
   inconclusiveRuns = 0,
   recoveryProblems = {},

@@ -23,7 +23,9 @@ interface Span {
 
 type NameOf = (node: number | null) => string;
 
-/** What the cluster was going through when the first violation happened; empty if that is unknown. */
+/**
+ * What the cluster was going through when the first violation happened; empty if that is unknown.
+ */
 export function situationFacts(
   verdict: VerdictFile,
   violation: Violation | null,

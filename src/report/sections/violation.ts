@@ -189,7 +189,10 @@ function messageTable(messages: readonly MessageLine[]): Html {
   return details(title, table('All are in nodes/messages.jsonl', columns, rows));
 }
 
-/** Violations of other keys often have the same cause. If something else than a model was checked, there are no keys. */
+/**
+ * Violations of other keys often have the same cause. If something else than a model was checked,
+ * there are no keys.
+ */
 function otherViolations(others: readonly CounterexampleSummary[], names: Names): Html {
   const hasKinds = others.some(({ kind }) => kind !== undefined);
   const title = hasKinds

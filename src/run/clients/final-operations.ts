@@ -34,7 +34,10 @@ interface AskOptions {
   readonly stop: StopSignal;
 }
 
-/** Lets the clients find out what the nodes know after all faults have healed, and whether they agree. */
+/**
+ * Lets the clients find out what the nodes know after all faults have healed, and whether they
+ * agree.
+ */
 export async function doFinalOperations(options: FinalOptions): Promise<Convergence> {
   const { workload, generator, clients, cluster, stop, onRead } = options;
   if (workload.guarantee !== undefined) return await askSettledNodes(workload.guarantee, options);
@@ -58,7 +61,9 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
 }
 
-/** Leaves the nodes alone for a while, so that they can exchange their data. Then asks each of them. */
+/**
+ * Leaves the nodes alone for a while, so that they can exchange their data. Then asks each of them.
+ */
 async function askSettledNodes(
   { settleMs = 0 }: Guarantee,
   { cluster, clients, generator, stop }: FinalOptions,
@@ -69,8 +74,9 @@ async function askSettledNodes(
 }
 
 /**
- * Does the final operations of a workload with a guarantee: once through every node. Unlike a replica of a linearizable
- * store, no node may refuse them. The answers go into the history, where the guarantee is checked.
+ * Does the final operations of a workload with a guarantee: once through every node. Unlike a
+ * replica of a linearizable store, no node may refuse them. The answers go into the history, where
+ * the guarantee is checked.
  */
 async function askEachNode(options: AskOptions): Promise<Convergence> {
   const { cluster, clients, operations, stop } = options;

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { adviceFor } from './advice.ts';
 
-/** The advice if the operations with these numbers contradict each other. `@2` after a line is the node that answered. */
+/**
+ * The advice if the operations with these numbers contradict each other. `@2` after a line is the
+ * node that answered.
+ */
 function adviceOn(text: string, ...calls: readonly number[]): string {
   const nodes = text.split('\n').map((line) => /@(\d)/.exec(line)?.[1]);
   const history = historyOf(text.replaceAll(/@\d/g, '')).map((event) => {

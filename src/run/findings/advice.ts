@@ -28,8 +28,9 @@ export function adviceOnOrder({ f }: HistoryEvent, reads: readonly string[]): Ad
 }
 
 /**
- * What wrong answers to clients point at: an old copy, a lost write, or something that happened twice. It needs only the
- * history, so it works for every store. A history shows answers, not what nodes hold: so every cause is worded as a guess.
+ * What wrong answers to clients point at: an old copy, a lost write, or something that happened
+ * twice. It needs only the history, so it works for every store. A history shows answers, not what
+ * nodes hold: so every cause is worded as a guess.
  *
  * @param answers those that contradict each other. The last one is wrong
  * @param reads the operations that change nothing
@@ -91,7 +92,9 @@ function whereIs(write: HistoryEvent, search: Search): string {
   return `${next} lacked ${what}, too. ${guessFromNodes(write, [wrong, ...lacking], nodeNames)}`;
 }
 
-/** One node that lags behind, or believes that it still leads, can give any number of old answers. */
+/**
+ * One node that lags behind, or believes that it still leads, can give any number of old answers.
+ */
 function guessFromNodes(
   write: HistoryEvent,
   lacking: readonly HistoryEvent[],
@@ -114,7 +117,10 @@ function guessFromNodes(
   return `All answers without it came from ${names}${writer}. So ${names} may only have had an old copy. ${OLD_COPY} If ${names} was the leader by then: ${LOST_WRITE}`;
 }
 
-/** Whether another operation wrote the same value, so that a read of it shows nothing about this write. */
+/**
+ * Whether another operation wrote the same value, so that a read of it shows nothing about this
+ * write.
+ */
 function isWrittenAgain(write: HistoryEvent, { history, reads }: Search): boolean {
   return history.some(
     (one) =>

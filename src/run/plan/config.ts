@@ -25,8 +25,8 @@ export interface RunConfig {
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];
   /**
-   * What the seed decided because the user did not. Clients need not reach a drawn rate, and a drawn kind of
-   * fault need not have an effect.
+   * What the seed decided because the user did not. Clients need not reach a drawn rate, and a
+   * drawn kind of fault need not have an effect.
    */
   readonly drawn?: readonly DrawnOption[];
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
@@ -39,7 +39,9 @@ export interface RunConfig {
   readonly peakRate?: number;
   /** Keys in use at any time. */
   readonly keys: number;
-  /** Whether the history is checked while it is recorded, and the run ends at the first violation. */
+  /**
+   * Whether the history is checked while it is recorded, and the run ends at the first violation.
+   */
   readonly stopOnViolation?: boolean;
   readonly operationTimeoutMs: number;
   /** The shortest time after which followers replace a leader that is gone. */

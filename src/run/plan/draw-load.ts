@@ -24,13 +24,16 @@ const MIN_HEALED_OPERATIONS = 250;
 const FEW_KINDS_PERCENT = 25;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const MAX_RELENTLESS_MS = 300_000;
-/** At a relentless pace, the last election comes after the faults. With a longer timeout, the run would end before it. */
+/**
+ * At a relentless pace, the last election comes after the faults. With a longer timeout, the run
+ * would end before it.
+ */
 const RELENTLESS_ELECTION_MS = 2000;
 
 /**
- * Containers share the machine's cores, so there are at most five. Three are rare, because they elect no leader
- * while one of them is removed and another one is cut off. In the simulator, three find most for their CPU time, and
- * seven least.
+ * Containers share the machine's cores, so there are at most five. Three are rare, because they
+ * elect no leader while one of them is removed and another one is cut off. In the simulator, three
+ * find most for their CPU time, and seven least.
  */
 const NODE_COUNTS = { virtual: [3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 5, 7], real: [3, 5, 5, 5] } as const;
 
@@ -47,8 +50,8 @@ const SIM_PACES: readonly Pace[] = [
 ];
 
 /**
- * Draws what the user did not choose. Each value has its own random numbers, so choosing one does not change
- * the others for the same seed.
+ * Draws what the user did not choose. Each value has its own random numbers, so choosing one does
+ * not change the others for the same seed.
  */
 export function drawNodeCount(random: Random, { hasVirtualTime }: RuntimeTraits): number {
   return random.fork('nodes').pick(hasVirtualTime ? NODE_COUNTS.virtual : NODE_COUNTS.real);
@@ -79,9 +82,9 @@ export function drawLoad(random: Random, nodeCount: number, healedMs: number): L
 }
 
 /**
- * Chooses about half of the kinds of fault ("swarm testing"). This finds more than a few faults of every kind
- * in each run: faults hide each other's consequences, and each kind gets more time. For the same reason, some seeds
- * get only one or two kinds.
+ * Chooses about half of the kinds of fault ("swarm testing"). This finds more than a few faults of
+ * every kind in each run: faults hide each other's consequences, and each kind gets more time. For
+ * the same reason, some seeds get only one or two kinds.
  *
  * @param options with all kinds that the system supports
  */

@@ -11,7 +11,10 @@ export interface RunOptions extends RunNeeds {
   /** Default: the bundled store in the simulator. */
   readonly system?: System;
   readonly faults?: readonly FaultKind[];
-  /** A scenario; or the name of one that comes with splitbrain, or a YAML or JSON file. Replaces `faults`. */
+  /**
+   * A scenario; or the name of one that comes with splitbrain, or a YAML or JSON file. Replaces
+   * `faults`.
+   */
   readonly scenario?: string | Scenario;
   /** Ends the run at the first violation of its model. */
   readonly stopOnViolation?: boolean;

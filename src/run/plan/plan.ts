@@ -40,7 +40,8 @@ export interface PlannedRun {
 }
 
 /**
- * Decides everything about a run before it starts. What the options do not say is drawn from the seed.
+ * Decides everything about a run before it starts. What the options do not say is drawn from the
+ * seed.
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied
  */
@@ -58,7 +59,8 @@ export function planRun(given: PlanOptions): PlannedRun {
   const work = chooseWorkload(options, system, random);
   // Transactions need others to conflict with, also on a single node.
   const load = drawLoad(random, Math.max(nodeCount, work.consistency ? 5 : 1), healedMs);
-  // Operations take most of the simulator's time, and those before and after the faults hardly find anything.
+  // Operations take most of the simulator's time, and those before and after the faults hardly find
+  // anything.
   const isQuiet =
     getTraits(system).hasVirtualTime && (options.rate ?? options.scenario) === undefined;
   const base = {
@@ -117,8 +119,8 @@ function peakOf({ steps }: Scenario, rate: number): Pick<RunConfig, 'peakRate'> 
 }
 
 /**
- * The settings that repeat the same run. The system's own settings are listed only if the user chose them;
- * the seed draws the others again.
+ * The settings that repeat the same run. The system's own settings are listed only if the user
+ * chose them; the seed draws the others again.
  */
 function needsOf(
   { seed, durationMs, nodes, workload, consistency, concurrency, rate, keys }: RunConfig,
@@ -135,7 +137,10 @@ function needsOf(
   };
 }
 
-/** What the seed decides. With a scenario, that does not include the kinds of fault and the number of nodes. */
+/**
+ * What the seed decides. With a scenario, that does not include the kinds of fault and the number
+ * of nodes.
+ */
 function drawnIn(options: RunOptions, { nodeCount }: System): readonly DrawnOption[] {
   const { scenario } = options;
   const { nodes = nodeCount ?? scenario, faults = scenario, ...rest } = options;

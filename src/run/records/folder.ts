@@ -65,8 +65,8 @@ export function makeRunFolder(
 }
 
 /**
- * Creates a folder and its missing parents one by one. `mkdir` with `recursive` never returns on file systems
- * such as /proc, which refuse without saying that the parent is missing.
+ * Creates a folder and its missing parents one by one. `mkdir` with `recursive` never returns on
+ * file systems such as /proc, which refuse without saying that the parent is missing.
  */
 export function makeFolders(folder: string): void {
   const above = dirname(resolve(folder));

@@ -18,8 +18,8 @@ export interface ListedRun {
 }
 
 /**
- * All runs in a results folder, including those of nights, oldest first. A damaged run is listed with its
- * problem.
+ * All runs in a results folder, including those of nights, oldest first. A damaged run is listed
+ * with its problem.
  *
  * @throws UsageError if the folder cannot be read
  */

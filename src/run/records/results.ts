@@ -19,7 +19,10 @@ export interface RunFile {
   readonly startedAt: string;
   /** The command that repeats the run. */
   readonly command: string;
-  /** The words of a command that choose the same store, such as `--node ./my-raft`. Missing in runs of older versions. */
+  /**
+   * The words of a command that choose the same store, such as `--node ./my-raft`. Missing in runs
+   * of older versions.
+   */
   readonly target?: readonly string[];
   /** The process that does the run. While it is alive, a run without a verdict is still running. */
   readonly harness?: ProcessIdentity;
@@ -43,8 +46,8 @@ export interface PhaseRecord {
 /** How a run ended, and how much of it was recorded. */
 export interface Ending {
   /**
-   * `interrupted`: the user stopped it, or it stopped at a violation. `killed`: the harness was killed.
-   * `failed`: the harness or the cluster failed.
+   * `interrupted`: the user stopped it, or it stopped at a violation. `killed`: the harness was
+   * killed. `failed`: the harness or the cluster failed.
    */
   readonly how: 'complete' | 'interrupted' | 'killed' | 'failed';
   readonly atNs: number;
@@ -70,9 +73,14 @@ export interface StoryLine extends Omit<StoryEvent, 'time'> {
 export interface LeaderRecord {
   readonly atNs: number;
   readonly node: number | null;
-  /** Null in a verdict on a store that reports no terms. There, splitbrain only counts the leaders. */
+  /**
+   * Null in a verdict on a store that reports no terms. There, splitbrain only counts the leaders.
+   */
   readonly term: number | null;
-  /** What the leader before this one said at this moment, if there was one. `unknown`: it could not be asked. */
+  /**
+   * What the leader before this one said at this moment, if there was one. `unknown`: it could not
+   * be asked.
+   */
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
@@ -80,7 +88,10 @@ export interface ClockRecord {
   readonly atNs: number;
   readonly node: number;
   readonly wallOffsetMs: number;
-  /** The speed of the node's monotonic clock since the last observation: 1 is normal. Null if unknown. */
+  /**
+   * The speed of the node's monotonic clock since the last observation: 1 is normal. Null if
+   * unknown.
+   */
   readonly rate: number | null;
 }
 
@@ -104,7 +115,10 @@ export interface VerdictFile {
   readonly rounds: {
     readonly total: number;
     readonly happened: number;
-    /** The most common reason why it did not happen. Missing if it always did, and in runs of older versions. */
+    /**
+     * The most common reason why it did not happen. Missing if it always did, and in runs of older
+     * versions.
+     */
     readonly problem?: string;
   };
   readonly faults: readonly FaultRecord[];
@@ -121,7 +135,10 @@ export interface VerdictFile {
   /** Whether all nodes reached the same state. Null if the run ended before that was checked. */
   readonly convergence: { readonly reached: boolean | null; readonly detail: string };
   readonly check: CheckSummary | null;
-  /** What led to the first violation, in the order of time. Missing if there is none, or nobody can tell. */
+  /**
+   * What led to the first violation, in the order of time. Missing if there is none, or nobody can
+   * tell.
+   */
   readonly story?: readonly StoryLine[];
   /** What the first violation points at. Missing if nobody can tell. */
   readonly advice?: Advice;
@@ -134,8 +151,8 @@ export interface VerdictFile {
 }
 
 /**
- * The result of the check during the run, which stops the run at the first violation. The run's verdict
- * comes from the check of the whole history; the two must agree.
+ * The result of the check during the run, which stops the run at the first violation. The run's
+ * verdict comes from the check of the whole history; the two must agree.
  */
 export interface StreamRecord {
   /** `inconclusive` if it found no violation but gave up on some keys. */

@@ -20,7 +20,10 @@ export interface RunWatcher {
   onRun(number: number, plan: PlannedRun): void;
   /** See `RunRequest`. */
   onCluster(cluster: Cluster): void;
-  /** Called with whether the run failed like the original one, unless it was stopped before it could. */
+  /**
+   * Called with whether the run failed like the original one, unless it was stopped before it
+   * could.
+   */
   onResult(isSame: boolean, verdict: VerdictFile): void;
 }
 
@@ -38,8 +41,8 @@ export interface PlanTally {
 export const exactRepeater: Repeater = { isExact: true, run: simulate };
 
 /**
- * Repeats runs with real processes or containers. It keeps the records of the last plan that failed, so a search can
- * end at any time without another run.
+ * Repeats runs with real processes or containers. It keeps the records of the last plan that
+ * failed, so a search can end at any time without another run.
  */
 export class RealRepeater implements Repeater {
   readonly isExact = false;

@@ -53,7 +53,8 @@ interface SearchResult extends Simplest, Pick<ShrunkFile, 'repeated'> {
 }
 
 /**
- * Looks for the simplest run that fails like the one in a folder, and does it with records of its own.
+ * Looks for the simplest run that fails like the one in a folder, and does it with records of its
+ * own.
  *
  * @returns null if nothing simpler was found in time
  */

@@ -34,12 +34,16 @@ export interface ShrinkRequest {
 
 /** What fails in rare moments only may still fail with another seed. */
 const OTHER_SEEDS = 5;
-/** With real processes, the timing differs each time, so a run may need several tries to fail again. */
+/**
+ * With real processes, the timing differs each time, so a run may need several tries to fail again.
+ */
 const TRIES = 3;
 
 /** The simplest failure that was found. */
 export interface Simplest extends FailedRun {
-  /** Whether each of its faults is needed: without it, nothing failed with any seed that was tried. */
+  /**
+   * Whether each of its faults is needed: without it, nothing failed with any seed that was tried.
+   */
   readonly isMinimal: boolean;
 }
 
@@ -53,7 +57,8 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { system } = plan;
   const attempts = new Attempts(system, request);
   const whole = wholeScenario(plan);
-  // Many failures need no fault. Where each run takes its real time, finding that out first saves most of the search.
+  // Many failures need no fault. Where each run takes its real time, finding that out first saves
+  // most of the search.
   let best = repeater.isExact ? null : await attempts.fail({ ...whole, steps: [] }, 1);
   best ??= await attempts.fail(whole, 1);
   if (best === null) return null;

@@ -8,7 +8,10 @@ import type { VerdictFile } from '../records/results.ts';
 /** A run of the bundled store in the simulator. Plain data, so that it can be sent to a thread. */
 export type SimulationOptions = Omit<RunOptions, 'system'>;
 
-/** The result of a simulated run. To get its records, repeat it with `executeRun` and the same options. */
+/**
+ * The result of a simulated run. To get its records, repeat it with `executeRun` and the same
+ * options.
+ */
 export interface SimulationSummary
   extends Pick<
     VerdictFile,
@@ -25,8 +28,9 @@ export interface SimulationSummary
 }
 
 /**
- * Runs many seeds of the bundled store in the simulator, on all cores and without folders. The verdicts are
- * the same as those of `executeRun` with the same options. Use that to get the folder of a run.
+ * Runs many seeds of the bundled store in the simulator, on all cores and without folders. The
+ * verdicts are the same as those of `executeRun` with the same options. Use that to get the folder
+ * of a run.
  */
 export class SimulatorPool {
   /** How many runs are in progress at the same time. Others wait. */

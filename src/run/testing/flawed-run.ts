@@ -9,13 +9,3 @@ import { usualRun } from './usual-run.ts';
 export async function flawedRun(options: RunOptions, flaws: SimFlaws): Promise<VerdictFile> {
   return await simulate(planRun(usualRun({ ...options, system: flawedStore(flaws) })));
 }
-
-/**
- * The names of the invariants that a flawed run breaks, and `linearizability` if its history is not
- * linearizable.
- */
-export async function findingsOf(options: RunOptions, flaws: SimFlaws): Promise<readonly string[]> {
-  const { invariants, check } = await flawedRun(options, flaws);
-  const broken = (invariants?.findings ?? []).map(({ invariant }) => invariant);
-  return check?.verdict === 'violation' ? [...broken, 'linearizability'] : broken;
-}

@@ -13,7 +13,10 @@ import {
   summaryOf,
 } from '../../explain/check-summary.ts';
 
-/** Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest first. */
+/**
+ * Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest
+ * first.
+ */
 export function checkEvents(
   events: readonly HistoryEvent[],
   model: string,
@@ -27,11 +30,14 @@ export function checkEvents(
 }
 
 /** When the violating operation was answered: from then on the history was not linearizable. */
-export function answeredAtNs(events: readonly HistoryEvent[], invokeIndex: number): number {
+function answeredAtNs(events: readonly HistoryEvent[], invokeIndex: number): number {
   return findAnswer(events, invokeIndex)?.time ?? events[invokeIndex]?.time ?? 0;
 }
 
-/** Checks the history of a workload whose nodes need not be linearizable. Null if it has no guarantee. */
+/**
+ * Checks the history of a workload whose nodes need not be linearizable. Null if it has no
+ * guarantee.
+ */
 export function checkGuarantee(
   events: readonly HistoryEvent[],
   { guarantee, model }: Workload,

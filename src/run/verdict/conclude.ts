@@ -25,8 +25,8 @@ import { acknowledgedAlone, leadersBefore, withAnswers, wrongAnswersOf } from '.
 import { wrongAnswers } from './wrong-answers.ts';
 
 /**
- * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended, for one that
- * was killed, and for a later `report` of either.
+ * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
+ * for one that was killed, and for a later `report` of either.
  */
 export function conclude(records: RunRecords): VerdictFile {
   const { run, history, observations } = records;
@@ -141,8 +141,8 @@ export function conclude(records: RunRecords): VerdictFile {
 }
 
 /**
- * Whether the store is to blame if it did not serve. In containers, the machine may have been too slow, and nobody knows
- * how soon a store of your own has to serve.
+ * Whether the store is to blame if it did not serve. In containers, the machine may have been too
+ * slow, and nobody knows how soon a store of your own has to serve.
  */
 function isJudgedByService({ run, observations }: RunRecords): boolean {
   if (getTraits(run.config).hasVirtualTime) return true;
@@ -193,7 +193,10 @@ function checkHistory(
   }
 }
 
-/** Nothing if the nodes cannot tell who leads. Only traces have the terms that the store itself uses. */
+/**
+ * Nothing if the nodes cannot tell who leads. Only traces have the terms that the store itself
+ * uses.
+ */
 function leadersSeen(
   leaders: VerdictFile['leaders'],
   evidence: readonly Evidence[],

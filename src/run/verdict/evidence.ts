@@ -34,7 +34,9 @@ function findCauseKeys(judged: Judged): readonly string[] {
   return causes.length > 0 ? causes : findings.map(({ key }) => key);
 }
 
-/** What showed a violation, for tables: `linearizability`, the name of an invariant, `no service`. */
+/**
+ * What showed a violation, for tables: `linearizability`, the name of an invariant, `no service`.
+ */
 export function evidenceIn(judged: Judged): readonly string[] {
   const { verdict, check, invariants } = judged;
   if (verdict !== 'violation') return [];

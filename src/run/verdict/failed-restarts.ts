@@ -8,8 +8,8 @@ interface FailedRestart {
 }
 
 /**
- * Puts the nodes that did not start again together with the faults that had stopped them. Such a fault had an effect,
- * although its usual sign, a new process, never came.
+ * Puts the nodes that did not start again together with the faults that had stopped them. Such a
+ * fault had an effect, although its usual sign, a new process, never came.
  */
 export function explainFailedRestarts(
   restarts: readonly FailedRestart[],

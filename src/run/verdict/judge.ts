@@ -42,7 +42,9 @@ export interface RunFacts {
   readonly wrongAnswers: readonly WrongAnswer[];
   /** How the store failed to serve after the faults, in a sentence each. */
   readonly serviceProblems: readonly string[];
-  /** What each node did that could not start again after a fault, with the last lines of its log. */
+  /**
+   * What each node did that could not start again after a fault, with the last lines of its log.
+   */
   readonly failedRestarts: readonly string[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;

@@ -14,9 +14,9 @@ export interface LogOrderProblem extends WrongAnswer {
 }
 
 /**
- * Finds answers whose log indices contradict each other. An operation that began after another one was
- * answered must come later in the log, even if their keys differ. So this finds old reads and lost writes
- * that the values alone do not reveal. Returns the first of each kind.
+ * Finds answers whose log indices contradict each other. An operation that began after another one
+ * was answered must come later in the log, even if their keys differ. So this finds old reads and
+ * lost writes that the values alone do not reveal. Returns the first of each kind.
  *
  * @param reads the operations that may share an index with others
  */

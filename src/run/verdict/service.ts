@@ -5,12 +5,18 @@ import type { Observation } from '../../contract/system.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 
-/** A store that works has a leader long before this time, or so many election timeouts if that is longer. */
+/**
+ * A store that works has a leader long before this time, or so many election timeouts if that is
+ * longer.
+ */
 const SERVES_WITHIN_MS = 5000;
 const SERVES_WITHIN_ELECTIONS = 5;
 /** With fewer failed writes, it could be a coincidence. */
 const MIN_FAILED_WRITES = 5;
-/** Clients sometimes only read. If the store answers that, so long a time without writes is not part of an outage. */
+/**
+ * Clients sometimes only read. If the store answers that, so long a time without writes is not part
+ * of an outage.
+ */
 const WITHOUT_WRITES_MS = 2000;
 
 /** An outage that is certainly the store's own. */
@@ -50,8 +56,8 @@ export interface ServiceRecords {
 }
 
 /**
- * How a store failed to serve before the first fault, or after the last one had healed. Empty if it served.
- * This is fair only if the machine was not too busy.
+ * How a store failed to serve before the first fault, or after the last one had healed. Empty if it
+ * served. This is fair only if the machine was not too busy.
  */
 export function serviceProblems(records: ServiceRecords): readonly string[] {
   const { phases, unreadKeys, convergence, roles } = records;
@@ -75,8 +81,9 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
 }
 
 /**
- * How a store failed to serve at all after the last fault had healed. Even a store whose needs nobody knows, on a busy
- * machine, should do something in so long a time. Empty if anything succeeded, or clients never worked.
+ * How a store failed to serve at all after the last fault had healed. Even a store whose needs
+ * nobody knows, on a busy machine, should do something in so long a time. Empty if anything
+ * succeeded, or clients never worked.
  */
 export function endlessOutage(
   { history, phases }: Pick<ServiceRecords, 'history' | 'phases'>,

@@ -14,9 +14,9 @@ const PACED_PHASES: readonly string[] = ['warm-up', 'healed'];
 const MIN_GAP_NS = 1e9;
 
 /**
- * Says by how much clients missed a requested rate, and why: each client waits for an answer before its next
- * operation, so the number of clients limits the rate. Null if they reached it, or if the rate was drawn:
- * then it is only an upper limit.
+ * Says by how much clients missed a requested rate, and why: each client waits for an answer before
+ * its next operation, so the number of clients limits the rate. Null if they reached it, or if the
+ * rate was drawn: then it is only an upper limit.
  */
 export function rateShortfall(
   phases: readonly PhaseRecord[],
@@ -48,7 +48,8 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
 }
 
 /**
- * How long clients got no answer, in ms: all gaps of at least a second between successful operations.
+ * How long clients got no answer, in ms: all gaps of at least a second between successful
+ * operations.
  *
  * @param untilNs ignores what comes later, because the clients are silent on purpose
  */

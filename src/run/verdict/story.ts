@@ -7,8 +7,8 @@ import type { LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 
 /**
- * The first write that was called and acknowledged while its node was cut off from a majority. No store can keep such a
- * promise, so this is often where a violation began.
+ * The first write that was called and acknowledged while its node was cut off from a majority. No
+ * store can keep such a promise, so this is often where a violation began.
  *
  * @param untilNs when clients saw the violation. Without one, nothing is wrong
  */
@@ -36,7 +36,10 @@ export function acknowledgedAlone(
 /** More answers would hide what matters. */
 const MAX_ANSWERS = 6;
 
-/** The answers to clients that contradict each other, if there are some. The last one in the list is wrong. */
+/**
+ * The answers to clients that contradict each other, if there are some. The last one in the list is
+ * wrong.
+ */
 export function wrongAnswersOf(
   history: readonly HistoryEvent[],
   check: CheckSummary | null,
@@ -55,8 +58,8 @@ export function wrongAnswersOf(
 }
 
 /**
- * Adds what clients were answered to what the nodes traced about the first violation. Stores without traces have at least
- * these answers.
+ * Adds what clients were answered to what the nodes traced about the first violation. Stores
+ * without traces have at least these answers.
  */
 export function withAnswers(
   traced: readonly StoryLine[],

@@ -14,7 +14,7 @@ import { chooseSettings } from './settings.ts';
 import { versionOf } from './version.ts';
 
 export { type ClientFinding, checkSystem } from './check-client/check-system.ts';
-export { initSystem, type NewSystem } from './init/init-system.ts';
+export { initSystem } from './init/init-system.ts';
 
 /** A cluster whose `start` also waits until the user's client can write to it. */
 class WritableCluster extends ComposeCluster {

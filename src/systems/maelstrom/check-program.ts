@@ -64,7 +64,8 @@ const TRANSACTION_CHECKS: readonly Check[] = [
 /**
  * Starts the nodes of a program, and looks whether they do what the protocol says.
  *
- * @param onCluster called with the cluster before it starts. At the end, the cluster is always stopped
+ * @param onCluster called with the cluster before it starts. At the end, the cluster is always
+ *   stopped
  */
 export async function checkProgram(
   definition: ProgramDefinition & { readonly workload?: string },

@@ -15,7 +15,9 @@ export interface Message {
   readonly src?: Json;
   readonly dest: string;
   readonly body: Body;
-  /** The body as it was printed. `body` has lost digits of long numbers, so only this is passed on. */
+  /**
+   * The body as it was printed. `body` has lost digits of long numbers, so only this is passed on.
+   */
   readonly text: string;
 }
 
@@ -33,7 +35,10 @@ export const ERROR_CODES = {
   preconditionFailed: 22,
 } as const;
 
-/** After these errors, the operation certainly was not done, and will not be. Nobody knows after any other. */
+/**
+ * After these errors, the operation certainly was not done, and will not be. Nobody knows after any
+ * other.
+ */
 const DEFINITE_CODES: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
 /** Returns the body of the message in a line; null if the line is not a message. */

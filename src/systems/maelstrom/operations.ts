@@ -133,7 +133,8 @@ export function requestOf(workload: string, operation: Invocation): Body {
 }
 
 /**
- * How an operation ended, according to the reply. The caller adds the node's number, which some workloads need.
+ * How an operation ended, according to the reply. The caller adds the node's number, which some
+ * workloads need.
  *
  * @param node the name of the node that replied, for errors
  * @param text the reply as the node printed it, with all digits of its numbers

@@ -54,7 +54,10 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
-/** How a process ends if this machine runs out of memory or processes. A shell reports SIGKILL as 137. */
+/**
+ * How a process ends if this machine runs out of memory or processes. A shell reports SIGKILL as
+ * 137.
+ */
 const BY_MACHINE = /SIGKILL|code 137$|^did not start/;
 const MESSAGES_FILE = 'messages.jsonl';
 const MESSAGES_BYTES = 32 * 1024 * 1024;
@@ -316,7 +319,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     });
   }
 
-  /** @param isHealed whether all faults are over. Until then, a stalled disk or a partition may keep a node from answering */
+  /**
+   * @param isHealed whether all faults are over. Until then, a stalled disk or a partition may keep
+   *   a node from answering
+   */
   async #restart(id: NodeId, isHealed: boolean): Promise<void> {
     const program = this.#program(id);
     if (program.machine.isUp) return;

@@ -48,7 +48,10 @@ export class ProgramNode {
   readonly machine: Machine;
   readonly #options: ProgramNodeOptions;
   readonly #waiting = new Map<number, (reply: Body | null) => void>();
-  /** The difference between the machine's wall clock and the cluster's clock, before anybody skewed it. */
+  /**
+   * The difference between the machine's wall clock and the cluster's clock, before anybody skewed
+   * it.
+   */
   readonly #epochMs: number;
   #starts = 0;
   #startTimeoutMs = START_TIMEOUT_MS;

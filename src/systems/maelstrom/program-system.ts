@@ -42,7 +42,8 @@ export function offerOf(
 }
 
 /**
- * A program that speaks Maelstrom's protocol, as a system. Starts its nodes once, to find out what they can do.
+ * A program that speaks Maelstrom's protocol, as a system. Starts its nodes once, to find out what
+ * they can do.
  *
  * @param workload the only one that its nodes know, unless they are a key-value store
  * @throws UsageError if they do not start, or do not speak the protocol

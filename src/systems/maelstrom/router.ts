@@ -29,7 +29,10 @@ export interface RouterOptions {
   readonly onMistake: (from: NodeId, problem: string) => void;
 }
 
-/** How long a client takes to notice that a connection was refused or lost, and a request to reach a service. */
+/**
+ * How long a client takes to notice that a connection was refused or lost, and a request to reach a
+ * service.
+ */
 const CONNECTION_NS = 1_000_000;
 
 /** Carries all messages: between nodes, from clients, and to services. */
@@ -138,7 +141,9 @@ export class Router {
     this.#open.breakAll(node);
   }
 
-  /** Nodes may forward a client's request in its name, so that another one replies to the client. */
+  /**
+   * Nodes may forward a client's request in its name, so that another one replies to the client.
+   */
   #isKnown(src: Json | undefined): src is string {
     return typeof src === 'string' && (isClient(src) || this.#options.nodes.has(src));
   }

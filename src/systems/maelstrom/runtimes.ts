@@ -26,7 +26,8 @@ export type MakeRuntime = (options: RuntimeOptions) => ProgramRuntime;
 /**
  * Prepares a program for many clusters.
  *
- * @throws UsageError if it is no program for WebAssembly, although its name says so, or if this system cannot stop it
+ * @throws UsageError if it is no program for WebAssembly, although its name says so, or if this
+ *   system cannot stop it
  */
 export async function prepareRuntime(definition: ProgramDefinition): Promise<MakeRuntime> {
   const { command, folder } = definition;

@@ -10,17 +10,20 @@ const DRIFT_PPM = 1000;
 const MAX_DRIFT_PPM = 500_000;
 
 /**
- * Entries between two snapshots; 0: no snapshots. With small numbers, nodes take many snapshots, and send them to
- * nodes that were cut off.
+ * Entries between two snapshots; 0: no snapshots. With small numbers, nodes take many snapshots,
+ * and send them to nodes that were cut off.
  */
 const SNAPSHOT_EVERY = [0, 20, 50, 100, 250, 250, 1000];
 
-/** By default, sessions live longer than the run. With short timeouts, some clients return with an expired session. */
+/**
+ * By default, sessions live longer than the run. With short timeouts, some clients return with an
+ * expired session.
+ */
 const SESSION_TIMEOUTS_MS = [undefined, undefined, 500, 2000];
 
 /**
- * Small sizes make a small state behave like a large one: it has many parts and segments, and commands arrive
- * while it is written. Half of the seeds keep the server's own size.
+ * Small sizes make a small state behave like a large one: it has many parts and segments, and
+ * commands arrive while it is written. Half of the seeds keep the server's own size.
  */
 const SIZES = {
   entriesPerApplySlice: [1, 8],
@@ -30,8 +33,8 @@ const SIZES = {
 } as const;
 
 /**
- * Limits that only a store under heavy load reaches, unless they are small. A command has about 100 characters. Most of
- * them slow the store down, so few seeds draw each.
+ * Limits that only a store under heavy load reaches, unless they are small. A command has about 100
+ * characters. Most of them slow the store down, so few seeds draw each.
  */
 const LIMITS = {
   requestLength: [1, 300],
@@ -39,11 +42,15 @@ const LIMITS = {
   laggingLength: [0, 1000],
 } as const;
 /**
- * How much may be under way to a follower. Only if requests can be large: with a few entries in each round trip, retries
- * fill the log faster than it is committed, and even a correct store never serves again.
+ * How much may be under way to a follower. Only if requests can be large: with a few entries in
+ * each round trip, retries fill the log faster than it is committed, and even a correct store never
+ * serves again.
  */
 const WINDOWS = { inflightRequests: [1, 2], inflightLength: [1, 300] } as const;
-/** Snapshots are also due after so many bytes of the log. Only if the user has not said when they are. */
+/**
+ * Snapshots are also due after so many bytes of the log. Only if the user has not said when they
+ * are.
+ */
 const SNAPSHOT_BYTES = { snapshotEveryWalBytes: [10_000] } as const;
 const LIMIT_PERCENT = 20;
 
@@ -71,7 +78,10 @@ export const PLAIN_MACHINES: SimSettings = {
   sendsBytes: false,
 };
 
-/** Draws settings. The store must be linearizable with all of them. Those that the user chose replace the others. */
+/**
+ * Draws settings. The store must be linearizable with all of them. Those that the user chose
+ * replace the others.
+ */
 export function drawSettings(
   chosen: Settings,
   random: Random,
@@ -94,8 +104,9 @@ export function drawSettings(
 }
 
 /**
- * Sometimes turns off two rules of the thesis that Raft does not need for safety. Pre-vote protects a working leader,
- * and check-quorum removes one that lost its majority. Both can hide bugs in the rules that safety depends on.
+ * Sometimes turns off two rules of the thesis that Raft does not need for safety. Pre-vote protects
+ * a working leader, and check-quorum removes one that lost its majority. Both can hide bugs in the
+ * rules that safety depends on.
  */
 function drawSafeguards(random: Random): InternalSettings {
   return {
@@ -133,8 +144,8 @@ function drawReads(
 }
 
 /**
- * Draws the machines of a simulated cluster. With slow disks and links, more is under way at any moment: whoever crashes
- * then has more to lose.
+ * Draws the machines of a simulated cluster. With slow disks and links, more is under way at any
+ * moment: whoever crashes then has more to lose.
  */
 export function drawMachines(random: Random): SimSettings {
   return {

@@ -105,7 +105,10 @@ function withTypes(settings: Settings): Settings {
   );
 }
 
-/** Lease reads are correct only while clocks drift less than a limit, so the user must set this limit. */
+/**
+ * Lease reads are correct only while clocks drift less than a limit, so the user must set this
+ * limit.
+ */
 function chooseReads(chosen: Settings): Pick<StoreSettings, 'reads' | 'maxClockDriftPpm'> {
   const { reads: wanted = SETTING_DEFAULTS.reads, maxClockDriftPpm } = chosen;
   const reads = READ_MODES.find((mode) => mode === wanted);

@@ -62,7 +62,7 @@ function freeUntilNs({ row, startNs }: Band, bands: readonly Band[]): number {
 }
 
 /** Shortens a text to a width; returns an empty text if only a few characters would fit. */
-export function fitted(ctx: CanvasRenderingContext2D, text: string, width: number): string {
+function fitted(ctx: CanvasRenderingContext2D, text: string, width: number): string {
   const characters = Math.floor(width / ctx.measureText('0').width);
   if (text.length <= characters) return text;
   return characters < 3 ? '' : `${text.slice(0, characters - 1)}…`;

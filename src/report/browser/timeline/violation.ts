@@ -34,8 +34,8 @@ function isVisible({ from, to }: BarBox, { gutter, width }: Layout): boolean {
 }
 
 /**
- * Dashed lines at the call and the answer of an operation: operations left of them finished before. Painted below
- * the bars.
+ * Dashed lines at the call and the answer of an operation: operations left of them finished before.
+ * Painted below the bars.
  */
 export function paintBounds(
   ctx: CanvasRenderingContext2D,
@@ -58,8 +58,8 @@ function paintOutline(ctx: CanvasRenderingContext2D, { from, to, top, bottom }: 
 }
 
 /**
- * An arrow from the write of a value to its read. It runs between two rows, where it hides no operation. The
- * write may be left of the canvas.
+ * An arrow from the write of a value to its read. It runs between two rows, where it hides no
+ * operation. The write may be left of the canvas.
  */
 function paintArrow(ctx: CanvasRenderingContext2D, write: BarBox, read: BarBox): void {
   const isBelow = write.top > read.top;
@@ -97,8 +97,8 @@ function paintLabel(
 }
 
 /**
- * Names a violating operation. Painted above the bars. For the one that the page explains, also outlines the operations that
- * contradict it, and shows where its value came from.
+ * Names a violating operation. Painted above the bars. For the one that the page explains, also
+ * outlines the operations that contradict it, and shows where its value came from.
  */
 export function paintViolation(
   ctx: CanvasRenderingContext2D,

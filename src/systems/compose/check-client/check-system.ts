@@ -37,7 +37,8 @@ class AddressFinder extends UserClientFactory {
  *
  * @param path the system's folder, or its `splitbrain.yaml`
  * @param chosen values for some of its settings
- * @param onCluster called with the cluster before it starts. At the end, the cluster is always stopped
+ * @param onCluster called with the cluster before it starts. At the end, the cluster is always
+ *   stopped
  * @param onDelay called with a message that says what a slow start is waiting for
  * @throws UsageError if the definition of the system is wrong
  * @throws HarnessError if it does not start

@@ -47,7 +47,10 @@ export class Trial {
     return this.#session.invoke({ f: 'read', key, value: null });
   }
 
-  /** Reads until the value is the expected one, but not for long. With some settings, nodes answer while they are behind. */
+  /**
+   * Reads until the value is the expected one, but not for long. With some settings, nodes answer
+   * while they are behind.
+   */
   async readBack(key: string, expected: Json): Promise<Completion> {
     const untilMs = performance.now() + this.#timeoutMs;
     for (;;) {
@@ -70,7 +73,9 @@ export class Trial {
     return this.#session.invoke({ f: 'cas', key, value: [from, to] });
   }
 
-  /** Does one operation while the connection is disturbed. Later operations use a new connection. */
+  /**
+   * Does one operation while the connection is disturbed. Later operations use a new connection.
+   */
   async during(
     state: WireState,
     operate: () => Promise<Completion>,

@@ -31,8 +31,9 @@ export interface CommandOptions {
 }
 
 /**
- * A client in any language: a command that speaks the protocol of Maelstrom's lin-kv workload. Each connection
- * has its own process. A later connection reuses the process, because some languages start slowly.
+ * A client in any language: a command that speaks the protocol of Maelstrom's lin-kv workload. Each
+ * connection has its own process. A later connection reuses the process, because some languages
+ * start slowly.
  */
 export class CommandClient implements UserClient {
   readonly name: string;

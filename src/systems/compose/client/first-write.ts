@@ -28,7 +28,8 @@ export async function waitForFirstWrite(
     readonly electionTimeoutMs?: number;
   },
 ): Promise<string | null> {
-  // Sessions are opened only once. If the client is a command, each session keeps a process until the run ends.
+  // Sessions are opened only once. If the client is a command, each session keeps a process until
+  // the run ends.
   const sessions = cluster.nodes.map((node) => {
     const options = { home: node, pinnedTo: node, timeoutMs: OPERATION_TIMEOUT_MS };
     const session = cluster.session(0, { ...options, random: new Random(1) });

@@ -6,7 +6,7 @@ import type { StoreClusterConfig } from '../../server-config.ts';
 import type { StoreSettings } from '../../settings.ts';
 
 export const NODES: readonly number[] = [1, 2, 3];
-export const ELECTION_TIMEOUT_MS = 300;
+const ELECTION_TIMEOUT_MS = 300;
 export const SETTINGS: StoreSettings = {
   electionTimeoutMs: ELECTION_TIMEOUT_MS,
   heartbeatMs: 60,

@@ -5,7 +5,9 @@ import type { NodeTrace } from '../read-trace.ts';
 import { NodeState } from './node-state.ts';
 import { messageText, textOf } from './wording.ts';
 
-/** How many changes of roles, votes and snapshots are told, and how many steps of single entries. */
+/**
+ * How many changes of roles, votes and snapshots are told, and how many steps of single entries.
+ */
 const MAX_CHANGES = 16;
 const MAX_ENTRIES = 15;
 /** For what one node does with several entries. */
@@ -52,7 +54,9 @@ export function storyOf(
   });
 }
 
-/** All events that the story could tell, and the candidates' requests for votes, by term and node. */
+/**
+ * All events that the story could tell, and the candidates' requests for votes, by term and node.
+ */
 function collect(
   traces: Iterable<NodeTrace>,
   momentNs: number,
@@ -106,7 +110,8 @@ function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[]) {
       for (let line = lines[next]; line && line.time <= moment.time; line = lines[next]) {
         state.add(line);
         next += 1;
-        // After a pause, a node does much at one moment. But a vote is traced just before the write that it waited for.
+        // After a pause, a node does much at one moment. But a vote is traced just before the write
+        // that it waited for.
         if (line.ev !== 'vote' && keyOf(line) === keyOf(moment)) break;
       }
       states[at] = { ...states[at], [node]: state.describe() };
