@@ -125,7 +125,7 @@ export async function checkParts(
     ...(violation && locateCall(parts, locate, violation.violatingOperation)),
     details: {
       hasTimes,
-      readsAppendedStrings: counter.readsAppendedStrings(violation),
+      ...counter.inspectKey(violation?.key ?? null),
       anomalyLines,
     },
     doubts,

@@ -25,7 +25,12 @@ function createResult(operations: number, partitions: number): FileResult {
     timeUnit: null,
     readMs: 1,
     history: null,
-    details: { hasTimes: true, readsAppendedStrings: false, anomalyLines: [] },
+    details: {
+      hasTimes: true,
+      readsAppendedStrings: false,
+      isLockUnbalanced: false,
+      anomalyLines: [],
+    },
     skipped: 0,
     notes: { fields: [], unused: [], remarks: [], timeouts: {} },
     evidence: { answers: operations, writtenValues: 1, acquisitions: 0, order: 'some' },
@@ -100,6 +105,10 @@ test.each([
   ['lock', '0 1 2 acquire \n 0 3 4 acquire'],
 ])('without times, the violating call is named exactly once (%s: %j)', async (model, text) => {
   const file = writeHistory('untimed.jsonl', parseLines(text, { time: undefined }));
-  const results = await checkHistoryFiles([file], { model });
-  expect(results.flatMap(formatResult).filter((line) => line.includes('event 2'))).toHaveLength(1);
+  for (const stream of [false, true]) {
+    const results = await checkHistoryFiles([file], { model, stream });
+    expect(results.flatMap(formatResult).filter((line) => line.includes('event 2'))).toHaveLength(
+      1,
+    );
+  }
 });

@@ -1,6 +1,5 @@
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import type { CheckedHistory, HistorySource } from '../../../checker/formats/files/result.ts';
-import { ACQUIRES } from '../../../checker/formats/reading/vocabulary.ts';
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
@@ -116,28 +115,12 @@ function describeViolation(entry: CheckedFile): string[] {
   return lines;
 }
 
-function describeLocation(entry: CheckedFile, id: number): string[] {
-  const { calledAt, calledInLine = 0, details } = entry;
+function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
   if (calledAt !== undefined) return [`this operation was called in ${calledAt}`, CLOCK_WARNING];
   if (calledInLine > 1) return [`this operation was called in line ${calledInLine}`];
-  // Without times, every explanation names the event, except the one for an unbalanced lock.
-  const isInExplanation = !details.hasTimes && !mayBeUnbalancedLock(entry, id);
+  // Without times, the explanation already names the event, unless it is about an unbalanced lock.
+  const isInExplanation = !details.hasTimes && !details.isLockUnbalanced;
   return isInExplanation ? [] : [`this operation was called at event ${id}, counted from 0`];
-}
-
-/**
- * Whether the operation acquires a lock that its process holds, or releases one that it does not.
- */
-function mayBeUnbalancedLock({ history, result }: CheckedFile, id: number): boolean {
-  if (result.model !== 'lock') return false;
-  if (history === null) return true;
-  const { process, key } = history.table.at(history.table.ids.indexOf(id));
-  let held = 0;
-  for (const other of history.table) {
-    const isOwn = other.process === process && other.key === key && other.id <= id;
-    if (isOwn && other.outcome === 'ok') held += ACQUIRES.includes(other.f) ? 1 : -1;
-  }
-  return held < 0 || held > 1;
 }
 
 function describeViolatingKeys({ result }: CheckedFile): string[] {
