@@ -14,7 +14,7 @@ export { HistoryError } from './history/history-error.ts';
 export type { JsonKey } from './history/json.ts';
 export type { ClockKind, Operation, OperationList, Outcome } from './history/operation.ts';
 export { type History, paired, toOperations } from './history/operations.ts';
-export type { Paired } from './history/pairing.ts';
+export type { Paired } from './history/paired.ts';
 export type { TimedOperation } from './history/timed-operation.ts';
 export { defineModel, type ModelDefinition } from './models/define-model.ts';
 export {

@@ -1,6 +1,6 @@
 import { HistoryError } from './history-error.ts';
 import type { Operation } from './operation.ts';
-import type { Paired } from './pairing.ts';
+import type { Paired } from './paired.ts';
 import { type Columns, columnsFor, put, setLogPosition } from './table/columns.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';

@@ -1,6 +1,7 @@
 import { type RecordedEvent, withIndex } from './event.ts';
 import type { OperationList } from './operation.ts';
-import { type Paired, Pairing } from './pairing.ts';
+import type { Paired } from './paired.ts';
+import { Pairing } from './pairing.ts';
 import type { TimedOperation } from './timed-operation.ts';
 import { pairedOperations } from './timed-operations.ts';
 

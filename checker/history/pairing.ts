@@ -1,7 +1,8 @@
-import type { HistoryEvent, Json } from './event.ts';
+import type { HistoryEvent } from './event.ts';
 import { EventPairing } from './event-pairing.ts';
 import { merged } from './merged.ts';
-import type { ClockKind, Operation } from './operation.ts';
+import type { Operation } from './operation.ts';
+import type { Note, Paired } from './paired.ts';
 import { isWithoutAnswers } from './steps.ts';
 import {
   type Columns,
@@ -15,28 +16,9 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, OK } from './table/outcomes.ts';
 import { OperationTable, TableRow } from './table/table.ts';
 
+export type { Note, Paired };
+
 const MIN_ROWS = 16;
-
-/**
- * A history whose events are paired to operations. This is what `check` makes of events first. Pass it to
- * `check` instead of events to save their memory, or to check one history several times.
- */
-export interface Paired {
-  readonly table: OperationTable;
-  readonly clock: ClockKind;
-  /** What happened beside the operations. The check ignores it. */
-  readonly notes?: readonly Note[];
-  /** When clients gave up on operations of unknown outcome, by the operation's id. The check ignores it. */
-  readonly givenUpAt?: ReadonlyMap<number, number>;
-}
-
-/** An event of the process `nemesis`: a fault, a deploy, or whatever else a report should show. */
-export interface Note {
-  /** On the clock of the operations. */
-  readonly at: number;
-  readonly f: string;
-  readonly value: Json | undefined;
-}
 
 /** Pairs events to operations in a table, and does not keep the events. */
 export class Pairing extends EventPairing {

@@ -1,6 +1,7 @@
 import type { RecordedEvent } from './event.ts';
 import { HistoryError } from './history-error.ts';
-import { type Paired, Pairing } from './pairing.ts';
+import type { Paired } from './paired.ts';
+import { Pairing } from './pairing.ts';
 import { eventsOf, operationProblem, type TimedOperation } from './timed-operation.ts';
 
 /**

@@ -2,7 +2,7 @@ import { historyUntil } from '../counterexample/history-until.ts';
 import { runSearch } from '../counterexample/refute.ts';
 import { askEngines, engines } from '../engines/index.ts';
 import type { Json } from '../history/event.ts';
-import type { Paired } from '../history/pairing.ts';
+import type { Paired } from '../history/paired.ts';
 import { namedModels, withInitialValues } from '../models/index.ts';
 import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';

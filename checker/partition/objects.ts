@@ -1,6 +1,6 @@
 import { HistoryError } from '../history/history-error.ts';
 import type { Operation } from '../history/operation.ts';
-import type { Paired } from '../history/pairing.ts';
+import type { Paired } from '../history/paired.ts';
 import { SubOperationIds } from '../history/sub-operations.ts';
 import { ListRows, type Rows } from '../history/table/rows.ts';
 import type { OperationTable } from '../history/table/table.ts';

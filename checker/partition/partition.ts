@@ -7,7 +7,7 @@ import {
 } from '../engines/engine.ts';
 import { askEngines } from '../engines/index.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
-import type { Paired } from '../history/pairing.ts';
+import type { Paired } from '../history/paired.ts';
 import { pickByIds } from '../history/table/positions-by-id.ts';
 import type { Rows } from '../history/table/rows.ts';
 import type { Memory } from '../memory.ts';

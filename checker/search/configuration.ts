@@ -1,5 +1,10 @@
-import type { Pruning } from './pruning/pruning.ts';
 import { NONE, type Timeline } from './timeline.ts';
+
+/** Follows the steps of a search. */
+interface StepObserver {
+  /** Called when an operation is linearized (1), and when that is undone (-1). */
+  count(position: number, change: 1 | -1): void;
+}
 
 /**
  * The search's current configuration, without the state: the next return, and which pending operations are
@@ -12,7 +17,7 @@ export class Configuration {
   readonly mask: number[];
   /** The steps so far: the position of a linearized operation, or `~event` for a return that was passed. */
   readonly trail: number[] = [];
-  pruning: Pruning | null = null;
+  observer: StepObserver | null = null;
   readonly #timeline: Timeline;
   readonly #pending: number[];
   /** One bit per slot, set if it is open: its operation is pending, not linearized, and may be next. */
@@ -150,7 +155,7 @@ export class Configuration {
 
   /** Linearizes the operation (1), or undoes that (-1). */
   #toggle(position: number, used: 1 | -1): void {
-    this.pruning?.count(position, used);
+    this.observer?.count(position, used);
     const slot = this.#slot(position);
     this.#flip(slot);
     const number = this.#timeline.classOf[position] ?? NONE;

@@ -206,7 +206,7 @@ export class Search {
   /** Tries the frame's next insertions in a hard search. @returns false if there are no more */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#at.hasCrashed(0)) return false;
-    if (this.#at.pruning?.isHopeless === true) return false;
+    if (this.#steps.isHopeless) return false;
     frame.insertions ??= new Insertions(this.#at, this.#timeline, this.#crashed, frame.state);
     for (;;) {
       const positions = frame.insertions.next(this.#insertsMany);
@@ -303,7 +303,7 @@ export class Search {
       this.#stack.push(new Frame(state, this.#at.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
       // More orders could only come further before they fail.
-      if (this.entered > 2 * this.#hardAfter && this.#at.pruning?.isHopeless === true) {
+      if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }
       return;

@@ -12,6 +12,7 @@ export class Steps {
   readonly #states: States;
   readonly #at: Configuration;
   readonly #ahead: LookAhead | null;
+  #pruning: Pruning | null = null;
 
   constructor(model: Model, timeline: Timeline, states: States, at: Configuration) {
     this.#model = model;
@@ -26,7 +27,13 @@ export class Steps {
 
   /** Considers from now on what the remaining operations require. Call it before the first step. */
   prune(): void {
-    this.#at.pruning = new Pruning(this.#model, this.#timeline, this.#states);
+    this.#pruning = new Pruning(this.#model, this.#timeline, this.#states);
+    this.#at.observer = this.#pruning;
+  }
+
+  /** Whether it is known that no order exists. */
+  get isHopeless(): boolean {
+    return this.#pruning?.isHopeless === true;
   }
 
   /**
@@ -37,7 +44,7 @@ export class Steps {
    */
   take(state: number, position: number, answer: number): number {
     if (this.#ahead?.canReachAfter(state, position, answer) === false) return NONE;
-    const { pruning } = this.#at;
+    const pruning = this.#pruning;
     if (pruning?.canPostpone(position, this.#at) === true) return NONE;
     const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
@@ -61,7 +68,7 @@ export class Steps {
   /** The latest return among the answers because of which orders were dropped early. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
-    const { pruning } = this.#at;
+    const pruning = this.#pruning;
     return Math.max(this.#ahead?.refusedForAt ?? never, pruning?.refusedForAt ?? never);
   }
 }

@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { textOf } from '../register/reference.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of the queue, to verify orders: the JSON text of every value ever
@@ -13,11 +13,11 @@ export function firstWrongOnQueue(order: Iterable<Operation>): Operation | null 
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'enqueue') {
-      texts.push(textOf(input));
+      texts.push(toJsonText(input));
       continue;
     }
     const isEmpty = dequeued === texts.length;
-    const saw = outcome === 'ok' ? textOf(output) : null;
+    const saw = outcome === 'ok' ? toJsonText(output) : null;
     if (isEmpty !== (saw === 'null')) return operation;
     if (isEmpty) continue;
     if (saw !== null && saw !== texts[dequeued]) return operation;

@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { textOf } from '../register/reference.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of the list, to verify orders: one array that only grows.
@@ -21,5 +21,5 @@ export function firstWrongOnList(order: Iterable<Operation>): Operation | null {
 }
 
 function isDifferent(a: unknown, b: unknown): boolean {
-  return a !== b && textOf(a) !== textOf(b);
+  return a !== b && toJsonText(a) !== toJsonText(b);
 }

@@ -1,4 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of the register, with its own test for equal values. It verifies orders
@@ -35,16 +36,5 @@ export function firstWrongOnRegister(
 function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object') return false;
-  return textOf(a) === textOf(b);
-}
-
-/** JSON text with sorted object members; `null` for undefined. */
-export function textOf(value: unknown): string {
-  // The replacer below is slow, and most values do not need it.
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
-  return JSON.stringify(value, (_, part: unknown) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
+  return toJsonText(a) === toJsonText(b);
 }

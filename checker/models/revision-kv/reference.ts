@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { textOf } from '../register/reference.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of a key with revisions, to verify orders: the JSON text of its value, the least and
@@ -21,13 +21,13 @@ export function firstWrongOnRevisions(order: Iterable<Operation>): Operation | n
       if (at === null || (at === least && at === most)) return operation;
       continue;
     }
-    if (!isPossible || (f === 'get' && textOf(value) !== held)) return operation;
+    if (!isPossible || (f === 'get' && toJsonText(value) !== held)) return operation;
     if (f === 'get') {
       [least, most] = [at ?? least, at ?? most];
       last = Math.max(last, least);
       continue;
     }
-    held = textOf(value);
+    held = toJsonText(value);
     least = Math.max(last, at ?? 0) + 1;
     last = least;
     most = Number.POSITIVE_INFINITY;

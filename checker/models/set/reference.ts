@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { textOf } from '../register/reference.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of the set, to verify orders. It holds each member with the number of the last
@@ -34,5 +34,5 @@ export function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
 
 /** Numbers as they are, which is faster than their text. A text has quotes or brackets, or is a word. */
 function memberOf(value: unknown): string | number {
-  return typeof value === 'number' ? value : textOf(value);
+  return typeof value === 'number' ? value : toJsonText(value);
 }

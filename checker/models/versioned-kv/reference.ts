@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { textOf } from '../register/reference.ts';
+import { toJsonText } from '../json-text.ts';
 
 /**
  * A second implementation of a versioned key, to verify orders: the JSON text of its value, and its version.
@@ -14,10 +14,10 @@ export function firstWrongOnVersions(order: Iterable<Operation>): Operation | nu
     if (f === 'delete') {
       version = 0;
     } else if (f === 'get') {
-      if (at !== version || (version > 0 && textOf(value) !== held)) return operation;
+      if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;
     } else {
       if ((at === version) === (outcome === 'mismatch')) return operation;
-      if (outcome !== 'mismatch') [held, version] = [textOf(value), version + 1];
+      if (outcome !== 'mismatch') [held, version] = [toJsonText(value), version + 1];
     }
   }
   return null;
