@@ -16,6 +16,7 @@ export type { ClockKind, Operation, OperationList, Outcome } from './history/ope
 export { type History, paired, toOperations } from './history/operations.ts';
 export type { Paired } from './history/paired.ts';
 export type { TimedOperation } from './history/timed-operation.ts';
+export { ModelError } from './models/custom-model.ts';
 export { defineModel, type ModelDefinition } from './models/define-model.ts';
 export {
   modelByName,
@@ -25,7 +26,6 @@ export {
   withInitialValues,
 } from './models/index.ts';
 export { type Model, REFUSED, type Violation } from './models/model.ts';
-export { ModelError } from './models/model-error.ts';
 export { Recorder } from './recorder/recorder.ts';
 export type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 export { Checker, type CheckerOptions } from './streaming/checker.ts';

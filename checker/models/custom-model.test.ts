@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { check } from '../check.ts';
 import type { Json } from '../history/event.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
+import type { ModelError } from './custom-model.ts';
 import { defineModel } from './define-model.ts';
 import { type Model, REFUSED } from './model.ts';
-import type { ModelError } from './model-error.ts';
 
 const history = historyOf('0 1 2 write 1 \n 1 3 4 read 1');
 

@@ -12,7 +12,6 @@ import {
 import { singleValue } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
 import { counterOutlook } from './outlook.ts';
-import { firstWrongOnCounter } from './reference.ts';
 
 const OPERATIONS = ['add', 'read'];
 
@@ -104,4 +103,19 @@ function withoutLateCrashes(operations: readonly Operation[]): readonly Operatio
     Number.NEGATIVE_INFINITY,
   );
   return operations.filter(({ outcome, callAt }) => outcome !== 'info' || callAt <= lastRead);
+}
+
+/**
+ * A second implementation of the counter, to verify orders. It uses BigInt, so no sum is rounded.
+ *
+ * @param initial the value before the first operation
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnCounter(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
+  let sum = BigInt(Number(initial));
+  for (const operation of order) {
+    if (operation.f === 'add') sum += BigInt(Number(operation.input));
+    else if (sum !== BigInt(Number(operation.output))) return operation;
+  }
+  return null;
 }

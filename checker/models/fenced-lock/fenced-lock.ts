@@ -2,10 +2,9 @@ import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
-import { withoutLastCrashes } from '../lock/lock.ts';
+import { firstWrongOnLock, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainFencedLock } from './explain.ts';
-import { firstWrongOnFencedLock } from './reference.ts';
 import { tokenOf } from './token.ts';
 
 /**
@@ -51,4 +50,19 @@ function objectionToFencedLock(operation: Operation): string | null {
   if (objection !== null || f !== 'acquire' || outcome !== 'ok') return objection;
   if (tokenOf(operation) !== null) return null;
   return `expected the ok of acquire to carry its fencing token as a number, or as {"fence":7}, got ${JSON.stringify(output)}`;
+}
+
+/**
+ * A second implementation of the fenced lock, to verify orders: a lock, whose tokens grow.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnFencedLock(order: Iterable<Operation>): Operation | null {
+  let last = Number.NEGATIVE_INFINITY;
+  for (const operation of order) {
+    const token = tokenOf(operation) ?? Number.POSITIVE_INFINITY;
+    if (token <= last) return operation;
+    if (token !== Number.POSITIVE_INFINITY) last = token;
+  }
+  return firstWrongOnLock(order);
 }

@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { findingOf } from '../failures.ts';
+import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   differentAnswer,
@@ -9,12 +10,11 @@ import {
   missingValue,
   unexpectedValue,
   unknownOperation,
+  wrongType,
 } from '../objections.ts';
 import { operation } from '../state-operations.ts';
-import { expandDrain, objectionToDrain } from './drain.ts';
 import { foundEmpty } from './facts.ts';
 import { queueOutlook } from './outlook.ts';
-import { firstWrongOnQueue } from './reference.ts';
 
 const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 
@@ -103,4 +103,51 @@ function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Opera
     ({ f, outcome, input }) =>
       f !== 'enqueue' || outcome !== 'info' || taken.has(jsonKey(input ?? null)),
   );
+}
+
+/**
+ * A second implementation of the queue, to verify orders: the JSON text of every value ever
+ * enqueued, and how many of them have been dequeued.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnQueue(order: Iterable<Operation>): Operation | null {
+  const texts: string[] = [];
+  let dequeued = 0;
+  for (const operation of order) {
+    const { f, input, output, outcome } = operation;
+    if (f === 'enqueue') {
+      texts.push(toJsonText(input));
+      continue;
+    }
+    const isEmpty = dequeued === texts.length;
+    const saw = outcome === 'ok' ? toJsonText(output) : null;
+    if (isEmpty !== (saw === 'null')) return operation;
+    if (isEmpty) continue;
+    if (saw !== null && saw !== texts[dequeued]) return operation;
+    dequeued += 1;
+  }
+  return null;
+}
+
+/**
+ * A drain dequeues until the queue is empty. Others can use the queue meanwhile, so each of its dequeues takes
+ * effect by itself between the call and the return, in the order in which the answer lists them.
+ */
+function expandDrain(operation: Operation): readonly Operation[] | null {
+  const { f, outcome, output } = operation;
+  if (f !== 'drain' || outcome !== 'ok') return null;
+  const taken = [...(isList(output) ? output : []), null];
+  return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
+}
+
+function objectionToDrain(operation: Operation): string | null {
+  const { outcome, output = null } = operation;
+  if (outcome === 'info') {
+    return 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead';
+  }
+  if (outcome === 'ok' && output !== null && !isList(output)) {
+    return wrongType('the value of an ok drain', 'the list of the values that it took', output);
+  }
+  return unexpectedValue(operation);
 }

@@ -2,12 +2,29 @@ import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
-import { Deadlines } from './deadlines.ts';
 import { foundEmpty } from './facts.ts';
-import { type QueueValue, valuesOf } from './values.ts';
 
 /** For each dequeue that found the queue empty, all operations are counted. */
 const MAX_COUNTED = 5_000_000;
+
+/** What `QueueOutlook` counts for each value of a queue. */
+interface QueueValue {
+  /** Its deadlines, by number: the n-th is met when the value is enqueued for the n-th time. */
+  readonly deadlines: number[];
+  /** How often it has been enqueued so far. */
+  enqueued: number;
+  /** How many answered dequeues of this value were called by the first unmet deadline. */
+  takers: number;
+  /**
+   * How often crashed dequeues may take it: enqueues minus answered dequeues in the whole history.
+   * The answered ones need an enqueue each.
+   */
+  spare: number;
+  /** How often crashed dequeues have taken it so far. */
+  lost: number;
+  /** The return of the last answered dequeue of this value. */
+  lastAt: number;
+}
 
 /** Refuses orders that the remaining dequeues of a queue cannot complete. */
 export function queueOutlook(operations: readonly Operation[]): Outlook {
@@ -170,4 +187,59 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
     return [...left.values()].reduce((sum, one) => sum + Math.max(0, one), 0) > crashed;
   });
   return wrong.length === 0 ? null : Math.min(...wrong.map(({ returnAt }) => returnAt));
+}
+
+/** The value that each operation enqueues or was answered with; null if it has none. */
+function valuesOf(operations: readonly Operation[]): readonly (QueueValue | null)[] {
+  const values = new Map<JsonKey, QueueValue>();
+  return operations.map((operation) => {
+    const { f, input, output, outcome, returnAt } = operation;
+    const isEnqueue = f === 'enqueue';
+    if (!isEnqueue && (outcome !== 'ok' || foundEmpty(operation))) return null;
+    const value = findOrAdd(values, isEnqueue ? input : output);
+    value.spare += isEnqueue ? 1 : -1;
+    if (!isEnqueue) value.lastAt = Math.max(value.lastAt, returnAt);
+    return value;
+  });
+}
+
+function findOrAdd(values: Map<JsonKey, QueueValue>, json: Json | undefined): QueueValue {
+  const key = jsonKey(json ?? null);
+  const known = values.get(key);
+  if (known !== undefined) return known;
+  const value: QueueValue = {
+    deadlines: [],
+    enqueued: 0,
+    takers: 0,
+    spare: 0,
+    lost: 0,
+    lastAt: Number.NEGATIVE_INFINITY,
+  };
+  values.set(key, value);
+  return value;
+}
+
+/** A list of deadlines, each met or not, that knows the first one that is not met. */
+class Deadlines {
+  readonly #times: readonly number[];
+  readonly #isMet: boolean[];
+  #first = 0;
+
+  /** @param times in ascending order; a deadline is identified by its index in this list */
+  constructor(times: readonly number[]) {
+    this.#times = times;
+    this.#isMet = times.map(() => false);
+  }
+
+  /** The time of the first deadline that is not met; Infinity if all are met. */
+  get first(): number {
+    return this.#times[this.#first] ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Marks a deadline as met (1), or as not met again (-1). */
+  meet(deadline: number, change: 1 | -1): void {
+    this.#isMet[deadline] = change === 1;
+    if (change === -1) this.#first = Math.min(this.#first, deadline);
+    while (this.#isMet[this.#first] === true) this.#first += 1;
+  }
 }

@@ -2,8 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Holding, Simplified } from '../hints.ts';
-import { comparedValue, isRead } from '../register/facts.ts';
-import { registerHolding } from '../register/holding.ts';
+import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { relevantOnRegister } from '../register/relevance.ts';
 
 /** An append whose value no answer shows. It leads to the empty list, which nothing else does. */

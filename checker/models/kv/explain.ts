@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { explainList } from '../list-append/explain.ts';
 import type { Violation } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
-import { registerHolding } from '../register/holding.ts';
+import { registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 
 /** Explains a key as a register or as a list. @returns null if the intervals alone prove nothing */

@@ -3,6 +3,7 @@ import { beginsWith, isList, type JsonKey, jsonKey, sameJson } from '../../histo
 import type { Operation } from '../../history/operation.ts';
 import { findingOf } from '../failures.ts';
 import { listsBefore } from '../growing-states.ts';
+import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   differentAnswer,
@@ -14,7 +15,6 @@ import {
 } from '../objections.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
-import { firstWrongOnList } from './reference.ts';
 
 const OPERATIONS = ['append', 'read'];
 
@@ -104,4 +104,27 @@ function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operat
   return operations.filter(
     ({ outcome, input }) => outcome !== 'info' || seen.has(jsonKey(input ?? null)),
   );
+}
+
+/**
+ * A second implementation of the list, to verify orders: one array that only grows.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnList(order: Iterable<Operation>): Operation | null {
+  const held: unknown[] = [];
+  for (const operation of order) {
+    if (operation.f === 'append') {
+      held.push(operation.input);
+      continue;
+    }
+    const seen = (operation.output ?? []) as readonly unknown[];
+    if (seen.length !== held.length) return operation;
+    if (seen.some((value, index) => isDifferent(value, held[index]))) return operation;
+  }
+  return null;
+}
+
+function isDifferent(a: unknown, b: unknown): boolean {
+  return a !== b && toJsonText(a) !== toJsonText(b);
 }

@@ -5,7 +5,6 @@ import { type Model, REFUSED } from '../model.ts';
 import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
 import { interpretLock, LOCK_OPERATIONS, objectionToLock } from './interpret.ts';
-import { firstWrongOnLock } from './reference.ts';
 
 /**
  * A lock per key, initially free, with an owner: only the process that acquired it can release it,
@@ -69,4 +68,24 @@ export function withoutLastCrashes(operations: readonly Operation[]): readonly O
     if (f !== 'acquire' || outcome !== 'info') return true;
     return (lastRelease.get(process) ?? Number.NEGATIVE_INFINITY) >= callAt;
   });
+}
+
+/**
+ * A second implementation of the lock, to verify orders: acquires and releases alternate, and each
+ * release is by the process of the acquire before it. Refused operations find the opposite.
+ *
+ * @returns the first operation of the order that is impossible there, or null
+ */
+export function firstWrongOnLock(order: Iterable<Operation>): Operation | null {
+  let holder: Operation['process'] | null = null;
+  for (const operation of order) {
+    const { f, process, outcome } = operation;
+    if (outcome === 'mismatch') {
+      if (f === 'acquire' ? holder === null : holder === process) return operation;
+      continue;
+    }
+    if (holder === null ? f !== 'acquire' : f !== 'release' || process !== holder) return operation;
+    holder = holder === null ? process : null;
+  }
+  return null;
 }

@@ -6,7 +6,7 @@ import type { Growth } from '../hints.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { differentAnswer, missingAnswer, unknownOperation, wrongType } from '../objections.ts';
-import { registerHolding } from '../register/holding.ts';
+import { registerHolding } from '../register/facts.ts';
 import { singleValue } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
 import { keyOfText, withoutTexts } from './texts.ts';

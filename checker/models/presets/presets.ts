@@ -1,7 +1,73 @@
-import type { Model } from '../model.ts';
-import { etcdLog } from './etcd-log.ts';
-import { knossosCasRegister, knossosMutex } from './knossos.ts';
+import { jsonKey } from '../../history/json.ts';
+import { LOCK_OPERATIONS, nameLockOperation, objectionToLock } from '../lock/interpret.ts';
+import { type Model, REFUSED } from '../model.ts';
+import { explainRegister } from '../register/explain.ts';
+import { casRegister, firstWrongOnRegister } from '../register/registers.ts';
+import { operation } from '../state-operations.ts';
 import { porcupineKv } from './porcupine-kv.ts';
+
+/**
+ * The register of Porcupine's etcd logs: Jepsen's first tests of etcd, published with their
+ * verdicts. It is `cas-register`, except that every failed cas found a different value than it
+ * compared with, whatever error it has.
+ */
+const etcdLog: Model = {
+  ...casRegister,
+  name: 'etcd-log',
+  describe: 'cas-register as in Porcupine’s etcd logs: every failed cas counts as a mismatch',
+  interpret: (operation) => {
+    const failed = operation.f === 'cas' && operation.outcome === 'fail';
+    return failed ? { outcome: 'mismatch', output: undefined } : operation;
+  },
+};
+
+/**
+ * The register of the Knossos tests. It differs from `cas-register`: it is initially 0; a failed
+ * cas did not happen, so it constrains nothing; and a read that returned nil has no answer, so it
+ * constrains nothing.
+ */
+const knossosCasRegister: Model = {
+  ...casRegister,
+  name: 'knossos-cas-register',
+  describe: 'cas-register as in Knossos: initially 0; failed cas and reads of nil are ignored',
+  init: (value = 0) => value,
+  interpret: (operation) => {
+    const { f, outcome, output } = operation;
+    if (outcome === 'mismatch') return { outcome: 'fail', output: undefined };
+    const hasNoAnswer = f === 'read' && outcome === 'ok' && (output ?? null) === null;
+    return hasNoAnswer ? { outcome: 'info', output: undefined } : operation;
+  },
+  interpretsOnlyErrors: false,
+  firstWrong: (order, value = 0) => firstWrongOnRegister(order, value),
+  explain: (violation) => explainRegister({ initialValue: 0, ...violation }),
+};
+
+/** A mutex as in Knossos: any process may release it, not only the one that acquired it. */
+const knossosMutex: Model = {
+  name: 'knossos-mutex',
+  describe: 'mutex as in Knossos: acquire and release by any process, initially free',
+  perKey: true,
+  onlyValuesCount: true,
+  init: () => false,
+  step: (isHeld, { f }) => (isHeld === (f === 'acquire') ? REFUSED : !isHeld),
+  keyOf: jsonKey,
+  isPure: () => false,
+  interpret: nameLockOperation,
+  states: {
+    reach: (isHeld) => (isHeld === true ? [operation('acquire')] : []),
+    confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
+  },
+  operationNames: LOCK_OPERATIONS,
+  objection: objectionToLock,
+  firstWrong: (order) => {
+    let expected = 'acquire';
+    for (const operation of order) {
+      if (operation.f !== expected) return operation;
+      expected = expected === 'acquire' ? 'release' : 'acquire';
+    }
+    return null;
+  },
+};
 
 /** Models that interpret histories as other checkers do. */
 export const presets: readonly Model[] = [etcdLog, knossosCasRegister, knossosMutex, porcupineKv];

@@ -5,7 +5,6 @@ import { explainHolding } from '../lock/explain.ts';
 import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
 import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
-import { firstWrongOnReentrantLock } from './reference.ts';
 
 /**
  * A lock per key that its holder can acquire again. It is free after as many releases. Otherwise it is like
@@ -52,4 +51,25 @@ function stepReentrantLock(state: Json, { f, process, outcome }: Operation): Jso
 function repeat(state: Json, f: string): Operation[] {
   const [holder = null, count] = isList(state) ? state : [null, 0];
   return Array.from({ length: Number(count) }, () => operationBy(holder, f));
+}
+
+/**
+ * A second implementation of the reentrant lock, to verify orders: a stack of the acquires that were not
+ * released.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnReentrantLock(order: Iterable<Operation>): Operation | null {
+  const held: Operation[] = [];
+  for (const operation of order) {
+    const { f, outcome, process } = operation;
+    const last = held.at(-1);
+    const isMine = last?.process === process;
+    const mayAcquire = last === undefined || isMine;
+    if ((f === 'acquire' ? mayAcquire : isMine) === (outcome === 'mismatch')) return operation;
+    if (outcome === 'mismatch') continue;
+    if (f === 'acquire') held.push(operation);
+    else held.pop();
+  }
+  return null;
 }

@@ -1,7 +1,9 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { Meaning, Operation } from '../../history/operation.ts';
+import { findingOf } from '../failures.ts';
 import { untilValueIsKnown, valuesBefore } from '../growing-states.ts';
+import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   isConfirmation,
@@ -13,10 +15,7 @@ import {
 } from '../objections.ts';
 import { singleValue } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
-import { neverChangesRegister } from './facts.ts';
-import { interpretFailures } from './failures.ts';
-import { registerHolding } from './holding.ts';
-import { firstWrongOnRegister } from './reference.ts';
+import { isRead, neverChangesRegister, registerHolding } from './facts.ts';
 import { relevantOnRegister } from './relevance.ts';
 
 const WITHOUT_CAS = ['read', 'write'];
@@ -93,4 +92,67 @@ function objectionTo(operation: Operation, known: readonly string[]): string | n
   if (isConfirmation(output)) return null;
   const [got, sent] = [JSON.stringify(output), JSON.stringify(input)];
   return `expected the ok of a ${f} to carry what its invoke carried, ${sent}, got ${got}; ${otherAnswer(output)}`;
+}
+
+/**
+ * A second implementation of the register, with its own test for equal values. It verifies orders
+ * that were found with `step`, so that a mistake in `step` does not verify itself.
+ *
+ * @param initial the register's initial value
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+export function firstWrongOnRegister(
+  order: Iterable<Operation>,
+  initial: unknown = null,
+): Operation | null {
+  let held = initial;
+  for (const operation of order) {
+    const { f, outcome } = operation;
+    switch (f) {
+      case 'write':
+        held = operation.input;
+        break;
+      case 'read':
+        if (!isSame(operation.output, held)) return operation;
+        break;
+      default: {
+        const [from, to] = operation.input as readonly unknown[];
+        if (isSame(from, held) !== (outcome !== 'mismatch')) return operation;
+        if (outcome !== 'mismatch') held = to;
+      }
+    }
+  }
+  return null;
+}
+
+/** Compares lists and objects by their JSON text. */
+function isSame(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object') return false;
+  return toJsonText(a) === toJsonText(b);
+}
+
+/**
+ * Makes a register's `interpret`. An operation that failed with the error `not-found` read null, whatever it
+ * wanted to do. One that failed because a value `exists` is a cas from null that found another value.
+ *
+ * @param read the name of a read: `read` or `get`
+ * @param hasCas whether the model knows `cas`
+ */
+export function interpretFailures(
+  read: string,
+  hasCas: boolean,
+): (operation: Operation) => Meaning {
+  return (operation) => {
+    const finding = findingOf(operation);
+    if (finding === 'not found') return { f: read, input: null, outcome: 'ok', output: null };
+    const isCas = hasCas && operation.f === 'cas';
+    if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
+    if (finding !== 'exists' || !hasCas || isRead(operation.f)) return operation;
+    return { f: 'cas', input: [null, newValue(operation)], outcome: 'mismatch', output: undefined };
+  };
+}
+
+function newValue({ f, input }: Operation): Json {
+  return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
 }

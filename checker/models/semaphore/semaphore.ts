@@ -6,7 +6,6 @@ import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpr
 import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { wrongType } from '../objections.ts';
-import { firstWrongOnSemaphore } from './reference.ts';
 
 /**
  * A semaphore per key: as many acquires as there are permits can succeed before a release. Only a process that
@@ -60,4 +59,25 @@ function holdersIn(state: Json): readonly Json[] {
 function compare(a: Json, b: Json): number {
   const [one, other] = [JSON.stringify(a), JSON.stringify(b)];
   return one < other ? -1 : one > other ? 1 : 0;
+}
+
+/**
+ * A second implementation of the semaphore, to verify orders: how many permits each process holds.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnSemaphore(order: Iterable<Operation>, permits: unknown = 1): Operation | null {
+  const held = new Map<Operation['process'], number>();
+  let free = Number(permits);
+  for (const operation of order) {
+    const { f, outcome, process } = operation;
+    const own = held.get(process) ?? 0;
+    const isRefused = f === 'acquire' ? free === 0 : own === 0;
+    if (isRefused !== (outcome === 'mismatch')) return operation;
+    if (isRefused) continue;
+    const change = f === 'acquire' ? 1 : -1;
+    held.set(process, own + change);
+    free -= change;
+  }
+  return null;
 }

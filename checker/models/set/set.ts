@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
 import { findingOf } from '../failures.ts';
+import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   differentAnswer,
@@ -13,7 +14,6 @@ import {
 } from '../objections.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
-import { firstWrongOnSet } from './reference.ts';
 
 const OPERATIONS = ['add', 'remove', 'contains', 'read'];
 
@@ -128,4 +128,40 @@ function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation
     ({ f, outcome, input }) =>
       f !== 'add' || outcome !== 'info' || seen.has(jsonKey(input ?? null)),
   );
+}
+
+/**
+ * A second implementation of the set, to verify orders. It holds each member with the number of the last
+ * read that returned it, so that a read needs no set of its own.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
+  const members = new Map<string | number, number>();
+  let reads = 0;
+  for (const operation of order) {
+    const { f, input, output } = operation;
+    if (f === 'add') members.set(memberOf(input), reads);
+    else if (f === 'remove') members.delete(memberOf(input));
+    else if (f === 'contains') {
+      if (members.has(memberOf(input)) !== output) return operation;
+    } else {
+      const list = (output ?? []) as readonly unknown[];
+      if (list.length !== members.size) return operation;
+      reads += 1;
+      for (const value of list) {
+        const member = memberOf(value);
+        const lastRead = members.get(member);
+        // Absent, or in the list twice.
+        if (lastRead === undefined || lastRead === reads) return operation;
+        members.set(member, reads);
+      }
+    }
+  }
+  return null;
+}
+
+/** Numbers as they are, which is faster than their text. A text has quotes or brackets, or is a word. */
+function memberOf(value: unknown): string | number {
+  return typeof value === 'number' ? value : toJsonText(value);
 }

@@ -2,6 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
 import { findingOf } from '../failures.ts';
+import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
   differentAnswer,
@@ -12,7 +13,6 @@ import {
   wrongType,
 } from '../objections.ts';
 import { explainVersion } from './explain.ts';
-import { firstWrongOnVersions } from './reference.ts';
 
 const OPERATIONS = ['get', 'put', 'delete'];
 
@@ -92,4 +92,26 @@ export function objectionToVersions(operation: Operation): string | null {
 function isVersioned(value: Json | undefined): boolean {
   const version = isList(value) && value.length === 2 ? value[1] : null;
   return Number.isSafeInteger(version) && Number(version) >= 0;
+}
+
+/**
+ * A second implementation of a versioned key, to verify orders: the JSON text of its value, and its version.
+ *
+ * @returns the first operation of the order whose answer is impossible, or null
+ */
+function firstWrongOnVersions(order: Iterable<Operation>): Operation | null {
+  let [held, version] = ['null', 0];
+  for (const operation of order) {
+    const { f, input, output, outcome } = operation;
+    const [value, at] = (f === 'get' ? (output ?? [null, 0]) : (input ?? [])) as unknown[];
+    if (f === 'delete') {
+      version = 0;
+    } else if (f === 'get') {
+      if (at !== version || (version > 0 && toJsonText(value) !== held)) return operation;
+    } else {
+      if ((at === version) === (outcome === 'mismatch')) return operation;
+      if (outcome !== 'mismatch') [held, version] = [toJsonText(value), version + 1];
+    }
+  }
+  return null;
 }
