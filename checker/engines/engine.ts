@@ -65,6 +65,9 @@ export interface Engine {
   decide(subject: Subject, initialValue?: Json): Decision | null;
 }
 
+/** So many operations are refuted fast enough with all their values, and then each is really needed. */
+const FEW = 10;
+
 /** Reduces the culprits of an engine to the values that the violation is about. */
 export function restrictCulprits(
   culprits: readonly Operation[],
@@ -75,4 +78,27 @@ export function restrictCulprits(
   if (decision.values === undefined || restrict === undefined) return culprits;
   const values = new Set(decision.values);
   return culprits.flatMap((operation) => restrict(operation, values) ?? []);
+}
+
+/**
+ * A violation of an object that holds many values.
+ *
+ * @param culprits with the operations on all values that they are about
+ * @param values that show the violation, whatever else the object holds
+ * @param restrict see `Decision`
+ */
+export function violationOfValues(
+  culprits: readonly Operation[],
+  values: readonly JsonKey[],
+  explanation: Explain,
+  restrict?: Model['restrict'],
+): Decision {
+  const violation = {
+    verdict: 'violation',
+    culprits: culprits.map(({ id }) => id),
+    explanation,
+  } as const;
+  return culprits.length <= FEW
+    ? violation
+    : { ...violation, values, ...(restrict && { restrict }) };
 }

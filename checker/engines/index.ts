@@ -5,8 +5,7 @@ import type { Decision, Engine, Subject } from './engine.ts';
 import { listAppendEngine } from './list-append/list-append.ts';
 import { lockEngine } from './lock/lock.ts';
 import { queueEngine } from './queue/queue.ts';
-import { decideFromAnyValue } from './register/any-value.ts';
-import { zones } from './register/zones.ts';
+import { decideFromAnyValue, zones } from './register/zones.ts';
 import { setEngine } from './set/set.ts';
 import { witnessOf } from './witness.ts';
 

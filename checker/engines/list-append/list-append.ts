@@ -3,11 +3,21 @@ import type { Operation } from '../../history/operation.ts';
 import { explainList, type ListConflict } from '../../models/list-append/explain.ts';
 import { listSeen } from '../../models/list-append/list-append.ts';
 import { restrictToValues } from '../../models/restrict-to-values.ts';
-import type { Decision, Engine, Explain, Subject } from '../engine.ts';
-import { findInversion } from '../inversion.ts';
-import { violationOfValues } from '../violation-of-values.ts';
+import {
+  type Decision,
+  type Engine,
+  type Explain,
+  type Subject,
+  violationOfValues,
+} from '../engine.ts';
 import { type AppendsAndReads, separate } from './appends-and-reads.ts';
-import { collectCulprits, findConflictInReads, shortestReadWith, valuesIn } from './conflict.ts';
+import {
+  collectCulprits,
+  findConflictInReads,
+  findInversion,
+  shortestReadWith,
+  valuesIn,
+} from './conflict.ts';
 
 /**
  * Decides lists to which every value is appended once, in O(n log n) plus the total length of all reads.

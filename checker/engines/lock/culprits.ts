@@ -1,8 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
-import { type CriticalSection, findCriticalSections } from './critical-sections.ts';
-import type { Hold, Unexplained } from './hold.ts';
-import { releasedBy } from './order-sections.ts';
-import type { RefusedOperations } from './refused.ts';
+import { type CriticalSection, findCriticalSections, releasedBy } from './critical-sections.ts';
+import type { Hold, RefusedOperations, Unexplained } from './hold.ts';
 
 /**
  * Finds a few operations of one process that cannot alternate: its first two acquires in a row, or its

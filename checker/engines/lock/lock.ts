@@ -1,11 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
-import { findCriticalSections } from './critical-sections.ts';
+import { findCriticalSections, orderSections } from './critical-sections.ts';
 import { culpritsAround, firstNotAlternating, operationsAround } from './culprits.ts';
-import { findHolds } from './hold.ts';
-import { linearizationOf } from './linearization.ts';
-import { orderSections } from './order-sections.ts';
-import { RefusedOperations } from './refused.ts';
+import { findHolds, type Hold, RefusedOperations } from './hold.ts';
 
 /**
  * Decides locks, in O(n log n). Only refused operations can happen between an acquire and its release, so the
@@ -46,4 +43,33 @@ function decide({ operations }: Subject): Decision | null {
 
 function violation(culprits: readonly Operation[]): Decision {
   return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation: null };
+}
+
+/**
+ * Puts all operations into one order, each refused one as early as its call and its answer allow.
+ *
+ * @param refused in the order of their calls
+ */
+function linearizationOf(
+  holds: readonly Hold[],
+  refused: readonly Operation[],
+): readonly Operation[] {
+  const order: Operation[] = [];
+  let next = 0;
+  for (const { section, from, until } of holds) {
+    const { acquire, release } = section;
+    const [during, after]: [Operation[], Operation[]] = [[], []];
+    for (; next < refused.length; next++) {
+      const one = refused[next] as Operation;
+      if (one.callAt > until) break;
+      if (one.f === 'acquire') during.push(one);
+      else if (one.callAt <= from) order.push(one);
+      else (one.process === acquire.process ? after : during).push(one);
+    }
+    order.push(acquire);
+    for (const one of during) order.push(one);
+    if (release !== null) order.push(release);
+    for (const one of after) order.push(one);
+  }
+  return order.concat(refused.slice(next));
 }

@@ -2,7 +2,8 @@ import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { ImpossibleDequeue, QueueItem } from '../../models/fifo-queue/explain.ts';
 import { foundEmpty } from '../../models/fifo-queue/facts.ts';
-import { findSurplusDequeue, itemsOf, type RepeatedValue } from './repeated-value.ts';
+
+import { countLeading } from '../count-leading.ts';
 
 /** An item of the queue, as this engine pairs it. */
 export interface Item extends QueueItem {
@@ -25,6 +26,13 @@ interface Draft {
   readonly enqueue: Operation;
   dequeue: Operation | null;
   repeated: RepeatedValue | null;
+}
+
+/** The operations on a value that is enqueued more than once, each list in the order of the calls. */
+export interface RepeatedValue {
+  readonly enqueues: Operation[];
+  /** The answered ones. */
+  readonly dequeues: Operation[];
 }
 
 /** Pairs each enqueue with the dequeue that returned its value. */
@@ -100,5 +108,104 @@ export function itemOf(enqueue: Operation, dequeue: Operation | null): Item {
     dequeueFrom: Math.max(dequeue?.callAt ?? Number.POSITIVE_INFINITY, enqueue.callAt),
     dequeueTo,
     repeated: null,
+  };
+}
+
+/**
+ * The items of a value that is enqueued more than once. It is not known which operation takes effect as
+ * the n-th, but it does so between the n-th call and the n-th return. So a contradiction between these
+ * times is a real one. Without one there may still be no order, because two items may need the same
+ * operation.
+ */
+function itemsOf(repeated: RepeatedValue): Item[] {
+  const { enqueues, dequeues } = repeated;
+  const answered = enqueues.filter(({ outcome }) => outcome === 'ok');
+  const enqueueReturns = returnsOf(answered);
+  const dequeueReturns = returnsOf(dequeues);
+  const items: Item[] = [];
+  for (let n = 0; n < Math.max(answered.length, dequeues.length); n++) {
+    const enqueue = enqueues[n] as Operation;
+    const dequeue = dequeues[n] ?? null;
+    const dequeueTo = dequeueReturns[n] ?? Number.POSITIVE_INFINITY;
+    items.push({
+      enqueue,
+      dequeue,
+      enqueueFrom: enqueue.callAt,
+      enqueueTo: Math.min(enqueueReturns[n] ?? Number.POSITIVE_INFINITY, dequeueTo),
+      dequeueFrom: Math.max(dequeue?.callAt ?? Number.POSITIVE_INFINITY, enqueue.callAt),
+      dequeueTo,
+      repeated,
+    });
+  }
+  return items;
+}
+
+/** Finds a dequeue by whose return the value was dequeued more often than it can have been enqueued. */
+function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDequeue | null {
+  const byReturn = dequeues.toSorted((a, b) => a.returnAt - b.returnAt);
+  for (const [n, { returnAt, output: value = null }] of byReturn.entries()) {
+    const enqueue = enqueues[n];
+    if (enqueue !== undefined && enqueue.callAt <= returnAt) continue;
+    const kind = enqueue === undefined ? 'too often' : 'too early';
+    const culprits = [...enqueues.slice(0, n + 1), ...byReturn.slice(0, n + 1)];
+    return { kind, value, culprits };
+  }
+  return null;
+}
+
+function returnsOf(operations: readonly Operation[]): number[] {
+  return operations.map(({ returnAt }) => returnAt).sort((a, b) => a - b);
+}
+
+/**
+ * Guesses which enqueue each dequeue of a repeated value belongs to: one that overtakes no item whose
+ * value is enqueued once. Where operations of unknown outcome may have removed items, the n-th enqueue
+ * need not belong to the n-th dequeue.
+ *
+ * @returns the items, each with operations of its own; null if no enqueue was found for a dequeue
+ */
+export function pairRepeated(items: readonly Item[]): Item[] | null {
+  const paired = items.filter(({ repeated }) => repeated === null);
+  const windowOf = windowsOfEnqueues(paired.filter(({ dequeue }) => dequeue !== null));
+  const values = new Set<RepeatedValue>();
+  for (const { repeated } of items) if (repeated !== null) values.add(repeated);
+  for (const { enqueues, dequeues } of values) {
+    const left = new Set(enqueues.toSorted((a, b) => a.returnAt - b.returnAt));
+    const last = dequeues.map((dequeue) => ({ dequeue, ...windowOf(dequeue) }));
+    for (const { dequeue, from, to } of last.sort((a, b) => a.to - b.to)) {
+      const enqueue = [...left].find(({ callAt, returnAt }) => callAt <= to && returnAt >= from);
+      if (enqueue === undefined) return null;
+      left.delete(enqueue);
+      paired.push(itemOf(enqueue, dequeue));
+    }
+    for (const enqueue of left) if (enqueue.outcome === 'ok') paired.push(itemOf(enqueue, null));
+  }
+  return paired;
+}
+
+/** When an item must have been enqueued if a dequeue took it, by the items that left before and after. */
+function windowsOfEnqueues(
+  items: readonly Item[],
+): (dequeue: Operation) => { from: number; to: number } {
+  const byEnd = items.toSorted((a, b) => a.dequeueTo - b.dequeueTo);
+  const latest: number[] = [];
+  for (const { enqueueFrom } of byEnd) {
+    latest.push(Math.max(latest.at(-1) ?? Number.NEGATIVE_INFINITY, enqueueFrom));
+  }
+  const byBegin = items.toSorted((a, b) => b.dequeueFrom - a.dequeueFrom);
+  const earliest: number[] = [];
+  for (const { enqueueTo } of byBegin) {
+    earliest.push(Math.min(earliest.at(-1) ?? Number.POSITIVE_INFINITY, enqueueTo));
+  }
+  return ({ callAt, returnAt }) => {
+    const before = countLeading(byEnd.length, (place) => (byEnd[place] as Item).dequeueTo < callAt);
+    const after = countLeading(
+      byBegin.length,
+      (place) => (byBegin[place] as Item).dequeueFrom > returnAt,
+    );
+    return {
+      from: latest[before - 1] ?? Number.NEGATIVE_INFINITY,
+      to: Math.min(earliest[after - 1] ?? Number.POSITIVE_INFINITY, returnAt),
+    };
   };
 }

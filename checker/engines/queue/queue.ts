@@ -5,11 +5,10 @@ import type { Decision, Engine, Subject } from '../engine.ts';
 import { assignCrashedDequeues, type TooManyLost } from './crashed-dequeues.ts';
 import { delayDrained, findReversed } from './drains.ts';
 import { findEmptyMoments } from './empty-moments.ts';
-import { findItems, type Item } from './items.ts';
+import { findItems, type Item, pairRepeated } from './items.ts';
 import { findLeftOver, type LeftOver } from './left-over.ts';
 import { orderOperations } from './order.ts';
 import { findOvertaking } from './overtaking.ts';
-import { pairRepeated } from './pair-repeated.ts';
 
 /**
  * Decides first-in-first-out queues, in O(n log n). If every value is enqueued once, only three things

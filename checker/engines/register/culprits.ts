@@ -1,5 +1,5 @@
 import { NONE } from './columns/columns.ts';
-import type { Conflict } from './conflict.ts';
+import type { BlockEnds, Conflict, ConflictingBlocks } from './conflict.ts';
 import type { Register } from './register.ts';
 
 /**
@@ -36,4 +36,72 @@ function operationsOf(conflict: Conflict): readonly number[] {
     case 'never written':
       return [conflict.reader];
   }
+}
+
+/**
+ * Finds a conflict with as few culprits as possible: between the same two blocks, or between one of them
+ * and another block. The simplest is a write that came after a value was there and before it was read
+ * again.
+ */
+export function simplify(register: Register, conflict: ConflictingBlocks): ConflictingBlocks {
+  let best = conflict;
+  let fewest = Number.POSITIVE_INFINITY;
+  for (const candidate of candidatesFor(register, conflict)) {
+    const { one, other } = candidate;
+    if (!precedes(register, one.early, other.late)) continue;
+    if (!precedes(register, other.early, one.late)) continue;
+    const count = culpritsOf(register, candidate).length;
+    if (count < fewest) [best, fewest] = [candidate, count];
+  }
+  return best;
+}
+
+function* candidatesFor(
+  register: Register,
+  { one, other }: ConflictingBlocks,
+): Generator<ConflictingBlocks> {
+  const kind = 'conflicting blocks';
+  for (const stale of [one, other]) {
+    for (const ends of alternativesTo(register, stale)) {
+      const between = findWriteBetween(register, ends);
+      if (between !== null) yield { kind, one: ends, other: between };
+    }
+  }
+  for (const a of alternativesTo(register, one)) {
+    for (const b of alternativesTo(register, other)) yield { kind, one: a, other: b };
+  }
+}
+
+/** Other operations of the block as its ends: writes, which are culprits anyway, or the other end. */
+function alternativesTo(
+  { columns, writers }: Register,
+  { first, early, late }: BlockEnds,
+): BlockEnds[] {
+  const value = columns.valueRead[late] as number;
+  const writer = value === NONE ? NONE : (writers.writerOf[value] as number);
+  const some = [writer, writers.writerOf[first] as number, late, early];
+  const members = [...new Set(some)].filter((at) => at !== NONE);
+  const earlies = early === NONE ? [NONE] : members;
+  const lates = [late, ...members.filter((at) => at !== late)];
+  return earlies.flatMap((start) => lates.map((end) => ({ first, early: start, late: end })));
+}
+
+/** The first write (not a cas) of another block that lies between the two ends. */
+function findWriteBetween(
+  { columns, required, writers }: Register,
+  ends: BlockEnds,
+): BlockEnds | null {
+  const { calledAtReturn, valueRead } = columns;
+  const from = ends.early === NONE ? 0 : (calledAtReturn[ends.early] as number);
+  for (let at = from; at < ends.late; at++) {
+    const first = writers.versionWritten[at] as number;
+    const isWrite = required.isRequired[at] === 1 && valueRead[at] === NONE;
+    if (!isWrite || first === ends.first || (calledAtReturn[at] as number) > ends.late) continue;
+    return { first, early: at, late: at };
+  }
+  return null;
+}
+
+function precedes({ columns }: Register, a: number, b: number): boolean {
+  return a === NONE || (columns.calledAtReturn[a] as number) <= b;
 }

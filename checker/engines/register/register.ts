@@ -1,10 +1,102 @@
-import type { Columns } from './columns/columns.ts';
-import type { Required } from './required.ts';
-import type { Writers } from './writers.ts';
+import { type Columns, NONE, NULL_VALUE, OK } from './columns/columns.ts';
+
+import type { NeverWritten } from './conflict.ts';
 
 /** The history of one register, in which every value that was read has one writer. */
 export interface Register {
   readonly columns: Columns;
   readonly writers: Writers;
   readonly required: Required;
+}
+
+/**
+ * Which operation wrote what. Each write makes a version. The first write of a value makes the version
+ * with the value's own number; a second write of it, or a write of `null`, makes a version with a new
+ * number. So a version has one writer.
+ */
+export interface Writers {
+  /** By version: the operation that wrote it; NONE for the first `null` and for unwritten values. */
+  readonly writerOf: Int32Array;
+  /** By operation: the version that it wrote, or NONE. */
+  readonly versionWritten: Int32Array;
+  /** By value: 1 if several operations wrote it, or if it is a `null` that was written. */
+  readonly isRepeated: Uint8Array;
+}
+
+/** Which operations must have happened. */
+interface Required {
+  /** By operation: 1 if every linearization contains it. */
+  readonly isRequired: Uint8Array;
+  /** For each required operation that crashed: a required operation that read its value. */
+  readonly provenBy: ReadonlyMap<number, number>;
+  /** A required operation that read a value which nothing wrote, if there is one. */
+  readonly problem: NeverWritten | null;
+}
+
+export function findWriters({ valueWritten, valueCount }: Columns): Writers {
+  const isRepeated = new Uint8Array(valueCount);
+  const versions = valueCount + countRepeats(valueWritten, valueCount);
+  const writerOf = new Int32Array(versions).fill(NONE);
+  const versionWritten = valueWritten.slice();
+  let next = valueCount;
+  for (let at = 0; at < valueWritten.length; at++) {
+    const value = valueWritten[at] as number;
+    if (value === NONE) continue;
+    if (value !== NULL_VALUE && writerOf[value] === NONE) {
+      writerOf[value] = at;
+      continue;
+    }
+    isRepeated[value] = 1;
+    writerOf[next] = at;
+    versionWritten[at] = next;
+    next += 1;
+  }
+  return { isRepeated, writerOf, versionWritten };
+}
+
+function countRepeats(valueWritten: Int32Array, valueCount: number): number {
+  const isKnown = new Uint8Array(valueCount);
+  isKnown[NULL_VALUE] = 1;
+  let repeats = 0;
+  for (let at = 0; at < valueWritten.length; at++) {
+    const value = valueWritten[at] as number;
+    if (value === NONE) continue;
+    if (isKnown[value] === 1) repeats += 1;
+    isKnown[value] = 1;
+  }
+  return repeats;
+}
+
+/**
+ * Finds the operations that must have happened: all with an `ok`, and a crashed one if a required
+ * operation read its value. A crashed write that nothing read can be left out of every linearization.
+ *
+ * @returns null if a value was read that several operations wrote
+ */
+export function findRequired(columns: Columns, writers: Writers): Required | null {
+  const { answers, valueRead, valueCount } = columns;
+  const isRequired = new Uint8Array(answers.length);
+  const provenBy = new Map<number, number>();
+  const isRead = new Uint8Array(valueCount);
+  for (let at = 0; at < answers.length; at++) {
+    if (answers[at] !== OK) continue;
+    isRequired[at] = 1;
+    // If the writer is a crashed cas, the writer of the value that it read is required as well.
+    for (let reader = at; reader !== NONE; ) {
+      const value = valueRead[reader] as number;
+      if (value === NONE || isRead[value] === 1) break;
+      isRead[value] = 1;
+      if (writers.isRepeated[value] === 1) return null;
+      if (value === NULL_VALUE) break;
+      const writer = writers.writerOf[value] as number;
+      if (writer === NONE) {
+        return { isRequired, provenBy, problem: { kind: 'never written', reader } };
+      }
+      if (answers[writer] === OK) break;
+      isRequired[writer] = 1;
+      provenBy.set(writer, reader);
+      reader = writer;
+    }
+  }
+  return { isRequired, provenBy, problem: null };
 }

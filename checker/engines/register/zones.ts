@@ -1,20 +1,24 @@
+import { hasNoOrder, MAX_FOR_ALL_ORDERS } from '../../counterexample/try-all-orders.ts';
 import type { Json } from '../../history/event.ts';
-import { ListRows } from '../../history/table/rows.ts';
+import { isList } from '../../history/json.ts';
+import { ListRows, type Rows } from '../../history/table/rows.ts';
+import type { Model } from '../../models/model.ts';
+import { possibleStarts } from '../../models/unknown-start.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
-import { findBlocks } from './blocks.ts';
-import { findCasCycle } from './cas-cycle.ts';
+import { findBlocks, findCasCycle } from './blocks.ts';
 import { columnsOf } from './columns/columns.ts';
 import type { Conflict } from './conflict.ts';
-import { culpritsOf } from './culprits.ts';
-import { hasAmbiguousReads } from './has-ambiguous-reads.ts';
+import { culpritsOf, simplify } from './culprits.ts';
 import { insertMismatches } from './insert-mismatches.ts';
-import { linearizationOf } from './linearization.ts';
-import { orderBlocks } from './order-blocks.ts';
+import { linearizationOf, orderBlocks } from './order-blocks.ts';
 import { findReaders } from './readers.ts';
-import type { Register } from './register.ts';
-import { findRequired } from './required.ts';
-import { simplify } from './simplify.ts';
-import { findWriters } from './writers.ts';
+import { findRequired, findWriters, type Register } from './register.ts';
+
+/** Each value costs a pass over the history. */
+const MAX_VALUES = 64;
+
+/** Histories that repeat values mostly do so from the beginning. */
+const MAX_EXAMINED = 64;
 
 /**
  * Decides registers in linear time if every read shows which write it saw: each value that was read was
@@ -68,4 +72,56 @@ function violation(register: Register, conflict: Conflict): Decision {
   const { operations } = register.columns;
   const culprits = culpritsOf(register, conflict).map((at) => operations.ids[at] as number);
   return { verdict: 'violation', culprits, explanation: null };
+}
+
+/** Lets zones decide a register whose initial value is unknown, with each value that it may have had. */
+export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
+  const values = possibleStarts(model, subject.operations) ?? [];
+  const violations: Decision[] = [];
+  for (const value of values.slice(0, MAX_VALUES)) {
+    const decision = zones.decide(subject, value);
+    if (decision?.verdict === 'valid') return decision;
+    if (decision !== null) violations.push(decision);
+  }
+  if (violations.length < values.length) return null;
+  // The culprits for one value may have an order with another.
+  const holdsForAll = (decision: Decision) => {
+    const ids = new Set(decision.verdict === 'violation' ? decision.culprits : []);
+    const culprits = subject.operations.filter(({ id }) => ids.has(id));
+    return culprits.length <= MAX_FOR_ALL_ORDERS && hasNoOrder(culprits, model);
+  };
+  return violations.find(holdsForAll) ?? null;
+}
+
+/**
+ * Whether one of the first operations read a value that two of them write. Then the read does not show
+ * which write it saw, and zones cannot decide the history. This quick test knows only integers from 0 to
+ * 31 and allocates nothing, so that many short histories with few values go to the search quickly.
+ */
+function hasAmbiguousReads(operations: Rows): boolean {
+  const count = Math.min(operations.length, MAX_EXAMINED);
+  // Sets of values, one bit each.
+  let written = 0;
+  let repeated = 0;
+  let read = 0;
+  for (let at = 0; at < count; at++) {
+    const { f, input, output, outcome } = operations.at(at);
+    const isCas = f === 'cas' && isList(input);
+    if (outcome === 'ok') {
+      if (f === 'read' || f === 'get') read |= bitOf(output);
+      else if (isCas) read |= bitOf(input[0]);
+    }
+    const newValue = isCas ? input[1] : f === 'write' || f === 'put' ? input : undefined;
+    const bit = outcome === 'mismatch' ? 0 : bitOf(newValue);
+    repeated |= written & bit;
+    written |= bit;
+    if ((repeated & read) !== 0) return true;
+  }
+  return false;
+}
+
+function bitOf(value: Json | undefined): number {
+  return typeof value === 'number' && value >= 0 && value < 32 && (value | 0) === value
+    ? 1 << value
+    : 0;
 }

@@ -1,8 +1,7 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainSet, type SetConflict } from '../../models/set/explain.ts';
-import type { Decision, Engine, Subject } from '../engine.ts';
-import { violationOfValues } from '../violation-of-values.ts';
+import { type Decision, type Engine, type Subject, violationOfValues } from '../engine.ts';
 import { groupByValue, type SetOperations, type ValueOperations } from './group-by-value.ts';
 import { type GrowthConflict, orderGrowing } from './order-growing.ts';
 import { type LinearizationPoint, orderOneValue } from './order-one-value.ts';

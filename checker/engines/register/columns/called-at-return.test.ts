@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Operation } from '../../../history/operation.ts';
 import { ListRows } from '../../../history/table/rows.ts';
-import { countCalledAtReturn } from './called-at-return.ts';
+import { countCalledAtReturn } from './columns.ts';
 
 const SEED = 20_261_126;
 

@@ -1,8 +1,15 @@
 import type { Json } from '../../../history/event.ts';
-import { isList } from '../../../history/json.ts';
+import { isList, type JsonKey, jsonKey } from '../../../history/json.ts';
 import type { Rows } from '../../../history/table/rows.ts';
-import { countCalledAtReturn } from './called-at-return.ts';
-import { ValueNumbers } from './value-numbers.ts';
+import { countLeading } from '../../count-leading.ts';
+
+/** The number of a register's first value, which is `null` unless the model says otherwise. */
+export const NULL_VALUE = 0;
+
+const NONE = -1;
+
+/** Integers below this multiple of the expected count are looked up in an array instead of a `Map`. */
+const ARRAY_FACTOR = 3;
 
 /** Stands for "no value" and "no operation". */
 export const NONE = -1;
@@ -71,4 +78,107 @@ function isSortedByCall({ callsAt, length }: Rows): boolean {
     if (!((callsAt[at - 1] as number) <= (callsAt[at] as number))) return false;
   }
   return true;
+}
+
+/**
+ * Counts, for each operation, how many had been called when it returned, including those called at that
+ * very moment. An operation that never returned counts them all.
+ *
+ * To avoid a binary search over all calls, the time from the first call to the last is divided into as
+ * many equal parts as there are calls. Most parts then hold only a few calls.
+ *
+ * @param rows in the order of their calls
+ */
+export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32Array {
+  const counts = new Int32Array(length);
+  if (length === 0) return counts;
+  const firstAt = callsAt[0] as number;
+  const lastAt = callsAt[length - 1] as number;
+  const perUnit = partsPerUnit(firstAt, lastAt, length);
+  const starts = startsOfParts(callsAt, length, perUnit);
+  for (let at = 0; at < length; at++) {
+    const moment = returnsAt[at] as number;
+    if (moment >= lastAt) counts[at] = length;
+    else if (moment >= firstAt) {
+      const part = partOf(moment, firstAt, perUnit);
+      const start = starts[part] as number;
+      const count = (starts[part + 1] as number) - start;
+      counts[at] = start + countLeading(count, (i) => (callsAt[start + i] as number) <= moment);
+    }
+  }
+  return counts;
+}
+
+/**
+ * Parts per unit of time. Returns 0, which makes one single part, if the quotient is not finite: the
+ * calls are all at one moment, or too close together or too far apart for floating point.
+ */
+function partsPerUnit(firstAt: number, lastAt: number, length: number): number {
+  const perUnit = (length - 1) / (lastAt - firstAt);
+  return Number.isFinite(perUnit) ? perUnit : 0;
+}
+
+/** Rounding is harmless because it is monotonic: a call in an earlier part than a return is before it. */
+function partOf(moment: number, firstAt: number, perUnit: number): number {
+  return perUnit === 0 ? 0 : Math.floor((moment - firstAt) * perUnit);
+}
+
+/** For each part, the place of the first call in it or after it; with one more entry for the end. */
+function startsOfParts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
+  const starts = new Int32Array(length + 1);
+  const firstAt = callsAt[0] as number;
+  let next = 0;
+  for (let at = 0; at < length; at++) {
+    const part = partOf(callsAt[at] as number, firstAt, perUnit);
+    while (next <= part) starts[next++] = at;
+  }
+  return starts.fill(length, next);
+}
+
+/** Numbers the distinct values of a history from 0. Most histories write small integers, which are fastest. */
+export class ValueNumbers {
+  /** How many values have a number, including the first one. */
+  count = 0;
+  #null = NONE;
+  /** Strings have a map of their own, so that the string `[1]` is not mistaken for the list `[1]`. */
+  readonly #strings = new Map<string, number>();
+  readonly #others = new Map<JsonKey, number>();
+  /** By small integer: its number + 1, or 0 if it has none yet. */
+  readonly #small: Int32Array;
+
+  /**
+   * @param expected about how many integers there will be; more are possible
+   * @param first gets the number 0
+   */
+  constructor(expected = 0, first: Json = null) {
+    this.#small = new Int32Array(Math.ceil(ARRAY_FACTOR * expected));
+    this.numberOf(first);
+  }
+
+  numberOf(value: Json): number {
+    if (value === null) {
+      if (this.#null === NONE) this.#null = this.count++;
+      return this.#null;
+    }
+    if (typeof value === 'number' && (value | 0) === value) return this.#numberOfInteger(value);
+    if (typeof value === 'string') return this.#numberOfKey(this.#strings, value);
+    return this.#numberOfKey(this.#others, jsonKey(value));
+  }
+
+  #numberOfKey<K>(numbers: Map<K, number>, key: K): number {
+    const known = numbers.get(key);
+    if (known !== undefined) return known;
+    numbers.set(key, this.count);
+    return this.count++;
+  }
+
+  #numberOfInteger(value: number): number {
+    if (value >= 0 && value < this.#small.length) {
+      const number = this.#small[value] as number;
+      if (number !== 0) return number - 1;
+      this.#small[value] = this.count + 1;
+      return this.count++;
+    }
+    return this.#numberOfKey(this.#others, value);
+  }
 }

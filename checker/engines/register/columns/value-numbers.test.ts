@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../history/event.ts';
-import { ValueNumbers } from './value-numbers.ts';
+import { ValueNumbers } from './columns.ts';
 
 test('equal values have the same number, different values different ones, and null has 0', () => {
   const numbers = new ValueNumbers();
