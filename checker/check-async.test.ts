@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkAsync } from './check-async.ts';
+import { checkAsync } from './check.ts';
 import { check } from './index.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { syntheticHistory, withFewValues } from './testing/histories/synthetic.ts';

@@ -3,12 +3,13 @@
  * The readers of files are in `formats/`.
  */
 export {
+  type CheckAsyncOptions,
   type CheckOptions,
   check,
+  checkAsync,
   DEFAULT_MEMORY_LIMIT_BYTES,
   DEFAULT_TIME_LIMIT_MS,
 } from './check.ts';
-export { type CheckAsyncOptions, checkAsync } from './check-async.ts';
 export type { EventType, HistoryEvent, Json, RecordedEvent } from './history/event.ts';
 export { HistoryError } from './history/history-error.ts';
 export type { JsonKey } from './history/json.ts';

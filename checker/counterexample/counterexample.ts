@@ -1,17 +1,17 @@
 import type { Operation } from '../history/operation.ts';
-import { toRecordedIds } from '../history/sub-operations.ts';
+import { recordedId, toRecordedIds } from '../history/sub-operations.ts';
 import type { Rows } from '../history/table/rows.ts';
+import { visible } from '../history/visible.ts';
 import type { Model } from '../models/model.ts';
 import type { Partition, SearchPhase } from '../partition/partition.ts';
 import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
 import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
-import { confirm } from './confirm.ts';
+import { type Confirmed, confirm } from './confirm.ts';
 import { explainViolation } from './explain.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
 import { historyUntil, keepingAnswers } from './history-until.ts';
-import { LazyCounterexample } from './lazy-counterexample.ts';
 import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
 import { findRefutation } from './refutation.ts';
@@ -137,4 +137,54 @@ function locateViolation(
     throw new Error('internal error: a violation without a violating operation');
   const found = { violatingOperation, prefix: search.longestOrder };
   return search.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
+}
+
+/** A counterexample that writes its explanation when it is first read or copied. */
+class LazyCounterexample implements Counterexample {
+  /**
+   * All counterexamples share one getter. With a getter in an object literal, V8 keeps each getter and its
+   * operations in the object's hidden class until a full garbage collection, which made checks of many short
+   * histories twice as slow.
+   */
+  static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
+    configurable: true,
+    enumerable: true,
+    get() {
+      return this.#writeExplanation();
+    },
+  };
+
+  declare readonly key: string | null;
+  declare readonly explanation: string;
+  declare readonly linearizedPrefix: readonly number[];
+  declare readonly violatingOperation: number;
+  declare readonly culprits: readonly number[];
+  declare readonly earliest: boolean;
+  declare readonly minimal: boolean;
+  declare readonly refutedBy: string;
+  #explain: (() => string) | null;
+  #text = '';
+
+  constructor(
+    key: string | null,
+    { violatingOperation, prefix, earliest }: FirstViolation & { readonly earliest: boolean },
+    { operations, minimal, refutedBy }: Confirmed,
+    explain: () => string,
+  ) {
+    this.#explain = explain;
+    this.key = key;
+    Object.defineProperty(this, 'explanation', LazyCounterexample.#EXPLANATION);
+    this.linearizedPrefix = prefix;
+    this.violatingOperation = recordedId(violatingOperation);
+    this.earliest = earliest;
+    this.culprits = [...new Set(operations.map(recordedId))];
+    this.minimal = minimal;
+    this.refutedBy = refutedBy;
+  }
+
+  #writeExplanation(): string {
+    if (this.#explain !== null) this.#text = visible(this.#explain());
+    this.#explain = null;
+    return this.#text;
+  }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Processes } from './processes.ts';
+import { Processes } from './event-pairing.ts';
 
 test.each([0, 63, 64, 5_000, 2 ** 20, 2 ** 45])(
   'process %s can be open, free and retired',

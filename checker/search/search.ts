@@ -6,14 +6,13 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { Configuration } from './configuration.ts';
 import { ConfigurationSet } from './configuration-set.ts';
 import { CrashedClasses } from './crashed-classes.ts';
-import { takeForcedSteps } from './forced-steps.ts';
 import { Frame } from './frame.ts';
 import { FurthestOrder } from './furthest-order.ts';
 import { Insertions } from './insertions.ts';
 import { PRUNING_BYTES_PER_OPERATION } from './pruning/pruning.ts';
 import { States } from './states.ts';
 import type { StepCache } from './step-cache.ts';
-import { Steps } from './steps.ts';
+import { Steps, takeForcedSteps } from './steps.ts';
 import { idsOf, NONE, type Timeline, timelineOf } from './timeline.ts';
 
 /** `refuted`: no order of the operations explains all answers. */

@@ -1,15 +1,22 @@
 import type { Json } from '../history/event.ts';
+import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Memory } from '../memory.ts';
-import type { Model } from '../models/model.ts';
-import { REFUSED } from '../models/model.ts';
+import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
-import { RecentSteps } from './recent-steps.ts';
-import { StateNumbers } from './state-numbers.ts';
 
 /** With more kinds, only the last steps are cached. */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
+
+/** In entries. A search of more kinds has room for some of its steps only. */
+const MOST = 2 ** 20;
+const ENTRIES_PER_KIND = 64;
+const BYTES_PER_ENTRY = 12;
+/** More kinds than fit into memory. The product with the number of states still is an exact integer. */
+const MAX_KINDS = 2 ** 24;
+
+const BYTES_PER_STATE = 150;
 
 /** The states of a search, by their numbers. Caches the model's steps. */
 export class States {
@@ -78,5 +85,89 @@ export class States {
     const row = new Array<number>(this.#rowLength).fill(UNKNOWN);
     this.#rows[state] = row;
     return row;
+  }
+}
+
+/**
+ * The steps that were computed last, for searches with too many kinds of operations to keep all. A new step
+ * replaces an old one that has the same place.
+ */
+class RecentSteps {
+  readonly #mask: number;
+  /** The state and the kind, as one number from 1. */
+  readonly #from: Float64Array;
+  readonly #to: Int32Array;
+
+  constructor(kinds: number, memory: Memory) {
+    const wanted = Math.min(MOST, 2 ** Math.ceil(Math.log2(kinds * ENTRIES_PER_KIND)));
+    const size = memory.take(wanted * BYTES_PER_ENTRY) ? wanted : 1;
+    this.#mask = size - 1;
+    this.#from = new Float64Array(size);
+    this.#to = new Int32Array(size);
+  }
+
+  /** The next state, or the result of `compute` if the step is not known. */
+  after(state: number, kind: number, compute: (state: number, kind: number) => number): number {
+    const from = state * MAX_KINDS + kind + 1;
+    const place = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;
+    if (this.#from[place] === from) return this.#to[place] as number;
+    const to = compute(state, kind);
+    this.#from[place] = from;
+    this.#to[place] = to;
+    return to;
+  }
+}
+
+/** Numbers the states of a model, from 0. Equal states have the same number. */
+export class StateNumbers {
+  readonly #model: Model;
+  readonly #memory: Memory;
+  readonly #extraBytes: number;
+  #states: Json[] = [];
+  readonly #numbers = new Map<JsonKey, number>();
+  #bytes = 0;
+  /** Whether there was no memory for some state. */
+  isFull = false;
+
+  /** @param extraBytes what the caller stores for each state */
+  constructor(model: Model, memory: Memory, extraBytes = 0) {
+    this.#model = model;
+    this.#memory = memory;
+    this.#extraBytes = extraBytes;
+  }
+
+  get size(): number {
+    return this.#states.length;
+  }
+
+  at(number: number): Json {
+    return this.#states[number] as Json;
+  }
+
+  /** @returns -1 if there is no memory for the state */
+  numberOf(state: Json): number {
+    const key = this.#model.keyOf(state);
+    const known = this.#numbers.get(key);
+    if (known !== undefined) return known;
+    // The state itself is about as large as its key, with two bytes per character.
+    const textBytes = typeof key === 'string' ? key.length * 4 : 0;
+    const bytes = BYTES_PER_STATE + textBytes + this.#extraBytes;
+    if (!this.#memory.take(bytes)) {
+      this.isFull = true;
+      return -1;
+    }
+    this.#bytes += bytes;
+    this.#numbers.set(key, this.#states.length);
+    return this.#states.push(state) - 1;
+  }
+
+  /** Removes all states, and frees their memory. @returns the removed states */
+  clear(): readonly Json[] {
+    const old = this.#states;
+    this.#memory.giveBack(this.#bytes);
+    this.#bytes = 0;
+    this.#states = [];
+    this.#numbers.clear();
+    return old;
   }
 }

@@ -18,7 +18,7 @@ import { Partitions } from './partitions.ts';
 import type { StreamResult, StreamStatus, StreamViolation } from './result.ts';
 import { type StreamLimits, summarize } from './summary.ts';
 import { confirmViolation } from './violation.ts';
-import { canUseZones } from './zones/can-use-zones.ts';
+import { canUseZones } from './zones/zones-stream.ts';
 
 /** Options of a `Checker`. If a budget runs out, the verdict is `inconclusive`. */
 export interface CheckerOptions {

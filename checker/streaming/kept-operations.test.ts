@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { KeptOperations } from './kept-operations.ts';
+import { KeptOperations } from './partitions.ts';
 
 const SEED = 20_261_224;
 

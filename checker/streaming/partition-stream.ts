@@ -6,7 +6,6 @@ import { EventQueue } from './event-queue.ts';
 import { Frontier } from './frontier/frontier.ts';
 import type { Invocation } from './invocations.ts';
 import type { Exhausted, StreamEngine } from './stream-engine.ts';
-import { continueWithFrontier } from './zones/continue-with-frontier.ts';
 import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
@@ -16,6 +15,15 @@ const FIRST_VIOLATION_BYTES = 2 ** 24;
 
 /** The result for an object so far, or the budget that ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | Exhausted;
+
+/** A frontier that has caught up with zones, or ended on the way. */
+interface Continuation {
+  readonly frontier: Frontier;
+  /** How many more answers it explained than the zones had. Negative if it ended early. */
+  readonly explained: number;
+  /** The return at which it ended early, and why; null if it did not. */
+  readonly end: { readonly result: 'refuted' | Exhausted; readonly operation: Operation } | null;
+}
 
 /** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
@@ -163,4 +171,20 @@ export class PartitionStream {
     this.#context.memory.giveBack(this.#bytes - bytes);
     this.#bytes = bytes;
   }
+}
+
+/** Makes a frontier that repeats everything that the zones have not verified. */
+function continueWithFrontier(zones: ZonesStream, context: StreamContext): Continuation {
+  const { state, events } = zones.handOver();
+  const frontier = new Frontier(context, state);
+  let explained = -events.filter(({ kind }) => kind === 'return').length;
+  for (const { kind, operation } of events) {
+    if (kind === 'call') frontier.call(operation);
+    else {
+      const result = frontier.passReturn(operation);
+      if (result !== 'explained') return { frontier, explained, end: { result, operation } };
+      explained += 1;
+    }
+  }
+  return { frontier, explained, end: null };
 }

@@ -1,6 +1,5 @@
 import { DEFAULT_TIME_LIMIT_MS } from '../check.ts';
 import type { CheckResult } from '../result.ts';
-import { runningTask, timeLeftMs, type VitestTask } from './time-left.ts';
 
 /** What a matcher tells vitest (or jest, whose interface is the same). */
 export interface MatcherResult {
@@ -18,6 +17,17 @@ export interface MatcherContext {
 interface Limited {
   readonly timeLimitMs?: number;
 }
+/** What vitest knows of a running test, as far as it is used here. */
+interface VitestTask {
+  /** In milliseconds. */
+  readonly timeout?: number;
+  readonly result?: { readonly startTime?: number };
+}
+
+/** The share of a test's timeout that is left to the test itself. */
+const RESERVE = 0.1;
+/** The share that a check gets at least. */
+const LEAST = 0.25;
 
 /**
  * Runs a check with a time limit that ends before the test's timeout, unless the options have one.
@@ -50,4 +60,31 @@ export function match<Options extends Limited, Result extends CheckResult>(
         ? `expected the history not to be ${promise(result)}, but its ${operations} operations are`
         : `not ${promise(result)}: ${counterexample?.explanation}`,
   };
+}
+
+/**
+ * The running test according to vitest's own state. Before version 4.0.12, vitest does not tell matchers about it.
+ * Undefined outside of vitest.
+ */
+export function runningTask(): VitestTask | undefined {
+  const global: { readonly __vitest_worker__?: { readonly current?: VitestTask } } & object =
+    globalThis;
+  return global.__vitest_worker__?.current;
+}
+
+/**
+ * The time for a check that ends before the test's timeout; undefined if the test has none.
+ *
+ * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout. So there may be
+ * more time than the start time suggests, and a check always gets a share.
+ */
+export function timeLeftMs(
+  task: VitestTask | undefined,
+  nowMs: number = Date.now(),
+): number | undefined {
+  const timeoutMs = task?.timeout ?? 0;
+  if (timeoutMs <= 0 || timeoutMs === Number.POSITIVE_INFINITY) return undefined;
+  // Fake timers may have set the time back.
+  const elapsedMs = Math.max(0, nowMs - (task?.result?.startTime ?? nowMs));
+  return Math.round(Math.max(timeoutMs * (1 - RESERVE) - elapsedMs, timeoutMs * LEAST));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Json } from '../history/event.ts';
 import { syntheticHistory, withFewValues } from '../testing/histories/synthetic.ts';
-import { runningTask, timeLeftMs } from './time-left.ts';
+import { runningTask, timeLeftMs } from './matcher.ts';
 import { toBeLinearizable } from './to-be-linearizable.ts';
 
 expect.extend({ toBeLinearizable });

@@ -3,7 +3,12 @@ import type {} from 'vitest';
 import { type CheckOptions, check } from '../check.ts';
 import type { History } from '../history/operations.ts';
 import type { Model } from '../models/model.ts';
-import type { TransactionOptions } from '../transactions/check-transactions.ts';
+import {
+  checkTransactions,
+  expectOptions,
+  type TransactionOptions,
+} from '../transactions/check-transactions.ts';
+import { ADJECTIVES } from '../transactions/consistency.ts';
 import { type MatcherContext, type MatcherResult, match } from './matcher.ts';
 
 export { toBeSerializable } from './to-be-serializable.ts';
@@ -58,4 +63,23 @@ declare module 'vitest' {
     /** The same for `toBeSerializable`. */
     toBeSerializable: (options?: TransactionOptions) => unknown;
   }
+}
+
+/**
+ * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. For another promise than `serializable`,
+ * pass its name: `{ consistency: 'strict-serializable' }`.
+ */
+function toBeSerializable(
+  this: MatcherContext | undefined,
+  history: History,
+  options: TransactionOptions = {},
+): MatcherResult {
+  expectOptions(options);
+  const { consistency = 'serializable' } = options;
+  return match(
+    this,
+    options,
+    (limited) => checkTransactions(history, { ...limited, consistency }),
+    (result) => ADJECTIVES[result.consistency],
+  );
 }

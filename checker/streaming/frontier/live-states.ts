@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Memory } from '../../memory.ts';
 import { type Model, REFUSED } from '../../models/model.ts';
-import { StateNumbers } from '../../search/state-numbers.ts';
+import { StateNumbers } from '../../search/states.ts';
 
 /** Unused states are forgotten only if there are more states than this. */
 const MAX_UNUSED = 256;

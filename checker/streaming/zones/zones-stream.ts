@@ -1,6 +1,10 @@
+import type { Engine } from '../../engines/engine.ts';
+import { zones } from '../../engines/register/zones.ts';
 import type { Json } from '../../history/event.ts';
 import { jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
+import { isBuiltIn } from '../../models/index.ts';
+import type { Model } from '../../models/model.ts';
 import type { StreamContext } from '../context.ts';
 import type { SegmentStart } from '../segment/segment.ts';
 import type { ReturnResult, StreamEngine } from '../stream-engine.ts';
@@ -123,4 +127,9 @@ export class ZonesStream implements StreamEngine {
 
 function timeOf({ kind, operation }: HandoverEvent): number {
   return kind === 'call' ? operation.callAt : operation.returnAt;
+}
+
+/** Zones know models by name. A user's own model may have the same name, so only this package's count. */
+export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
+  return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);
 }
