@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { checkAsync } from './check.ts';
 import type { HistoryEvent } from './history/event.ts';
 import { check, type Model, REFUSED } from './index.ts';
 import { historyOf } from './testing/histories/history-of.ts';
+import { syntheticHistory, withFewValues } from './testing/histories/synthetic.ts';
 import { stream } from './testing/trials/stream-trial.ts';
 
 test('a read of the last write is valid, and the result has the order', () => {
@@ -150,4 +152,25 @@ test('explanations and errors show the names of processes', () => {
   expect(() => stream(twice, 'register')).toThrow(problem);
   const locked = named('0 1 2 acquire \n 1 3 4 release').map(({ value: _, ...event }) => event);
   expect(check(locked, 'lock').verdict).toBe('violation');
+});
+
+test('checkAsync gives the same result and the same errors as check', async () => {
+  const history = historyOf('0 1 2 write 1 \n 1 3 4 read null');
+  const { durationMs: _, ...result } = check(history, 'register');
+  expect(await checkAsync(history, 'register')).toMatchObject(result);
+  await expect(checkAsync(history, 'registre')).rejects.toThrow("did you mean 'register'");
+});
+
+test('the event loop keeps running during a long search', async () => {
+  const plan = { operations: 1_000, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
+  const endless = withFewValues(syntheticHistory(plan), 30);
+  let ticks = 0;
+  const timer = globalThis.setInterval(() => {
+    ticks += 1;
+  }, 5);
+  const { verdict } = await checkAsync(endless, 'cas-register', { engines: [], timeLimitMs: 500 });
+  globalThis.clearInterval(timer);
+  expect(verdict).toBe('inconclusive');
+  // Without pauses there would be no tick. How many there are depends on the load of the machine.
+  expect(ticks).toBeGreaterThan(0);
 });

@@ -13,30 +13,29 @@ export interface CheckOptions {
   /** For the whole check. Default: {@link DEFAULT_TIME_LIMIT_MS}. */
   readonly timeLimitMs?: number;
   /**
-   * For all searches together, without the history itself. Default: {@link DEFAULT_MEMORY_LIMIT_BYTES}.
+   * For all searches together, without the history itself. Default: {@link
+   * DEFAULT_MEMORY_LIMIT_BYTES}.
    */
   readonly memoryLimitBytes?: number;
   /**
-   * The fast engines to try before the search, in this order. Default: all. With an empty list the search
-   * decides alone.
+   * The fast engines to try before the search, in this order. Default: all. With an empty list the
+   * search decides alone.
    */
   readonly engines?: readonly Engine[];
   /**
-   * Whether to stop at the first violation. Objects that are not decided by then are `inconclusive`. Default:
-   * true.
+   * Whether to stop at the first violation. Objects that are not decided by then are
+   * `inconclusive`. Default: true.
    */
   readonly stopAtViolation?: boolean;
   /**
-   * The time for minimizing counterexamples, within the time limit. Default: 2 seconds. With 0 they are not
-   * minimized and mostly have far more operations than necessary. It has no influence on the violating operation.
+   * The time for minimizing counterexamples, within the time limit. Default: 2 seconds. With 0 they
+   * are not minimized and mostly have far more operations than necessary. It has no influence on
+   * the violating operation.
    */
   readonly minimizingMs?: number;
   /** The clock for the time limit. Default: `performance.now`. */
   readonly nowMs?: () => number;
 }
-
-/** The event loop runs after this much work. */
-const TURN_MS = 10;
 
 /** The options of `check`, and how to let other code run. */
 export interface CheckAsyncOptions extends CheckOptions {
@@ -50,12 +49,16 @@ export const DEFAULT_TIME_LIMIT_MS = 60_000;
 export const DEFAULT_MEMORY_LIMIT_BYTES: number = 1024 ** 3;
 export const DEFAULT_MINIMIZING_MS = 2_000;
 
+/** The event loop runs after this much work. */
+const TURN_MS = 10;
+
 /**
- * Checks whether a history is linearizable. Each object is decided alone, by the first engine that can, or
- * else by the search. The objects take turns, so a violation of one is found even if another is hard.
+ * Checks whether a history is linearizable. Each object is decided alone, by the first engine that
+ * can, or else by the search. The objects take turns, so a violation of one is found even if
+ * another is hard.
  *
- * Every linearization is verified by `replay`. Every violation that an engine finds is verified by the
- * search.
+ * Every linearization is verified by `replay`. Every violation that an engine finds is verified by
+ * the search.
  *
  * @param model a model or the name of one
  * @throws HistoryError if the history contradicts itself, the format or the model
@@ -69,6 +72,30 @@ export function check(
 ): CheckResult {
   const objects = beginCheck(history, model, options);
   for (const _ of objects.steps());
+  return resultOf(objects);
+}
+
+/**
+ * Like `check`, but lets the event loop run every few milliseconds during the search. Other steps
+ * run without a pause: for a million operations, pairing the events takes a second or two, and
+ * minimizing a counterexample up to two seconds.
+ *
+ * @throws as `check` does, by rejecting
+ */
+export async function checkAsync(
+  history: History,
+  model: string | Model,
+  options: CheckAsyncOptions = {},
+): Promise<CheckResult> {
+  const pause = options.pause ?? zeroTimer;
+  const nowMs = options.nowMs ?? (() => globalThis.performance.now());
+  const objects = beginCheck(history, model, options);
+  let turnEndMs = nowMs() + TURN_MS;
+  for (const _ of objects.steps()) {
+    if (nowMs() < turnEndMs) continue;
+    await pause();
+    turnEndMs = nowMs() + TURN_MS;
+  }
   return resultOf(objects);
 }
 
@@ -110,20 +137,20 @@ export function resultOf(objects: ObjectChecks, elsewhere?: Elsewhere): CheckRes
   const isSilent = results.every(({ answered }) => answered === 0);
   const exhausted = results.find((result) => result.exhausted !== null)?.exhausted ?? null;
   return {
-    verdict: isSilent ? 'inconclusive' : worstOf(results),
+    verdict: isSilent ? 'inconclusive' : findWorstVerdict(results),
     model: model.name,
     engine: enginesOf(results),
     partitions: results.length,
     operations: results.reduce((sum, result) => sum + result.operations, 0),
     exhausted: isSilent ? NOTHING_ANSWERED : isStopped ? null : exhausted,
-    counterexample: earliestOf(results),
+    counterexample: findEarliest(results),
     results,
     durationMs: limits.nowMs() - limits.startMs,
   };
 }
 
 /** The violation whose violating operation was called first. */
-function earliestOf(results: readonly PartitionResult[]): Counterexample | null {
+function findEarliest(results: readonly PartitionResult[]): Counterexample | null {
   let earliest: Counterexample | null = null;
   for (const { counterexample: one } of results) {
     if (one === null) continue;
@@ -132,7 +159,7 @@ function earliestOf(results: readonly PartitionResult[]): Counterexample | null 
   return earliest;
 }
 
-function worstOf(results: readonly PartitionResult[]): CheckVerdict {
+function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
   let worst: CheckVerdict = 'valid';
   for (const { verdict } of results) {
     if (verdict === 'violation') return verdict;
@@ -148,30 +175,6 @@ export function enginesOf(results: readonly { readonly engine: string }[]): stri
   const counts = new Map<string, number>();
   for (const { engine } of results) counts.set(engine, (counts.get(engine) ?? 0) + 1);
   return [...counts].map(([name, count]) => `${name} ${count}`).join(', ');
-}
-
-/**
- * Like `check`, but lets the event loop run every few milliseconds during the search. Other steps run without
- * a pause: for a million operations, pairing the events takes a second or two, and minimizing a
- * counterexample up to two seconds.
- *
- * @throws as `check` does, by rejecting
- */
-export async function checkAsync(
-  history: History,
-  model: string | Model,
-  options: CheckAsyncOptions = {},
-): Promise<CheckResult> {
-  const pause = options.pause ?? zeroTimer;
-  const nowMs = options.nowMs ?? (() => globalThis.performance.now());
-  const objects = beginCheck(history, model, options);
-  let turnEndMs = nowMs() + TURN_MS;
-  for (const _ of objects.steps()) {
-    if (nowMs() < turnEndMs) continue;
-    await pause();
-    turnEndMs = nowMs() + TURN_MS;
-  }
-  return resultOf(objects);
 }
 
 function zeroTimer(): Promise<void> {

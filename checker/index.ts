@@ -1,6 +1,6 @@
 /**
- * `splitbrain/checker`: is this history linearizable, or serializable? Pure: runs wherever JavaScript does.
- * The readers of files are in `formats/`.
+ * `splitbrain/checker`: is this history linearizable, or serializable? Pure: runs wherever
+ * JavaScript does. The readers of files are in `formats/`.
  */
 export {
   type CheckAsyncOptions,

@@ -10,8 +10,8 @@ import { REFUSED } from './models/model.ts';
 export type MustContain = (rows: Rows, position: number) => boolean;
 
 /**
- * Verifies an order of operations. It shares no code with the search and the engines that find orders. The
- * order is correct if:
+ * Verifies an order of operations. It shares no code with the search and the engines that find
+ * orders. The order is correct if:
  *
  * - it contains every operation that it must, none twice, and none that failed
  * - it respects real time, and the order of sub-operations
@@ -84,7 +84,10 @@ function sequenceProblem(ordered: Iterable<Operation>): string | null {
   return null;
 }
 
-/** Says how the order contradicts real time, or returns null. Operations that are not in it come later. */
+/**
+ * Says how the order contradicts real time, or returns null. Operations that are not in it come
+ * later.
+ */
 function orderProblem(rows: Rows, positions: Int32Array, isInOrder: Uint8Array): string | null {
   const { callsAt, returnsAt } = rows;
   let latest = -1;

@@ -20,7 +20,9 @@ import { StepBudget } from './step-budget.ts';
 
 /** Operations that need more memory to refute make a poor counterexample. */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/** The share of the time after which minimizing ends. The rest is for refuting the culprits again. */
+/**
+ * The share of the time after which minimizing ends. The rest is for refuting the culprits again.
+ */
 const MINIMIZING_SHARE = 0.7;
 
 /** The limits of a check, as far as they apply to a counterexample. */
@@ -142,9 +144,9 @@ function locateViolation(
 /** A counterexample that writes its explanation when it is first read or copied. */
 class LazyCounterexample implements Counterexample {
   /**
-   * All counterexamples share one getter. With a getter in an object literal, V8 keeps each getter and its
-   * operations in the object's hidden class until a full garbage collection, which made checks of many short
-   * histories twice as slow.
+   * All counterexamples share one getter. With a getter in an object literal, V8 keeps each getter
+   * and its operations in the object's hidden class until a full garbage collection, which made
+   * checks of many short histories twice as slow.
    */
   static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
     configurable: true,

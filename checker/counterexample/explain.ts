@@ -61,7 +61,9 @@ export function explainViolation(findings: Findings, context: RefuteContext): st
   return `${reason} The search for the first wrong answer stopped early${doubt}.`;
 }
 
-/** Takes the first of: what an engine found, a proof by the model, a list, how far the search came. */
+/**
+ * Takes the first of: what an engine found, a proof by the model, a list, how far the search came.
+ */
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
@@ -162,7 +164,9 @@ function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
-/** Says between which moments the first wrong answer is, if the budget did not suffice to find it. */
+/**
+ * Says between which moments the first wrong answer is, if the budget did not suffice to find it.
+ */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
   const possible = history.operations.filter((one) => {

@@ -8,20 +8,22 @@ import type { StepBudget } from './step-budget.ts';
 
 /** Where a history stops being linearizable. */
 export interface FirstViolation {
-  /** The first operation, by time of return, until whose return the history has no linearization. */
+  /**
+   * The first operation, by time of return, until whose return the history has no linearization.
+   */
   readonly violatingOperation: Operation;
   /** Ids of the operations in a linearization of what had returned before. */
   readonly prefix: readonly number[];
   /**
-   * Set if the budget ran out. Then `violatingOperation` may be too early: the first violation is between its return
-   * and this moment.
+   * Set if the budget ran out. Then `violatingOperation` may be too early: the first violation is
+   * between its return and this moment.
    */
   readonly latestAt?: number;
 }
 
 /**
- * Finds the first violation by binary search. This is needed because a search that looks ahead may stop
- * before it.
+ * Finds the first violation by binary search. This is needed because a search that looks ahead may
+ * stop before it.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search stopped; null if only the end is known, and the violation is probably near it

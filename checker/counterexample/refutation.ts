@@ -17,7 +17,7 @@ const MAX_OPERATIONS = 1_000_000;
 const GROWTH = 4;
 
 /** Operations that have no order. */
-export interface Refutation {
+interface Refutation {
   /** In the order of their calls. May have only the values that the violation is about. */
   readonly operations: readonly Operation[];
   /** The search that refuted them. */

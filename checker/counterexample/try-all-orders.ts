@@ -7,8 +7,8 @@ import { possibleStarts } from '../models/unknown-start.ts';
 export const MAX_FOR_ALL_ORDERS = 8;
 
 /**
- * Whether no order of the operations explains every answer. It tries all orders, with and without each
- * crashed operation, and shares no code with the search and the engines.
+ * Whether no order of the operations explains every answer. It tries all orders, with and without
+ * each crashed operation, and shares no code with the search and the engines.
  */
 export function hasNoOrder(operations: readonly Operation[], model: Model): boolean {
   const starts = possibleStarts(model, operations, Number.POSITIVE_INFINITY) ?? [];

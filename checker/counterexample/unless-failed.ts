@@ -17,9 +17,10 @@ const MAX_OPERATIONS = 20_000;
 const MAX_SLICES = 25;
 
 /**
- * Recorders often write `fail` after a timeout, though the operation may have happened. The same goes for a cas
- * that a client repeated: the first attempt succeeds, and the second one finds another value. This names the failed
- * operations with which the whole history until the violation has an order. If several do, it names the last ones.
+ * Recorders often write `fail` after a timeout, though the operation may have happened. The same
+ * goes for a cas that a client repeated: the first attempt succeeds, and the second one finds
+ * another value. This names the failed operations with which the whole history until the violation
+ * has an order. If several do, it names the last ones.
  *
  * @param operations all on the object, in the order of their calls
  * @returns the end of a sentence that says why there is no order; null if no failed operation explains it
@@ -57,7 +58,10 @@ export function unlessFailed(
 
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
-/** The last operation whose first attempt explains the violation, with those of `lost` that this needs. */
+/**
+ * The last operation whose first attempt explains the violation, with those of `lost` that this
+ * needs.
+ */
 function attemptAmong(
   repeated: readonly Operation[],
   lost: readonly Operation[],
@@ -97,7 +101,10 @@ function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
-/** Whether the operation found something else than it needed, perhaps because of its own first attempt. */
+/**
+ * Whether the operation found something else than it needed, perhaps because of its own first
+ * attempt.
+ */
 function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }

@@ -4,7 +4,7 @@ import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
 /** The values that an operation depends on and changes. */
-export interface UsedValues {
+interface UsedValues {
   /** The value that the operation read, compared or removed. */
   readonly requires?: JsonKey;
   /** The value that the operation wrote or added. */
@@ -16,9 +16,9 @@ export type ValuesUsed = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
- * Returns which values each operation uses, if the values of the model are independent. Then an order stays
- * correct if all operations on some values are removed, together with those on values that a cas put in their
- * place.
+ * Returns which values each operation uses, if the values of the model are independent. Then an
+ * order stays correct if all operations on some values are removed, together with those on values
+ * that a cas put in their place.
  *
  * @returns null if the values of the model, or of these operations, depend on each other
  */

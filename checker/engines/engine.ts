@@ -58,15 +58,16 @@ export interface Engine {
   /** The names of the models that it can decide. */
   readonly models: readonly string[];
   /**
-   * Returns null if it cannot decide this history: then the next engine tries, and finally the search.
+   * Returns null if it cannot decide this history: then the next engine tries, and finally the
+   * search.
    *
    * @param initialValue what the object starts with, for registers. Default: null
    */
   decide(subject: Subject, initialValue?: Json): Decision | null;
 }
 
-/** So many operations are refuted fast enough with all their values, and then each is really needed. */
-const FEW = 10;
+/** This many culprits are refuted fast enough with all their values, so they are not restricted. */
+const MAX_UNRESTRICTED = 10;
 
 /** Reduces the culprits of an engine to the values that the violation is about. */
 export function restrictCulprits(
@@ -98,7 +99,7 @@ export function violationOfValues(
     culprits: culprits.map(({ id }) => id),
     explanation,
   } as const;
-  return culprits.length <= FEW
+  return culprits.length <= MAX_UNRESTRICTED
     ? violation
     : { ...violation, values, ...(restrict && { restrict }) };
 }

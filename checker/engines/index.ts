@@ -10,9 +10,9 @@ import { setEngine } from './set/set.ts';
 import { witnessOf } from './witness.ts';
 
 /**
- * All engines except the search, in the order in which they are tried on each object. To add one, create
- * a folder here and add an entry to this list. Witnesses come last, because the others are at least six
- * times as fast, and decide violations too.
+ * All engines except the search, in the order in which they are tried on each object. To add one,
+ * create a folder here and add an entry to this list. Witnesses come last, because the others are
+ * at least six times as fast, and decide violations too.
  */
 export const engines: readonly Engine[] = [
   zones,
@@ -31,10 +31,10 @@ interface EngineDecision {
 }
 
 /**
- * Asks the engines that know the model, one after the other. For a user's own model only the order of the
- * log is tried, because it is verified with the model itself. Engines know models by name, and a user's
- * model may have the name of one of this package. If an object starts with another value than usual, only
- * zones take that into account.
+ * Asks the engines that know the model, one after the other. For a user's own model only the order
+ * of the log is tried, because it is verified with the model itself. Engines know models by name,
+ * and a user's model may have the name of one of this package. If an object starts with another
+ * value than usual, only zones take that into account.
  *
  * @returns null if none of them can decide this history, so that the search has to
  */

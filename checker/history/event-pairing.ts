@@ -5,13 +5,13 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, MISMATCH, OK } from './table/outcomes.ts';
 
 /** Larger process numbers are kept in a `Map`. */
-const TABLE_LIMIT = 1 << 20;
+const MAX_TABLE_SIZE = 1 << 20;
 const FIRST_SIZE = 64;
 const RETIRED = -1;
 
 /**
- * Pairs invocations with completions, event by event, and refuses events that contradict earlier ones.
- * Subclasses store the operations, each in a row that they choose.
+ * Pairs invocations with completions, event by event, and refuses events that contradict earlier
+ * ones. Subclasses store the operations, each in a row that they choose.
  */
 export abstract class EventPairing {
   readonly #order: EventOrder;
@@ -20,7 +20,9 @@ export abstract class EventPairing {
   readonly #infos = new Map<number, number>();
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
-  /** @param canSort whether the subclass puts the operations in the order of their calls at the end */
+  /**
+   * @param canSort whether the subclass puts the operations in the order of their calls at the end
+   */
   constructor(canSort: boolean) {
     this.#order = new EventOrder((process) => this.#openCallAt(process), canSort);
   }
@@ -87,10 +89,13 @@ export abstract class EventPairing {
     }
     const { id, f, key } = this.operationAt(row);
     if (f !== event.f || key !== (event.key ?? null)) {
-      const [actual, expected] = [nameOf(event.f, event.key ?? null), nameOf(f, key)];
+      const [actual, expected] = [
+        describeTarget(event.f, event.key ?? null),
+        describeTarget(f, key),
+      ];
       this.#order.refuse(event, `completes ${actual}; expected ${expected}, as in invoke ${id}`);
     }
-    const outcome = outcomeOf(event);
+    const outcome = readOutcome(event);
     this.complete(row, event, outcome);
     if (outcome !== INFO) return this.#processes.close(process);
     this.#processes.retire(process);
@@ -120,19 +125,19 @@ export abstract class EventPairing {
 }
 
 /** The number of the event's outcome in `OUTCOMES`. */
-function outcomeOf({ type, f, error }: HistoryEvent): number {
+function readOutcome({ type, f, error }: HistoryEvent): number {
   if (type === 'ok') return OK;
   if (type === 'info') return INFO;
   return f === 'cas' && error === 'mismatch' ? MISMATCH : FAIL;
 }
 
-function nameOf(f: string, key: string | null): string {
+function describeTarget(f: string, key: string | null): string {
   return key === null ? f : `${f} of key ${JSON.stringify(key)}`;
 }
 
 /**
- * The open operation of each process, and which processes are retired. This is looked up for every event, so
- * it is a table of integers.
+ * The open operation of each process, and which processes are retired. This is looked up for every
+ * event, so it is a table of integers.
  */
 export class Processes {
   /** The process is free: it has no open operation and is not retired. */
@@ -164,7 +169,7 @@ export class Processes {
   }
 
   #set(process: number, entry: number): void {
-    if (process >= this.#table.length && process < TABLE_LIMIT) this.#growTo(process);
+    if (process >= this.#table.length && process < MAX_TABLE_SIZE) this.#growTo(process);
     if (process >= 0 && process < this.#table.length) this.#table[process] = entry;
     else this.#others.set(process, entry);
   }

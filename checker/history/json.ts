@@ -4,8 +4,8 @@ import type { Json } from './event.ts';
 export type JsonKey = string | number | boolean | null;
 
 /**
- * Returns the key of a JSON value. Numbers, booleans and null are their own keys. A string gets a leading
- * quote, so the string `[1]` differs from the list `[1]`.
+ * Returns the key of a JSON value. Numbers, booleans and null are their own keys. A string gets a
+ * leading quote, so the string `[1]` differs from the list `[1]`.
  */
 export function jsonKey(value: Json): JsonKey {
   if (typeof value === 'string') return `"${value}`;

@@ -19,16 +19,16 @@ export interface Part {
   /** How many events the parts before it have. Default: 0. */
   readonly eventsBefore?: number;
   /**
-   * Makes its processes other clients than those of earlier parts: one with a name that is already used is
-   * called `0 of NAME`.
+   * Makes its processes other clients than those of earlier parts: one with a name that is already
+   * used is called `0 of NAME`.
    */
   readonly name?: string;
 }
 
 /**
- * Makes one history of parts that were recorded by the same clock, or of one whose events were not in the order
- * of their times. Only times count, so operations that meet in the same nanosecond are concurrent. An
- * operation's id is the position of its invocation in the parts, one after another.
+ * Makes one history of parts that were recorded by the same clock, or of one whose events were not
+ * in the order of their times. Only times count, so operations that meet in the same nanosecond are
+ * concurrent. An operation's id is the position of its invocation in the parts, one after another.
  *
  * @throws HistoryError if a process has two operations at a time, or if its times fall
  */
@@ -69,8 +69,9 @@ export function merged(parts: readonly Part[]): Paired {
 }
 
 /**
- * The time as it was recorded. Where one recorder saw a return and a call at the same time, the call was placed
- * just after it. Few times have a fraction: those of `performance.now()`, for example.
+ * The time as it was recorded. Where one recorder saw a return and a call at the same time, the
+ * call was placed just after it. Few times have a fraction: those of `performance.now()`, for
+ * example.
  */
 function recorded(at: number): number {
   const whole = Math.floor(at);
@@ -140,7 +141,11 @@ class Clients {
   }
 }
 
-/** Times are negative if the first event of a file is not the earliest one. @returns what was subtracted */
+/**
+ * Times are negative if the first event of a file is not the earliest one.
+ *
+ * @returns what was subtracted
+ */
 function startFrom0({ callsAt, returnsAt }: Columns): number {
   const first = callsAt.reduce((least, at) => Math.min(least, at), 0);
   if (first === 0) return 0;

@@ -1,9 +1,9 @@
 import type { Json } from './event.ts';
 
 /**
- * `ok`: the operation happened between its call and its return. `mismatch`: a cas happened, but found a
- * different value and changed nothing. `info`: it may have happened, at any time after its call, or never.
- * `fail`: it did not happen.
+ * `ok`: the operation happened between its call and its return. `mismatch`: a cas happened, but
+ * found a different value and changed nothing. `info`: it may have happened, at any time after its
+ * call, or never. `fail`: it did not happen.
  */
 export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
 
@@ -14,21 +14,21 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  *
  *     a: write 1 [10, 20]     b: read [20, 30] saw null     c: read [21, 30] saw null
  *
- * The answer of b is possible: a and b meet at 20, so b may have happened first. The answer of c is not,
- * because a had returned before c was called. The same rule holds within one process, and for operations that
- * take no time.
+ * The answer of b is possible: a and b meet at 20, so b may have happened first. The answer of c is
+ * not, because a had returned before c was called. The same rule holds within one process, and for
+ * operations that take no time.
  *
- * If a single recorder saw a return before a call of equal time, the call's `callAt` is the next larger
- * number, so its clock may be coarse. In a history merged from several recorders (`HistoryEvent.recorder`)
- * a coarse clock can hide a violation, but never adds one: if a returned at 1.2 ms and c was called at
- * 1.7 ms, both are at 1 in whole milliseconds, and c's null is valid.
+ * If a single recorder saw a return before a call of equal time, the call's `callAt` is the next
+ * larger number, so its clock may be coarse. In a history merged from several recorders
+ * (`HistoryEvent.recorder`) a coarse clock can hide a violation, but never adds one: if a returned
+ * at 1.2 ms and c was called at 1.7 ms, both are at 1 in whole milliseconds, and c's null is valid.
  */
 export interface Operation {
   /** The index of its `invoke` event, unless `partOf` is set. Unique on its object. */
   readonly id: number;
   /**
-   * Set only during a check, for a sub-operation that `Model.expand` made: the id of the recorded
-   * operation, and the position among its sub-operations, from 0.
+   * Set only during a check, for a sub-operation that a model's `expand` made: the id of the
+   * recorded operation, and the position among its sub-operations, from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
@@ -44,11 +44,13 @@ export interface Operation {
   readonly callAt: number;
   /** Like `callAt`; Infinity for `info` and for an operation that was still open at the end. */
   readonly returnAt: number;
-  /** Why it failed, only for `fail`. It may say something about the object: see `Model.interpret`. */
+  /**
+   * Why it failed, only for `fail`. It may say something about the object: see `Model.interpret`.
+   */
   readonly error?: string | undefined;
   /**
-   * The operation's position in the replicated log, as reported by the node that answered. For a read that
-   * was not logged: the entry that it waited for. This is only a hint.
+   * The operation's position in the replicated log, as reported by the node that answered. For a
+   * read that was not logged: the entry that it waited for. This is only a hint.
    */
   readonly logIndex?: number | undefined;
   /** The term of that entry, or of the leader that answered the read. */
@@ -56,8 +58,8 @@ export interface Operation {
 }
 
 /**
- * The outcome and output of an operation as a model interprets them. If it was another operation than its name
- * says, also that one's name and argument.
+ * The outcome and output of an operation as a model interprets them. If it was another operation
+ * than its name says, also that one's name and argument.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;

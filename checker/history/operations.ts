@@ -2,12 +2,11 @@ import { type RecordedEvent, withIndex } from './event.ts';
 import type { OperationList } from './operation.ts';
 import type { Paired } from './paired.ts';
 import { Pairing } from './pairing.ts';
-import type { TimedOperation } from './timed-operation.ts';
-import { pairedOperations } from './timed-operations.ts';
+import { pairedOperations, type TimedOperation } from './timed-operation.ts';
 
 /**
- * Pairs invocations with completions. Events of the nemesis are ignored. An invocation without a completion
- * becomes `info`.
+ * Pairs invocations with completions. Events of the nemesis are ignored. An invocation without a
+ * completion becomes `info`.
  *
  * @throws HistoryError at the first event that contradicts the format or an earlier event.
  */
@@ -21,8 +20,8 @@ export function toOperations(history: History): OperationList {
 export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Paired;
 
 /**
- * Like `toOperations`, but keeps the operations in a compact table. A history that is already paired is
- * returned as it is.
+ * Like `toOperations`, but keeps the operations in a compact table. A history that is already
+ * paired is returned as it is.
  *
  * @throws HistoryError at the first event that contradicts the format or an earlier event
  * @throws TypeError if this is no history
@@ -39,7 +38,10 @@ export function paired(history: History): Paired {
   return pairing.paired;
 }
 
-/** What a caller without types has passed instead of a history, and how to fix it. Null if it is one. */
+/**
+ * What a caller without types has passed instead of a history, and how to fix it. Null if it is
+ * one.
+ */
 function whyNoHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";

@@ -44,8 +44,8 @@ export function callText({ f, input }: Operation): string {
 }
 
 /**
- * What a read saw: `read 7`. An operation that failed because there was no value counts as a read of null, whatever
- * it wanted to do: `got the error "not-found"`.
+ * What a read saw: `read 7`. An operation that failed because there was no value counts as a read
+ * of null, whatever it wanted to do: `got the error "not-found"`.
  *
  * @param value what it saw, if that is shown in another way
  */
@@ -54,8 +54,8 @@ export function readText({ output, error }: Operation, value: string = valueText
 }
 
 /**
- * Returns a function that formats moments: `1.204 s`, or `event 12` if the history has no times. It shows as
- * many decimals as the given moments need to differ.
+ * Returns a function that formats moments: `1.204 s`, or `event 12` if the history has no times. It
+ * shows as many decimals as the given moments need to differ.
  */
 export function momentText(clock: ClockKind, moments: readonly number[]): (at: number) => string {
   if (clock === 'index') return (at) => `event ${at}`;

@@ -1,10 +1,13 @@
 import { findingIn } from '../models/failures.ts';
 import type { Json, RecordedEvent } from './event.ts';
+import { HistoryError } from './history-error.ts';
 import type { Outcome } from './operation.ts';
+import type { Paired } from './paired.ts';
+import { Pairing } from './pairing.ts';
 
 /**
- * An operation with the times of its call and its return: for tests that record operations, not events. What
- * `toOperations` returns has this shape too.
+ * An operation with the times of its call and its return: for tests that record operations, not
+ * events. What `toOperations` returns has this shape too.
  *
  * All times must come from one clock, in nanoseconds. Operation a happened before operation b if
  * `a.returnAt < b.callAt`; at equal times they are concurrent.
@@ -23,10 +26,25 @@ export interface TimedOperation {
   readonly returnAt?: number | undefined;
   /** Default: `info` without a `returnAt`, what the `error` says if there is one, else `ok`. */
   readonly outcome?: Outcome | undefined;
-  /** Why it failed: `empty`, `not-found` and the like say something about the object. After others it is in doubt. */
+  /**
+   * Why it failed: `empty`, `not-found` and the like say something about the object. After others
+   * it is in doubt.
+   */
   readonly error?: string | undefined;
   /** The client, which does one operation at a time. Default: each operation has its own. */
   readonly process?: number | string | undefined;
+}
+
+/** A call or a return. */
+interface Moment {
+  readonly at: number;
+  /** The operation's position in the list. */
+  readonly place: number;
+  readonly event: RecordedEvent;
+  readonly isCall: boolean;
+  readonly returnAt: number;
+  /** Whether the operation was called at this very time. */
+  readonly isNew: boolean;
 }
 
 /** What is wrong with the error or the times of an operation; null if nothing is. */
@@ -91,4 +109,53 @@ export function eventsOf(operation: TimedOperation, place: number): [RecordedEve
 
 function isTime(time: unknown): time is number {
   return typeof time === 'number' && time >= 0 && time < Number.POSITIVE_INFINITY;
+}
+
+/**
+ * Makes a history of operations in any order. The id of each is its position in the list, from 0.
+ *
+ * @throws HistoryError if an operation does not have the right shape, or contradicts another
+ */
+export function pairedOperations(operations: readonly TimedOperation[]): Paired {
+  const pairing = new Pairing(operations.length);
+  const ids: number[] = [];
+  for (const [index, { place, event }] of inOrder(operations.flatMap(momentsOf)).entries()) {
+    try {
+      pairing.add({ ...event, index });
+    } catch (error) {
+      throw error instanceof HistoryError
+        ? new HistoryError(place + 1, null, error.problem)
+        : error;
+    }
+    if (event.type === 'invoke') ids.push(place);
+  }
+  const { table, clock } = pairing.paired;
+  return { table: table.withIds(ids), clock };
+}
+
+function momentsOf(operation: TimedOperation, place: number): Moment[] {
+  const problem = operationProblem(operation);
+  if (problem !== null) throw new HistoryError(place + 1, null, problem);
+  const { callAt } = operation;
+  const [call, end] = eventsOf(operation, place);
+  const returnAt = end.time ?? callAt;
+  return [
+    { at: callAt, place, event: call, isCall: true, returnAt, isNew: true },
+    { at: returnAt, place, event: end, isCall: false, returnAt, isNew: returnAt === callAt },
+  ];
+}
+
+/**
+ * By time. At equal times returns come before the calls of other operations: a process may go on in
+ * the moment in which it got its answer.
+ */
+function inOrder(moments: Moment[]): Moment[] {
+  return moments.sort(
+    (a, b) =>
+      a.at - b.at ||
+      Number(a.isNew) - Number(b.isNew) ||
+      a.returnAt - b.returnAt ||
+      a.place - b.place ||
+      Number(b.isCall) - Number(a.isCall),
+  );
 }

@@ -6,6 +6,18 @@ import { callText } from '../history/text.ts';
 import { type Model, REFUSED } from './model.ts';
 
 /**
+ * A custom model breaks a rule on which every verdict depends, or threw an error. The message says
+ * how to fix it; `cause` is the error that the model threw, if any.
+ */
+export class ModelError extends Error {
+  override readonly name = 'ModelError';
+
+  constructor(model: string, problem: string, options?: ErrorOptions) {
+    super(`model '${model}': ${problem}`, options);
+  }
+}
+
+/**
  * Checks a custom model while it is used. The search relies on two rules: states never change, and
  * different states have different keys. Breaking one, or an error in `init` or `step`, becomes a
  * `ModelError`.
@@ -15,7 +27,7 @@ import { type Model, REFUSED } from './model.ts';
  * sloppy-mode code ignores a failed write to a frozen object.
  */
 export function checkedModel(model: Model): Model {
-  const parts = partsOf(model);
+  const parts = copyMembers(model);
   const { name, init, step, isPure, keyOf } = parts;
   return {
     ...parts,
@@ -78,7 +90,7 @@ function changedByPure(model: string, operation: Operation): ModelError {
 }
 
 /** Copies a model's members into a plain object, including those that it inherits from a class. */
-function partsOf(model: Model): Model {
+function copyMembers(model: Model): Model {
   const parts: Record<string, unknown> = {};
   for (let at: object = model; Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     for (const name of Object.getOwnPropertyNames(at)) {
@@ -99,7 +111,7 @@ class NotJson {
 
   constructor(value: unknown) {
     this.value = value;
-    [this.what, this.instead] = describe(value);
+    [this.what, this.instead] = describeNonJson(value);
   }
 }
 
@@ -146,7 +158,7 @@ function isUnchanged(copy: unknown, state: Json): boolean {
   return names.every((name) => isUnchanged(members[name], state[name] as Json));
 }
 
-function describe(value: unknown): readonly [what: string, instead: string] {
+function describeNonJson(value: unknown): readonly [what: string, instead: string] {
   if (value instanceof Map) return ['a Map', 'an object, or a sorted list of entries'];
   if (value instanceof Set) return ['a Set', 'a sorted list'];
   if (value === undefined) return ['undefined', 'null, or leave it out'];
@@ -154,16 +166,4 @@ function describe(value: unknown): readonly [what: string, instead: string] {
   if (typeof value === 'bigint') return ['a bigint', 'a number or a string'];
   if (typeof value !== 'object') return [`a ${typeof value}`, 'plain data'];
   return [`an instance of ${value?.constructor?.name || 'a class'}`, 'a plain object'];
-}
-
-/**
- * A custom model breaks a rule on which every verdict depends, or threw an error. The message says
- * how to fix it; `cause` is the error that the model threw, if any.
- */
-export class ModelError extends Error {
-  override readonly name = 'ModelError';
-
-  constructor(model: string, problem: string, options?: ErrorOptions) {
-    super(`model '${model}': ${problem}`, options);
-  }
 }

@@ -66,8 +66,9 @@ export interface ModelHints<S = Json> {
 
   /**
    * For an object that holds many values: what remains of the operation if only these values are
-   * looked at; null if nothing does. For any choice of values, what remains of a linearizable history
-   * must be linearizable. Every operation except `read` must be about the value in its input only.
+   * looked at; null if nothing does. For any choice of values, what remains of a linearizable
+   * history must be linearizable. Every operation except `read` must be about the value in its
+   * input only.
    */
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
@@ -103,7 +104,9 @@ export interface ModelHints<S = Json> {
   /** Set by `withInitialValues`, by key. */
   readonly initialValues?: Readonly<Record<string, Json>>;
 
-  /** Set by `withInitialValues`: an order may begin with any value, not only with that of `init`. */
+  /**
+   * Set by `withInitialValues`: an order may begin with any value, not only with that of `init`.
+   */
   readonly isInitialUnknown?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * JSON text with sorted properties; `null` for undefined. The models' `firstWrong` compare values by
- * this instead of `jsonKey`, so that a mistake in `jsonKey` cannot verify itself.
+ * JSON text with sorted properties; `null` for undefined. The models' `firstWrong` compare values
+ * by this instead of `jsonKey`, so that a mistake in `jsonKey` cannot verify itself.
  */
 export function toJsonText(value: unknown): string {
   // The replacer below is slow, and most values do not need it.

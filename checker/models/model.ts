@@ -20,9 +20,9 @@ export interface Violation {
 /**
  * How an object behaves with one client at a time.
  *
- * An author writes `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure` makes
- * checks faster, `objection` refuses malformed histories, `interpret` gives errors a meaning, and
- * `explain` improves the message. Everything else is for tuning: see {@link ModelHints}.
+ * An author writes `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure`
+ * makes checks faster, `objection` refuses malformed histories, `interpret` gives errors a meaning,
+ * and `explain` improves the message. Everything else is for tuning: see {@link ModelHints}.
  *
  * A model must be deterministic, and `step` must neither change the state that it is given nor keep
  * state elsewhere. Custom models are checked for this while they are used, as far as possible.
@@ -56,12 +56,14 @@ export interface Model<S = Json> extends ModelHints<S> {
   objection(operation: Operation): string | null;
 
   /**
-   * What an operation means to this model. For example, a dequeue that failed with the error `empty`
-   * found the queue empty. Called before anything else. Returns the operation itself if nothing
-   * changes.
+   * What an operation means to this model. For example, a dequeue that failed with the error
+   * `empty` found the queue empty. Called before anything else. Returns the operation itself if
+   * nothing changes.
    */
   interpret?(operation: Operation): Meaning;
 
-  /** Why the violating operation is impossible, as a sentence without its period; null if unknown. */
+  /**
+   * Why the violating operation is impossible, as a sentence without its period; null if unknown.
+   */
   explain?(violation: Violation): string | null;
 }

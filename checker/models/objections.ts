@@ -16,8 +16,9 @@ export function missingAnswer({ f, outcome, output }: Operation): string | null 
 }
 
 /**
- * A read that was invoked with a value. Some histories repeat the result in the invocation, and some loggers
- * write the zero value of their language. Everything else names registers, which the model would misread.
+ * A read that was invoked with a value. Some histories repeat the result in the invocation, and
+ * some loggers write the zero value of their language. Everything else names registers, which the
+ * model would misread.
  */
 export function unexpectedArgument({ f, input, output, outcome }: Operation): string | null {
   if (outcome !== 'ok' || isZero(input)) return null;
@@ -66,19 +67,26 @@ export function missingValue({ f, input }: Operation): string | null {
   return input === undefined ? `expected the invoke of ${f} to carry a value, got none` : null;
 }
 
-/** An invoke with a value, although the operation takes none. The zero value of a language is allowed. */
+/**
+ * An invoke with a value, although the operation takes none. The zero value of a language is
+ * allowed.
+ */
 export function unexpectedValue({ f, input }: Operation): string | null {
   if (isZero(input)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
 }
 
-/** Whether an answer only says that it worked. Go writes an empty text for an answer that was never set. */
+/**
+ * Whether an answer only says that it worked. Go writes an empty text for an answer that was never
+ * set.
+ */
 export function isConfirmation(answer: Json): boolean {
   return answer === true || answer === 'OK' || answer === 'ok' || answer === '';
 }
 
 /**
- * An `ok` that carries a different value than its invoke. It may also carry none, or say that it worked.
+ * An `ok` that carries a different value than its invoke. It may also carry none, or say that it
+ * worked.
  *
  * @param isCounted whether stores answer how many elements they changed: 1
  */

@@ -5,7 +5,7 @@ import type { Partition } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
 
 /** The limits of a check, and its clock. */
-export interface CheckLimits {
+interface CheckLimits {
   readonly nowMs: () => number;
   /** When the check began, on the clock of `nowMs`. */
   readonly startMs: number;

@@ -10,7 +10,7 @@ import type { PartitionResult } from '../result.ts';
 import { hasSearch, type Partition, type Phase } from './partition.ts';
 
 /** The limits of a check, for its results and messages. */
-export interface ResultLimits extends CounterexampleLimits {
+interface ResultLimits extends CounterexampleLimits {
   readonly timeLimitMs: number;
   /** Whether the check stopped early because an object has a violation. */
   readonly isStopped: boolean;

@@ -10,7 +10,7 @@ import type { Model } from '../models/model.ts';
 import { describeRefusal } from '../models/refusal.ts';
 
 /** The operations on one object, in the order of their calls. */
-export interface ObjectRows {
+interface ObjectRows {
   readonly key: string | null;
   /** All operations, including failed ones. */
   readonly rows: Rows;

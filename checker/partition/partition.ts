@@ -27,7 +27,7 @@ import { isCandidate, objectsOf } from './objects.ts';
 const MIN_VERIFYING_STEPS = 10_000;
 
 /** What the partitions of one check share. */
-export interface CheckContext {
+interface CheckContext {
   readonly model: Model;
   readonly memory: Memory;
   /** Tried before the search, in this order. */

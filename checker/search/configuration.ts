@@ -7,20 +7,25 @@ interface StepObserver {
 }
 
 /**
- * The search's current configuration, without the state: the next return, and which pending operations are
- * linearized. It changes in place, and `undoTo` takes steps back.
+ * The search's current configuration, without the state: the next return, and which pending
+ * operations are linearized. It changes in place, and `undoTo` takes steps back.
  */
 export class Configuration {
   /** The number of the next return. */
   event = 0;
   /** One bit per slot and crashed operation, set if it is linearized. */
   readonly mask: number[];
-  /** The steps so far: the position of a linearized operation, or `~event` for a return that was passed. */
+  /**
+   * The steps so far: the position of a linearized operation, or `~event` for a return that was
+   * passed.
+   */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
   readonly #timeline: Timeline;
   readonly #pending: number[];
-  /** One bit per slot, set if it is open: its operation is pending, not linearized, and may be next. */
+  /**
+   * One bit per slot, set if it is open: its operation is pending, not linearized, and may be next.
+   */
   readonly #open: number[];
   /** How many operations of each crashed class are linearized. */
   readonly #used: number[];
@@ -71,7 +76,8 @@ export class Configuration {
   }
 
   /**
-   * Whether an operation of the crashed class has been called. If not, neither has one of any later class.
+   * Whether an operation of the crashed class has been called. If not, neither has one of any later
+   * class.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;

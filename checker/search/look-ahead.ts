@@ -5,8 +5,9 @@ import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /**
- * For states that grow by appending: finds the next answer before which no operation can replace the state by one
- * that leads to the answer. The state must be a prefix of that answer, or the order is a dead end.
+ * For states that grow by appending: finds the next answer before which no operation can replace
+ * the state by one that leads to the answer. The state must be a prefix of that answer, or the
+ * order is a dead end.
  */
 export class LookAhead {
   readonly #growth: Growth;

@@ -16,7 +16,7 @@ import { Steps, takeForcedSteps } from './steps.ts';
 import { idsOf, NONE, type Timeline, timelineOf } from './timeline.ts';
 
 /** `refuted`: no order of the operations explains all answers. */
-export type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
+type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
 
 export interface SearchOptions {
   /** Shared with other searches of the same operations. */
@@ -25,7 +25,9 @@ export interface SearchOptions {
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** When the last answer was given that the operations' form depends on: see `Model.simplify`. */
+  /**
+   * When the last answer was given that the operations' form depends on: see `ModelHints.simplify`.
+   */
   readonly knownAt?: number;
 }
 
@@ -57,16 +59,16 @@ const MAX_STARTS = 2 ** 22;
 /**
  * Searches a linearization of the operations on one object (Wing and Gong 1993, Lowe 2017).
  *
- * The search goes from return to return. To pass a return, it must linearize the operation that returns, and
- * before that it may linearize any other pending operation. Crashed operations never return: they stay
- * pending and may be left out.
+ * The search goes from return to return. To pass a return, it must linearize the operation that
+ * returns, and before that it may linearize any other pending operation. Crashed operations never
+ * return: they stay pending and may be left out.
  *
- * A configuration is the next return, the linearized pending operations and the state. The search enters each
- * one only once. It also skips a configuration that differs from an earlier one only in more crashed
- * operations.
+ * A configuration is the next return, the linearized pending operations and the state. The search
+ * enters each one only once. It also skips a configuration that differs from an earlier one only in
+ * more crashed operations.
  *
- * A hard search starts again with pruning. It then takes crashed operations only where an answered one needs
- * them, and first looks for orders that never need several at once.
+ * A hard search starts again with pruning. It then takes crashed operations only where an answered
+ * one needs them, and first looks for orders that never need several at once.
  */
 export class Search {
   status: SearchStatus = 'running';
@@ -96,7 +98,10 @@ export class Search {
   /** Whether an order may exist that needs this. */
   #isCut = false;
 
-  /** @param operations operations on one object that may have taken effect, in the order of their calls */
+  /**
+   * @param operations operations on one object that may have taken effect, in the order of their
+   * calls
+   */
   constructor(
     model: Model,
     operations: readonly Operation[],
@@ -166,8 +171,8 @@ export class Search {
   }
 
   /**
-   * Whether the search dropped orders because of an answer that came later than the violating operation. Then
-   * some order may get past the violating operation.
+   * Whether the search dropped orders because of an answer that came later than the violating
+   * operation. Then some order may get past the violating operation.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;

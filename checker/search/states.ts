@@ -9,11 +9,13 @@ import type { Kinds } from './operation-kinds.ts';
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
 
-/** In entries. A search of more kinds has room for some of its steps only. */
-const MOST = 2 ** 20;
+/** The size of `RecentSteps` at most. A search with very many kinds forgets steps sooner. */
+const MAX_RECENT_STEPS = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
-/** More kinds than fit into memory. The product with the number of states still is an exact integer. */
+/**
+ * More kinds than fit into memory. The product with the number of states still is an exact integer.
+ */
 const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
@@ -54,8 +56,8 @@ export class States {
   }
 
   /**
-   * The number of the state after an operation of this kind. It is -1 if the model refuses the operation, or
-   * if there is no memory for the state.
+   * The number of the state after an operation of this kind. It is -1 if the model refuses the
+   * operation, or if there is no memory for the state.
    */
   after(state: number, kind: number): number {
     if (this.#recent !== null) return this.#recent.after(state, kind, this.#compute);
@@ -89,8 +91,8 @@ export class States {
 }
 
 /**
- * The steps that were computed last, for searches with too many kinds of operations to keep all. A new step
- * replaces an old one that has the same place.
+ * The steps that were computed last, for searches with too many kinds of operations to keep all. A
+ * new step replaces an old one that has the same slot.
  */
 class RecentSteps {
   readonly #mask: number;
@@ -99,7 +101,7 @@ class RecentSteps {
   readonly #to: Int32Array;
 
   constructor(kinds: number, memory: Memory) {
-    const wanted = Math.min(MOST, 2 ** Math.ceil(Math.log2(kinds * ENTRIES_PER_KIND)));
+    const wanted = Math.min(MAX_RECENT_STEPS, 2 ** Math.ceil(Math.log2(kinds * ENTRIES_PER_KIND)));
     const size = memory.take(wanted * BYTES_PER_ENTRY) ? wanted : 1;
     this.#mask = size - 1;
     this.#from = new Float64Array(size);
@@ -109,11 +111,11 @@ class RecentSteps {
   /** The next state, or the result of `compute` if the step is not known. */
   after(state: number, kind: number, compute: (state: number, kind: number) => number): number {
     const from = state * MAX_KINDS + kind + 1;
-    const place = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;
-    if (this.#from[place] === from) return this.#to[place] as number;
+    const slot = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;
+    if (this.#from[slot] === from) return this.#to[slot] as number;
     const to = compute(state, kind);
-    this.#from[place] = from;
-    this.#to[place] = to;
+    this.#from[slot] = from;
+    this.#to[slot] = to;
     return to;
   }
 }

@@ -5,7 +5,10 @@ import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** The steps of a search: linearizes operations, unless that is a dead end or another order is as good. */
+/**
+ * The steps of a search: linearizes operations, unless that is a dead end or another order is as
+ * good.
+ */
 export class Steps {
   readonly #model: Model;
   readonly #timeline: Timeline;
@@ -74,8 +77,8 @@ export class Steps {
 }
 
 /**
- * Takes all steps that need no decision: linearizes the pure operations whose answers are right in this
- * state, and passes the returns of linearized operations.
+ * Takes all steps that need no decision: linearizes the pure operations whose answers are right in
+ * this state, and passes the returns of linearized operations.
  *
  * @returns how many returns it passed. If this is `maxReturns`, there may be more steps to take.
  */
@@ -97,8 +100,8 @@ export function takeForcedSteps(
 }
 
 /**
- * An operation that can never change the state may always move forward to here. An operation that only leaves
- * this state unchanged may not: it could be needed later.
+ * An operation that can never change the state may always move forward to here. An operation that
+ * only leaves this state unchanged may not: it could be needed later.
  */
 function linearizePure(
   at: Configuration,

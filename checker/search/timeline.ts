@@ -2,7 +2,6 @@ import type { Operation } from '../history/operation.ts';
 import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import type { Model } from '../models/model.ts';
 import { Kinds } from './operation-kinds.ts';
-import { NONE } from './short-code.ts';
 
 /** No slot, no class, or no operation. */
 export const NONE = -1;
@@ -11,13 +10,14 @@ export const NONE = -1;
 const MAX_MOVES = 64;
 
 /**
- * The operations of one object, prepared for the search. An operation is identified by its position in
- * `operations`, which has the order of the calls.
+ * The operations of one object, prepared for the search. An operation is identified by its position
+ * in `operations`, which has the order of the calls.
  *
- * While an operation is pending it has a slot, which is reused after its return. Pure operations have the
- * slots below `pureSlots`. Crashed operations never return, so each has its own bit after the slots. Crashed
- * operations of the same kind form a class: they are interchangeable, so the search uses them in the order of
- * their calls. Those of a sequence are not: they have slots like the answered ones, and keep them.
+ * While an operation is pending it has a slot, which is reused after its return. Pure operations
+ * have the slots below `pureSlots`. Crashed operations never return, so each has its own bit after
+ * the slots. Crashed operations of the same kind form a class: they are interchangeable, so the
+ * search uses them in the order of their calls. Those of a sequence are not: they have slots like
+ * the answered ones, and keep them.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -43,8 +43,8 @@ export interface Timeline {
 }
 
 /**
- * Prepares the operations of one object. If a call and a return have the same time, the call comes first: the
- * two operations are concurrent.
+ * Prepares the operations of one object. If a call and a return have the same time, the call comes
+ * first: the two operations are concurrent.
  */
 export function timelineOf(
   operations: readonly Operation[],

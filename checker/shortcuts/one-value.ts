@@ -7,12 +7,17 @@ import type { Search } from '../search/search.ts';
 import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
-/** The steps that a search of one value gets for each of its operations, besides its share of all steps. */
+/**
+ * The steps that a search of one value gets for each of its operations, besides its share of all
+ * steps.
+ */
 const STEPS_PER_OPERATION = 10;
 /** How many values reads may have seen, for each step. */
 const MAX_SEEN = 10;
 
-/** Finds an order of the operations on one value, with what reads of the whole object say about it. */
+/**
+ * Finds an order of the operations on one value, with what reads of the whole object say about it.
+ */
 type SearchValue = (
   value: JsonKey,
   own: readonly Operation[],
@@ -20,8 +25,8 @@ type SearchValue = (
 ) => { readonly left: readonly Operation[]; readonly search: Search };
 
 /**
- * Looks at each value of a set or list by itself. If one has no order, there is none for the object. If each value
- * has an order, these may make one for the object.
+ * Looks at each value of a set or list by itself. If one has no order, there is none for the
+ * object. If each value has an order, these may make one for the object.
  *
  * @param operations in the order of their calls
  * @param maxSteps for all values together
@@ -66,8 +71,8 @@ export function decideByValue(
 }
 
 /**
- * Makes the orders of the values fit together: all of them have to read at the same moments. Each read takes the first
- * moment that suits every value.
+ * Makes the orders of the values fit together: all of them have to read at the same moments. Each
+ * read takes the first moment that suits every value.
  *
  * @param points those of each value by itself
  * @returns points that may be wrong

@@ -9,12 +9,15 @@ const MEMORY_BYTES = 16 * 1024 ** 2;
 const STEPS_PER_SLICE = 200;
 
 /** A search that ended or used up its steps, and how many it took. */
-export interface Searched {
+interface Searched {
   readonly search: Search;
   readonly steps: number;
 }
 
-/** Searches an order of some of an object's operations. Preparing the search counts as a step for each. */
+/**
+ * Searches an order of some of an object's operations. Preparing the search counts as a step for
+ * each.
+ */
 export function searchPart(
   operations: readonly Operation[],
   model: Model,

@@ -1,3 +1,4 @@
+import { countLeading } from '../engines/count-leading.ts';
 import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
@@ -5,7 +6,9 @@ import type { Operation } from '../history/operation.ts';
 /** How often reads saw a value. */
 interface Seen {
   readonly value: Json;
-  /** The places of the reads that saw it, in their order. A read that saw it twice is there twice. */
+  /**
+   * The places of the reads that saw it, in their order. A read that saw it twice is there twice.
+   */
   readonly places: number[];
 }
 
@@ -13,8 +16,9 @@ interface Seen {
 const MAX_DURING = 8;
 
 /**
- * What reads of a whole set or list say about one value. If there are many reads, few of them matter for a value: those
- * next to a change of what they saw, and those during and after an operation on it.
+ * What reads of a whole set or list say about one value. If there are many reads, few of them
+ * matter for a value: those next to a change of what they saw, and those during and after an
+ * operation on it.
  */
 export class WholeReads {
   readonly #reads: readonly Operation[];
@@ -71,12 +75,7 @@ export class WholeReads {
 
   /** The place of the first read that was called after a moment. */
   #firstAfter(moment: number): number {
-    let [from, to] = [0, this.#reads.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((this.#reads[middle]?.callAt ?? 0) > moment) to = middle;
-      else from = middle + 1;
-    }
-    return from;
+    const reads = this.#reads;
+    return countLeading(reads.length, (at) => (reads[at] as Operation).callAt <= moment);
   }
 }

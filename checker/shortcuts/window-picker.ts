@@ -1,4 +1,5 @@
 import { unfinished } from '../counterexample/history-until.ts';
+import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 
@@ -27,8 +28,8 @@ export class WindowPicker {
   }
 
   /**
-   * The last answered operations until a moment, and every other operation that may take effect between them.
-   * Of those it is unknown whether they do, so they become `info`.
+   * The last answered operations until a moment, and every other operation that may take effect
+   * between them. Of those it is unknown whether they do, so they become `info`.
    *
    * @param until the return of the last operation in the window
    * @param size how many answered operations are certain to happen within the window
@@ -65,12 +66,7 @@ export class WindowPicker {
 
   /** How many operations were called until a moment. */
   #calledUntil(moment: number): number {
-    let [from, to] = [0, this.#operations.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((this.#operations[middle] as Operation).callAt > moment) to = middle;
-      else from = middle + 1;
-    }
-    return from;
+    const all = this.#operations;
+    return countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);
   }
 }

@@ -18,24 +18,25 @@ export interface RefutedWindow {
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * Whether the operations are in a form that depends on later answers. Then the culprits are as they were recorded,
-   * and have no order from the beginning.
+   * Whether the operations are in a form that depends on later answers. Then the culprits are as
+   * they were recorded, and have no order from the beginning.
    */
   readonly isSimplified?: boolean;
 }
 
 const SIZES = [1, 2, 4, 8, 16, 32];
 /** The sizes of the windows that end with an answer which the search has not reached. */
-const SHORT = [2, 4];
+const SHORT_SIZES = [2, 4];
 /** The steps for each of those, and for each state before a violation. Most need far fewer. */
 const STEPS_FOR_SHORT = 1_000;
-/** A state costs as much as a step for each such piece of an answer. */
-const PIECE = 20;
+/** Building a start state costs one step per this many elements or characters. */
+const ELEMENTS_PER_STEP = 20;
 
 /**
- * Looks for a violation in a short window of a history that is hard to search as a whole: a few operations
- * that have no order, whichever state the object was in before them. This works for objects that can only
- * have a limited number of states, and for those that grow: an answer shows what they can have been.
+ * Looks for a violation in a short window of a history that is hard to search as a whole: a few
+ * operations that have no order, whichever state the object was in before them. This works for
+ * objects that can only have a limited number of states, and for those that grow: an answer shows
+ * what they can have been.
  */
 export class Windows {
   readonly #model: Model;
@@ -77,7 +78,8 @@ export class Windows {
   }
 
   /**
-   * Looks at a short window before each later answer. The next call goes on where this one has stopped.
+   * Looks at a short window before each later answer. The next call goes on where this one has
+   * stopped.
    *
    * @param moment there is an order of everything that had returned before
    */
@@ -92,7 +94,7 @@ export class Windows {
       const until = this.#answers[this.#lookedAt];
       if (until === undefined) break;
       if (until <= moment) continue;
-      for (const size of SHORT) {
+      for (const size of SHORT_SIZES) {
         const window = this.#picker.until(until, size);
         const model = this.#refute(window, STEPS_FOR_SHORT);
         if (model === null) continue;
@@ -132,11 +134,13 @@ export class Windows {
   }
 
   /**
-   * The model from a state that explains all answers but the last one. From other states, an earlier answer seems to be
-   * wrong. Null if it was not found in few steps.
+   * The model from a state that explains all answers but the last one. From other states, an
+   * earlier answer seems to be wrong. Null if it was not found in few steps.
    */
   #modelBeforeLast(operations: readonly Operation[]): Model | null {
-    const last = operations.reduce((one, other) => (returnOf(other) > returnOf(one) ? other : one));
+    const last = operations.reduce((one, other) =>
+      answeredAt(other) > answeredAt(one) ? other : one,
+    );
     const others = this.#withoutAnswer(operations, last);
     for (const state of this.#startsFor(operations)) {
       const { search } = searchPart(others, this.#model, STEPS_FOR_SHORT, [state]);
@@ -173,23 +177,26 @@ export class Windows {
       return distinctStates(this.#states, operations, this.#model);
     }
     const starts = this.#model.growth?.startsFor(operations) ?? [];
-    this.#stepsLeft -= starts.reduce<number>((sum, state) => sum + sizeOf(state) / PIECE, 0);
+    this.#stepsLeft -= starts.reduce<number>(
+      (sum, state) => sum + measureState(state) / ELEMENTS_PER_STEP,
+      0,
+    );
     return starts;
   }
 }
 
 /** When an operation was answered, if it was. */
-function returnOf({ outcome, returnAt }: Operation): number {
+function answeredAt({ outcome, returnAt }: Operation): number {
   return outcome === 'info' ? Number.NEGATIVE_INFINITY : returnAt;
 }
 
-function sizeOf(state: Json): number {
+function measureState(state: Json): number {
   return typeof state === 'string' || isList(state) ? state.length : 1;
 }
 
 /**
- * One state of each group that the operations cannot tell apart: each of them is refused by all states of the group, or
- * changes none of them, or leads from all of them to the same state.
+ * One state of each group that the operations cannot tell apart: each of them is refused by all
+ * states of the group, or changes none of them, or leads from all of them to the same state.
  */
 function distinctStates(
   states: readonly Json[],

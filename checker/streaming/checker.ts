@@ -27,26 +27,26 @@ export interface CheckerOptions {
   /** The memory budget of all objects together. Default: 1 GiB. */
   readonly memoryLimitBytes?: number;
   /**
-   * How many operations of all objects together are kept for a counterexample. If all operations of an
-   * object are kept, its counterexample is the one that `check` gives. Default: 10,000.
+   * How many operations of all objects together are kept for a counterexample. If all operations of
+   * an object are kept, its counterexample is the one that `check` gives. Default: 10,000.
    */
   readonly keptOperations?: number;
   /**
-   * After how many returns on an object its order is verified and forgotten. It can take up to 16 times as
-   * many while several states are possible. Default: 64.
+   * After how many returns on an object its order is verified and forgotten. It can take up to 16
+   * times as many while several states are possible. Default: 64.
    */
   readonly cutEvery?: number;
   /**
-   * How many configurations may be examined per event, averaged over the last 64 events. An object that
-   * needs more becomes inconclusive, and the others are still checked. This limits how long a `push` takes,
-   * with the same result on every machine. Default: no limit.
+   * How many configurations may be examined per event, averaged over the last 64 events. An object
+   * that needs more becomes inconclusive, and the others are still checked. This limits how long a
+   * `push` takes, with the same result on every machine. Default: no limit.
    */
   readonly configurationsPerEvent?: number;
   /** The time budget for minimizing a counterexample. Default: two seconds. */
   readonly minimizingMs?: number;
   /**
-   * The fast engines that may be used. A stream itself uses only zones; the others help to minimize a
-   * counterexample. Default: all.
+   * The fast engines that may be used. A stream itself uses only zones; the others help to minimize
+   * a counterexample. Default: all.
    */
   readonly engines?: readonly Engine[];
   /** The clock for the time limits. Default: `performance.now`. */
@@ -57,13 +57,13 @@ const DEFAULT_KEPT_OPERATIONS = 10_000;
 const DEFAULT_CUT_EVERY = 64;
 
 /**
- * Checks a history while it is recorded. It gives the same verdict as `check`, but its memory does not grow
- * with the length of the history. It grows with the number of objects, crashed operations and retired
- * processes, and with the size of the states.
+ * Checks a history while it is recorded. It gives the same verdict as `check`, but its memory does
+ * not grow with the length of the history. It grows with the number of objects, crashed operations
+ * and retired processes, and with the size of the states.
  *
- * `push` reports a violation as soon as it is certain: when all operations have completed that were pending
- * when the impossible answer came, and time has gone on. Later events are ignored. See {@link StreamResult}
- * for what `valid` means.
+ * `push` reports a violation as soon as it is certain: when all operations have completed that were
+ * pending when the impossible answer came, and time has gone on. Later events are ignored. See
+ * {@link StreamResult} for what `valid` means.
  *
  * @example
  * const checker = new Checker('cas-register');
@@ -121,8 +121,8 @@ export class Checker {
   }
 
   /**
-   * How much is kept now. For an object that is decided by zones, configurations are blocks, and states are
-   * values. None of these numbers grows with the length of a history.
+   * How much is kept now. For an object that is decided by zones, configurations are blocks, and
+   * states are values. None of these numbers grows with the length of a history.
    */
   get held(): { operations: number; configurations: number; states: number } {
     return this.#partitions.held;
@@ -152,8 +152,8 @@ export class Checker {
   }
 
   /**
-   * Ends the history and returns its result. Operations that are still open never returned. Further calls
-   * return the same result.
+   * Ends the history and returns its result. Operations that are still open never returned. Further
+   * calls return the same result.
    *
    * @throws HistoryError if an open operation does not fit the model
    * @throws the error that `push` threw, if it threw one

@@ -1,18 +1,18 @@
 import type { Invocation } from './invocations.ts';
 
 /** A call or a return. */
-export interface QueuedEvent {
+interface QueuedEvent {
   readonly kind: 'call' | 'return';
   readonly invocation: Invocation;
 }
 
 /**
- * Puts the calls and returns of one object in the order in which an engine needs them. Intervals are
- * closed, so at equal times calls come before returns.
+ * Puts the calls and returns of one object in the order in which an engine needs them. Intervals
+ * are closed, so at equal times calls come before returns.
  *
- * A call is held back until its completion is known, because the answer decides what the operation requires
- * of an order. Everything behind it is held back as well. So the queue holds as much as happens while one
- * operation is open.
+ * A call is held back until its completion is known, because the answer decides what the operation
+ * requires of an order. Everything behind it is held back as well. So the queue holds as much as
+ * happens while one operation is open.
  */
 export class EventQueue {
   readonly #events: QueuedEvent[] = [];
@@ -48,7 +48,9 @@ export class EventQueue {
     this.#returns.length = 0;
   }
 
-  /** Removes the next event and returns it; null if the next one is held back, or if there is none. */
+  /**
+   * Removes the next event and returns it; null if the next one is held back, or if there is none.
+   */
   next(): QueuedEvent | null {
     const event = this.#events[this.#head];
     if (event === undefined || !event.invocation.isCompleted) return null;

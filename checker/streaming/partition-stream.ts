@@ -16,15 +16,6 @@ const FIRST_VIOLATION_BYTES = 2 ** 24;
 /** The result for an object so far, or the budget that ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | Exhausted;
 
-/** A frontier that has caught up with zones, or ended on the way. */
-interface Continuation {
-  readonly frontier: Frontier;
-  /** How many more answers it explained than the zones had. Negative if it ended early. */
-  readonly explained: number;
-  /** The return at which it ended early, and why; null if it did not. */
-  readonly end: { readonly result: 'refuted' | Exhausted; readonly operation: Operation } | null;
-}
-
 /** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
   readonly key: string | null;
@@ -171,6 +162,15 @@ export class PartitionStream {
     this.#context.memory.giveBack(this.#bytes - bytes);
     this.#bytes = bytes;
   }
+}
+
+/** A frontier that has caught up with zones, or ended on the way. */
+interface Continuation {
+  readonly frontier: Frontier;
+  /** How many more answers it explained than the zones had. Negative if it ended early. */
+  readonly explained: number;
+  /** The return at which it ended early, and why; null if it did not. */
+  readonly end: { readonly result: 'refuted' | Exhausted; readonly operation: Operation } | null;
 }
 
 /** Makes a frontier that repeats everything that the zones have not verified. */

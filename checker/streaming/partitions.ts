@@ -107,10 +107,11 @@ export class Partitions {
 }
 
 /**
- * Limits how many operations all objects together keep for counterexamples. If there are too many, the
- * object with the most must forget all of its own.
+ * Limits how many operations all objects together keep for counterexamples. If there are too many,
+ * the object with the most must forget all of its own.
  *
- * Objects are grouped by how many operations they keep, so the time does not depend on their number.
+ * Objects are grouped by how many operations they keep, so the time does not depend on their
+ * number.
  */
 export class KeptOperations<T> {
   readonly #most: number;
@@ -123,7 +124,11 @@ export class KeptOperations<T> {
     this.#most = most;
   }
 
-  /** Must be called when an object keeps one more. @returns the object that must forget its own, or null */
+  /**
+   * Must be called when an object keeps one more.
+   *
+   * @returns the object that must forget its own, or null
+   */
   add(one: T): T | null {
     const count = (this.#countOf.get(one) ?? 0) + 1;
     this.#groups[count - 1]?.delete(one);

@@ -21,7 +21,7 @@ import { stateOperationsOf } from './segment/segment.ts';
 const STEPS_PER_SLICE = 10_000;
 
 /** What is needed to verify a violation and to minimize its counterexample. */
-export interface ViolationContext {
+interface ViolationContext {
   readonly model: Model;
   readonly engines: readonly Engine[];
   readonly clock: ClockKind;
@@ -34,8 +34,9 @@ export interface ViolationContext {
 }
 
 /**
- * Refutes again what a stream refuted, and explains it. If all operations on the object are kept, this makes
- * a counterexample. Otherwise it refutes the operations since the last cut, from each possible state there.
+ * Refutes again what a stream refuted, and explains it. If all operations on the object are kept,
+ * this makes a counterexample. Otherwise it refutes the operations since the last cut, from each
+ * possible state there.
  *
  * @throws Error if the operations have an order, which is a bug of this checker
  */
@@ -119,9 +120,9 @@ function isRefutedFrom(
 }
 
 /**
- * Makes a partition of the operations that are left at a state. If at most one operation leads to that
- * state, it is put before them. Then engines can decide the partition, and find a few operations that are
- * refuted faster than all.
+ * Makes a partition of the operations that are left at a state. If at most one operation leads to
+ * that state, it is put before them. Then engines can decide the partition, and find a few
+ * operations that are refuted faster than all.
  */
 function partitionFrom(
   { state, linearized }: SegmentStart,

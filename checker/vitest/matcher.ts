@@ -25,9 +25,9 @@ interface VitestTask {
 }
 
 /** The share of a test's timeout that is left to the test itself. */
-const RESERVE = 0.1;
+const RESERVED_SHARE = 0.1;
 /** The share that a check gets at least. */
-const LEAST = 0.25;
+const MIN_SHARE = 0.25;
 
 /**
  * Runs a check with a time limit that ends before the test's timeout, unless the options have one.
@@ -63,8 +63,8 @@ export function match<Options extends Limited, Result extends CheckResult>(
 }
 
 /**
- * The running test according to vitest's own state. Before version 4.0.12, vitest does not tell matchers about it.
- * Undefined outside of vitest.
+ * The running test according to vitest's own state. Before version 4.0.12, vitest does not tell
+ * matchers about it. Undefined outside of vitest.
  */
 export function runningTask(): VitestTask | undefined {
   const global: { readonly __vitest_worker__?: { readonly current?: VitestTask } } & object =
@@ -75,8 +75,8 @@ export function runningTask(): VitestTask | undefined {
 /**
  * The time for a check that ends before the test's timeout; undefined if the test has none.
  *
- * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout. So there may be
- * more time than the start time suggests, and a check always gets a share.
+ * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout.
+ * So there may be more time than the start time suggests, and a check always gets a share.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,
@@ -86,5 +86,5 @@ export function timeLeftMs(
   if (timeoutMs <= 0 || timeoutMs === Number.POSITIVE_INFINITY) return undefined;
   // Fake timers may have set the time back.
   const elapsedMs = Math.max(0, nowMs - (task?.result?.startTime ?? nowMs));
-  return Math.round(Math.max(timeoutMs * (1 - RESERVE) - elapsedMs, timeoutMs * LEAST));
+  return Math.round(Math.max(timeoutMs * (1 - RESERVED_SHARE) - elapsedMs, timeoutMs * MIN_SHARE));
 }

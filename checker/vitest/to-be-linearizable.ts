@@ -11,15 +11,14 @@ import {
 import { ADJECTIVES } from '../transactions/consistency.ts';
 import { type MatcherContext, type MatcherResult, match } from './matcher.ts';
 
-export { toBeSerializable } from './to-be-serializable.ts';
 export type { MatcherContext, MatcherResult };
 
 /**
- * Adds `expect(history).toBeLinearizable(model)` to vitest. The default model is `cas-register`, which has
- * `read`, `write` and `cas`.
+ * Adds `expect(history).toBeLinearizable(model)` to vitest. The default model is `cas-register`,
+ * which has `read`, `write` and `cas`.
  *
- * The check ends before the test's timeout. If it could not decide by then, or if no operation was answered, the
- * assertion fails, and so does its negation.
+ * The check ends before the test's timeout. If it could not decide by then, or if no operation was
+ * answered, the assertion fails, and so does its negation.
  *
  * @example
  * ```ts
@@ -43,13 +42,35 @@ export function toBeLinearizable(
   );
 }
 
+/**
+ * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. For another promise
+ * than `serializable`, pass its name: `{ consistency: 'strict-serializable' }`.
+ */
+export function toBeSerializable(
+  this: MatcherContext | undefined,
+  history: History,
+  options: TransactionOptions = {},
+): MatcherResult {
+  expectOptions(options);
+  const { consistency = 'serializable' } = options;
+  return match(
+    this,
+    options,
+    (limited) => checkTransactions(history, { ...limited, consistency }),
+    (result) => ADJECTIVES[result.consistency],
+  );
+}
+
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 
 // vitest 5 changed the type parameters of its interface for matchers. These interfaces have none in any version.
 declare global {
   namespace Chai {
     interface Assertion {
-      /** Checks that an order of the operations explains every answer. Default model: `cas-register`. */
+      /**
+       * Checks that an order of the operations explains every answer. Default model:
+       * `cas-register`.
+       */
       toBeLinearizable: Matcher<void>;
       /** Checks that an order of the transactions explains every read. */
       toBeSerializable: (options?: TransactionOptions) => void;
@@ -63,23 +84,4 @@ declare module 'vitest' {
     /** The same for `toBeSerializable`. */
     toBeSerializable: (options?: TransactionOptions) => unknown;
   }
-}
-
-/**
- * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. For another promise than `serializable`,
- * pass its name: `{ consistency: 'strict-serializable' }`.
- */
-function toBeSerializable(
-  this: MatcherContext | undefined,
-  history: History,
-  options: TransactionOptions = {},
-): MatcherResult {
-  expectOptions(options);
-  const { consistency = 'serializable' } = options;
-  return match(
-    this,
-    options,
-    (limited) => checkTransactions(history, { ...limited, consistency }),
-    (result) => ADJECTIVES[result.consistency],
-  );
 }

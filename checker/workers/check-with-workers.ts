@@ -66,7 +66,7 @@ export async function checkWithWorkers(
   // Functions cannot be sent to a thread, so neither engines nor a clock can be chosen.
   const same = { engines, nowMs: () => performance.now() };
   const objects = beginCheck(list, model, { ...options, ...same });
-  const threads = threadsOf(options, objects.model);
+  const threads = chooseThreads(options, objects.model);
   const hard = tryAlone(objects, threads, options.aloneMs ?? DEFAULT_ALONE_MS);
   return resultOf(objects, await decideInThreads(hard, threads, objects, list.clock));
 }
@@ -90,7 +90,7 @@ function tryAlone(
 }
 
 /** A custom model cannot be sent to a thread, so there is only the calling one. */
-function threadsOf({ threads, worker, signal }: WorkersOptions, model: Model): ThreadsOptions {
+function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model): ThreadsOptions {
   const count = isBuiltIn(model) ? (threads ?? availableParallelism()) : 1;
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };
 }
@@ -106,8 +106,8 @@ async function decideInThreads(
   { model, limits }: ObjectChecks,
   clock: ClockKind,
 ): Promise<Map<Partition, PartitionResult>> {
-  const resultOf = new Map<Partition, PartitionResult>();
-  if (objects.length === 0) return resultOf;
+  const decided = new Map<Partition, PartitionResult>();
+  if (objects.length === 0) return decided;
   const { memoryLimitBytes, minimizingMs, stopAtViolation } = limits;
   const { name, initialValue, initialValues, isInitialUnknown } = model;
   const initial = { initialValue, initialValues, isInitialUnknown };
@@ -119,7 +119,8 @@ async function decideInThreads(
   const tasks = groups.map((group): Task => {
     const timeLimitMs = Math.max(0, endMs - performance.now());
     const sent = group.map(({ subject: { key }, operations }) => ({
-      ...{ key, operations: [...operations] },
+      key,
+      operations: [...operations],
     }));
     return { ...shared, objects: sent, timeLimitMs, memoryLimitBytes: share, stop };
   });
@@ -130,10 +131,10 @@ async function decideInThreads(
   for (const [number, group] of groups.entries()) {
     for (const [index, partition] of group.entries()) {
       const result = results[number]?.[index];
-      if (result !== undefined) resultOf.set(partition, result);
+      if (result !== undefined) decided.set(partition, result);
     }
   }
-  return resultOf;
+  return decided;
 }
 
 /**

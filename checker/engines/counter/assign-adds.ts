@@ -9,19 +9,19 @@ export interface WrongCount {
 }
 
 /**
- * Decides which add is the n-th, for each n. An add can be the n-th if its interval and the window of n
- * overlap. Both bounds of the windows rise with n, so an add fits a range of consecutive n, and taking
- * the add that returns first finds an assignment if there is one (Glover 1967). Adds that are left over
- * happen after the last n; only crashed ones can be left out.
+ * Decides which add is the n-th, for each n. An add can be the n-th if its interval and the window
+ * of n overlap. Both bounds of the windows rise with n, so an add fits a range of consecutive n,
+ * and taking the add that returns first finds an assignment if there is one (Glover 1967). Adds
+ * that are left over happen after the last n; only crashed ones can be left out.
  *
- * @returns places in `adds`, in the order in which the adds happen
+ * @returns positions in `adds`, in the order in which the adds happen
  */
 export function assignAdds(adds: readonly Operation[], windows: Windows): number[] | WrongCount {
   const end = windows.from.length - 1;
-  const firstFits = firstFitsOf(adds, windows);
+  const firstFits = findFirstFits(adds, windows);
   const byFirstFit = [...adds.keys()].sort((a, b) => (firstFits[a] ?? 0) - (firstFits[b] ?? 0));
   const byReturn = new Heap((add) => adds[add]?.returnAt ?? 0);
-  const lastFit = (add: number) => lastFitOf(adds[add]?.returnAt ?? 0, windows);
+  const lastFit = (add: number) => findLastFit(adds[add]?.returnAt ?? 0, windows);
   const assigned: number[] = [];
   let next = 0;
   for (let n = 1; n <= end; n++) {
@@ -30,7 +30,7 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
     }
     const urgent = byReturn.least;
     if (urgent !== undefined && lastFit(urgent) < n) {
-      return { kind: 'too many', ...overfullRange(assigned, lastFit, n - 1, lastFit(urgent)) };
+      return { kind: 'too many', ...findOverfullRange(assigned, lastFit, n - 1, lastFit(urgent)) };
     }
     if (n === end) break;
     const add = byReturn.pop();
@@ -44,7 +44,7 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /** The n up to `last` whose adds fit nowhere after `last`, so that one more add has no room. */
-function overfullRange(
+function findOverfullRange(
   assigned: readonly number[],
   lastFit: (add: number) => number,
   filled: number,
@@ -56,7 +56,7 @@ function overfullRange(
 }
 
 /** For each add, the first n whose window does not end before the add's call. */
-function firstFitsOf(adds: readonly Operation[], { to }: Windows): Int32Array {
+function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
   return Int32Array.from(adds, ({ callAt }) => {
     let [from, until] = [1, to.length];
     while (from < until) {
@@ -69,7 +69,7 @@ function firstFitsOf(adds: readonly Operation[], { to }: Windows): Int32Array {
 }
 
 /** The last n whose window does not begin after the return; 0 if there is none. */
-function lastFitOf(returnAt: number, { from }: Windows): number {
+function findLastFit(returnAt: number, { from }: Windows): number {
   let [least, most] = [0, from.length - 1];
   while (least < most) {
     const middle = (least + most + 1) >> 1;
@@ -125,7 +125,7 @@ class Heap {
     return least;
   }
 
-  #keyAt(place: number): number {
-    return this.#key(this.#items[place] ?? 0);
+  #keyAt(position: number): number {
+    return this.#key(this.#items[position] ?? 0);
   }
 }

@@ -7,12 +7,12 @@ import { orderAmounts } from './order-amounts.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
 /**
- * Decides counters to which every add adds the same amount, in O(n log n). The reads show when the n-th
- * add can have happened. The adds differ only in their times, so each n needs any one of them.
+ * Decides counters to which every add adds the same amount, in O(n log n). The reads show when the
+ * n-th add can have happened. The adds differ only in their times, so each n needs any one of them.
  *
- * If the amounts differ, it finds an order of most histories that have one. Of the others, it decides those with
- * a read that is further off than all adds with an unknown outcome can explain, or whose value is not a multiple of
- * what divides every amount.
+ * If the amounts differ, it finds an order of most histories that have one. Of the others, it
+ * decides those with a read that is further off than all adds with an unknown outcome can explain,
+ * or whose value is not a multiple of what divides every amount.
  */
 export const counterEngine: Engine = {
   name: 'counter',
@@ -84,7 +84,9 @@ function violation(culprits: readonly Operation[]): Decision {
   return { verdict: 'violation', culprits: culprits.map(({ id }) => id), explanation: null };
 }
 
-/** Each add happens at the earliest moment that fits, and is followed by the reads that saw it last. */
+/**
+ * Each add happens at the earliest moment that fits, and is followed by the reads that saw it last.
+ */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,
   { from }: Windows,

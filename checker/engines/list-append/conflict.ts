@@ -1,18 +1,17 @@
 import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { type ListConflict, listOperations } from '../../models/list-append/explain.ts';
+import {
+  type Inversion,
+  type ListConflict,
+  listOperations,
+} from '../../models/list-append/explain.ts';
 import { listSeen } from '../../models/list-append/list-append.ts';
 import { countLeading } from '../count-leading.ts';
 import { type AppendsAndReads, isPrefix } from './appends-and-reads.ts';
 
-/** Two operations whose order contradicts real time. */
-interface Inversion {
-  /** Comes first in the order, but was called after `second` had returned. */
-  readonly first: Operation;
-  readonly second: Operation;
-}
-
-/** Finds a contradiction among the values that were read, whatever the times; null if there is none. */
+/**
+ * Finds a contradiction among the values that were read, whatever the times; null if there is none.
+ */
 export function findConflictInReads({
   appends,
   reads,
@@ -27,21 +26,21 @@ export function findConflictInReads({
     previous = read;
   }
   const known = new Set<JsonKey>();
-  for (const [place, value] of longest.entries()) {
+  for (const [position, value] of longest.entries()) {
     const key = jsonKey(value);
     if (!appends.has(key))
-      return { kind: 'never appended', read: shortestReadWith(reads, place), value };
+      return { kind: 'never appended', read: shortestReadWith(reads, position), value };
     if (known.has(key))
-      return { kind: 'duplicate', read: shortestReadWith(reads, place), value, appends: 1 };
+      return { kind: 'duplicate', read: shortestReadWith(reads, position), value, appends: 1 };
     known.add(key);
   }
   return null;
 }
 
-/** The shortest read that saw the element at this place of the list. */
-export function shortestReadWith(reads: readonly Operation[], place: number): Operation {
+/** The shortest read that saw the element at this position of the list. */
+export function shortestReadWith(reads: readonly Operation[], position: number): Operation {
   const lengthOf = (number: number) => listSeen(reads[number] as Operation).length;
-  const read = reads[countLeading(reads.length, (number) => lengthOf(number) <= place)];
+  const read = reads[countLeading(reads.length, (number) => lengthOf(number) <= position)];
   if (read === undefined) throw new Error('internal error: no read is as long as the longest');
   return read;
 }
@@ -65,8 +64,8 @@ export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): 
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
     const [one, other] = [listSeen(conflict.one), listSeen(conflict.other)];
-    const place = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
-    return [one, other].map((list) => jsonKey(list[place] ?? null));
+    const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
+    return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
   // A read is before the append of the first element that it lacks.
   return [conflict.first, conflict.second].map((operation) => {
@@ -75,22 +74,29 @@ export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): 
   });
 }
 
-/** Finds the first place where an order contradicts real time; null if it nowhere does. */
-export function findInversion(order: readonly Operation[]): Inversion | null {
+/** Finds the first two operations whose order contradicts real time, or null. */
+export function findInversion(
+  order: readonly Operation[],
+): Pick<Inversion, 'first' | 'second'> | null {
   let lastCallAt = Number.NEGATIVE_INFINITY;
-  for (const [place, second] of order.entries()) {
-    if (second.returnAt < lastCallAt) return { first: firstAnswered(order, place, second), second };
+  for (const [position, second] of order.entries()) {
+    if (second.returnAt < lastCallAt)
+      return { first: firstAnswered(order, position, second), second };
     lastCallAt = Math.max(lastCallAt, second.callAt);
   }
   return null;
 }
 
 /**
- * Among the operations before this place that were called too late, the one with the first answer. An append needs a
- * read that shows it, so reads are better.
+ * Of the operations before this position that were called too late, the one that returned first.
+ * Reads are preferred, because an append needs a read that shows it.
  */
-function firstAnswered(order: readonly Operation[], place: number, second: Operation): Operation {
-  const late = order.slice(0, place).filter(({ callAt }) => callAt > second.returnAt);
+function firstAnswered(
+  order: readonly Operation[],
+  position: number,
+  second: Operation,
+): Operation {
+  const late = order.slice(0, position).filter(({ callAt }) => callAt > second.returnAt);
   const reads = late.filter(({ f }) => f !== 'append');
   return (reads.length > 0 ? reads : late).reduce((one, other) =>
     other.returnAt < one.returnAt ? other : one,

@@ -20,10 +20,10 @@ import {
 } from './conflict.ts';
 
 /**
- * Decides lists to which every value is appended once, in O(n log n) plus the total length of all reads.
- * The longest read shows the order of all appends that any read saw. A read comes right after the last
- * append that it saw, and appends that no read saw come after all reads. So there is one order, except
- * that neighbors may be interchangeable, and real time either allows it or not.
+ * Decides lists to which every value is appended once, in O(n log n) plus the total length of all
+ * reads. The longest read shows the order of all appends that any read saw. A read comes right
+ * after the last append that it saw, and appends that no read saw come after all reads. So there is
+ * one order, except that neighbors may be interchangeable, and real time either allows it or not.
  */
 export const listAppendEngine: Engine = {
   name: 'list-append',
@@ -88,7 +88,9 @@ function byCall(a: Operation, b: Operation): number {
   return a.callAt - b.callAt;
 }
 
-/** The shortest read that shows the order of two appends; null if one of the two is a read itself. */
+/**
+ * The shortest read that shows the order of two appends; null if one of the two is a read itself.
+ */
 function readThatOrders(
   { reads, longest }: AppendsAndReads,
   first: Operation,

@@ -7,32 +7,22 @@ export interface CriticalSection {
 }
 
 /** The critical sections of a lock, or the reason why there are none. */
-export type CriticalSections =
+type CriticalSections =
   | {
       readonly sections: readonly CriticalSection[];
-      /** The first called of the crashed acquires that were left out. Its lock would never be released. */
+      /**
+       * The first called of the crashed acquires that were left out. Its lock would never be
+       * released.
+       */
       readonly spare: Operation | null;
     }
   /** Operations of one process in which acquires and releases cannot alternate in any order. */
   | { readonly notAlternating: readonly Operation[] };
 
-/** The times between which the lock was certainly held. They are equal if it was held for an instant. */
-export interface SectionTimes {
-  readonly section: CriticalSection;
-  readonly firstReturn: number;
-  /** Infinity if the lock is never released. */
-  readonly lastCall: number;
-}
-
-/** The sections in an order that real time allows, or two that must each come before the other. */
-type SectionOrder =
-  | { readonly order: SectionTimes[] }
-  | { readonly conflict: readonly [SectionTimes, SectionTimes] };
-
 /**
- * Pairs the n-th acquire of each process with its n-th release. That is no restriction: the acquires
- * of one process differ only in their times, and these increase. A crashed operation is included if
- * an answered one needs it, or if it does no harm. Refused operations are ignored.
+ * Pairs the n-th acquire of each process with its n-th release. That is no restriction: the
+ * acquires of one process differ only in their times, and these increase. A crashed operation is
+ * included if an answered one needs it, or if it does no harm. Refused operations are ignored.
  *
  * @returns null if a process continued after a crashed operation
  */
@@ -76,9 +66,26 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * Orders critical sections by real time. The lock was certainly held from the first return to the last call of
- * a section, so no other section can lie strictly inside. A process does one operation at a time, so the first
- * return is never later than the last call. Sections that take the same instant can come in any order.
+ * The times between which the lock was certainly held. They are equal if it was held for an
+ * instant.
+ */
+export interface SectionTimes {
+  readonly section: CriticalSection;
+  readonly firstReturn: number;
+  /** Infinity if the lock is never released. */
+  readonly lastCall: number;
+}
+
+/** The sections in an order that real time allows, or two that must each come before the other. */
+type SectionOrder =
+  | { readonly order: SectionTimes[] }
+  | { readonly conflict: readonly [SectionTimes, SectionTimes] };
+
+/**
+ * Orders critical sections by real time. The lock was certainly held from the first return to the
+ * last call of a section, so no other section can lie strictly inside. A process does one operation
+ * at a time, so the first return is never later than the last call. Sections that take the same
+ * instant can come in any order.
  *
  * Source: Gibbons and Korach, "Testing shared memories", 1997, for the clusters of a register.
  */

@@ -3,8 +3,8 @@ import { type CriticalSection, findCriticalSections, releasedBy } from './critic
 import type { Hold, RefusedOperations, Unexplained } from './hold.ts';
 
 /**
- * Finds a few operations of one process that cannot alternate: its first two acquires in a row, or its
- * first surplus release with the pair before it, and the operations that touch them.
+ * Finds a few operations of one process that cannot alternate: its first two acquires in a row, or
+ * its first surplus release with the pair before it, and the operations that touch them.
  *
  * @returns null if these few do not prove it by themselves
  */
@@ -45,9 +45,10 @@ export function operationsOf({ acquire, release }: CriticalSection): Operation[]
 }
 
 /**
- * The places at which a process's operations can be cut in two: it holds nothing there, and the next
- * operation touches neither of its neighbors. Operations that touch can take effect in either order, so
- * a release could belong to either of two acquires, and the operations before it would matter.
+ * The places at which a process's operations can be cut in two: it holds nothing there, and the
+ * next operation touches neither of its neighbors. Operations that touch can take effect in either
+ * order, so a release could belong to either of two acquires, and the operations before it would
+ * matter.
  */
 function cutsOf(own: readonly Operation[]): number[] {
   let held = 0;
@@ -65,8 +66,8 @@ function touchesPrevious(own: readonly Operation[], place: number): boolean {
 }
 
 /**
- * The refused operations that have no explanation, and those that leave no room for them: the section after them,
- * and the ones before them that ended too early.
+ * The refused operations that have no explanation, and those that leave no room for them: the
+ * section after them, and the ones before them that ended too early.
  */
 export function culpritsAround(
   operations: readonly Operation[],
@@ -107,8 +108,9 @@ export function culpritsAround(
 }
 
 /**
- * When it is certain that there is no explanation: when the refused operation returns. But if another acquire is
- * pending then, it could have taken effect, until the next section shows that it did not.
+ * When it is certain that there is no explanation: when the refused operation returns. But if
+ * another acquire is pending then, it could have taken effect, until the next section shows that it
+ * did not.
  */
 function provenAt(
   operations: readonly Operation[],

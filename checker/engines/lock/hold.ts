@@ -14,7 +14,7 @@ export interface Hold extends SectionTimes {
 }
 
 /** When the lock is held, in the order of these times. */
-export interface Holds {
+interface Holds {
   readonly holds: readonly Hold[];
 }
 
@@ -23,13 +23,15 @@ export interface Unexplained {
   readonly unexplained: readonly Operation[];
   /** What was held before them. */
   readonly before: readonly Hold[];
-  /** The section that begins too late for a refused acquire, or ends too late for a refused release. */
+  /**
+   * The section that begins too late for a refused acquire, or ends too late for a refused release.
+   */
   readonly next: CriticalSection | null;
 }
 
 /**
- * Chooses when the lock is acquired and released, so that every refused acquire finds it held, and every refused
- * release finds that its process does not hold it.
+ * Chooses when the lock is acquired and released, so that every refused acquire finds it held, and
+ * every refused release finds that its process does not hold it.
  *
  * Everything takes effect as late as possible:
  *
@@ -37,7 +39,8 @@ export interface Unexplained {
  * - a release when it returns, or already when the next section must begin, or when a refused release of its
  *   process returns
  *
- * That is exact. The longer a section holds the lock, the fewer refused acquires are left to the next ones.
+ * That is exact. The longer a section holds the lock, the fewer refused acquires are left to the
+ * next ones.
  *
  * @param order is changed if sections take the same instant
  * @param spare a crashed acquire that may take effect after all sections
@@ -80,8 +83,9 @@ export function findHolds(
 }
 
 /**
- * Sections that take the same instant are in the order of their releases, because the last of them can hold the
- * lock longest. If the lock must be held before that instant, the first section that can begin by then comes next.
+ * Sections that take the same instant are in the order of their releases, because the last of them
+ * can hold the lock longest. If the lock must be held before that instant, the first section that
+ * can begin by then comes next.
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;

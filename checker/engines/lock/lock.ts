@@ -5,9 +5,9 @@ import { culpritsAround, firstNotAlternating, operationsAround } from './culprit
 import { findHolds, type Hold, RefusedOperations } from './hold.ts';
 
 /**
- * Decides locks, in O(n log n). Only refused operations can happen between an acquire and its release, so the
- * critical sections are ordered first. Then the times at which they begin and end are chosen so that they explain
- * the refused operations.
+ * Decides locks, in O(n log n). Only refused operations can happen between an acquire and its
+ * release, so the critical sections are ordered first. Then the times at which they begin and end
+ * are chosen so that they explain the refused operations.
  */
 export const lockEngine: Engine = { name: 'lock', models: ['lock'], decide };
 
@@ -37,7 +37,7 @@ function decide({ operations }: Subject): Decision | null {
   if ('unexplained' in result) {
     return violation(culpritsAround(operations, refused, result));
   }
-  const order = linearizationOf(result.holds, refused.all);
+  const order = buildLinearization(result.holds, refused.all);
   return { verdict: 'valid', order: order.map(({ id }) => id) };
 }
 
@@ -50,7 +50,7 @@ function violation(culprits: readonly Operation[]): Decision {
  *
  * @param refused in the order of their calls
  */
-function linearizationOf(
+function buildLinearization(
   holds: readonly Hold[],
   refused: readonly Operation[],
 ): readonly Operation[] {

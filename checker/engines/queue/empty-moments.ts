@@ -7,9 +7,9 @@ import type { Item } from './items.ts';
 
 /**
  * Finds the first moment of each empty dequeue at which no item is certainly in the queue. An item
- * certainly is between the latest moment of its enqueue and the earliest moment of its dequeue. Such
- * moments are compatible with any order of the items: what had to be dequeued before the moment comes
- * before what was enqueued after it.
+ * certainly is between the latest moment of its enqueue and the earliest moment of its dequeue.
+ * Such moments are compatible with any order of the items: what had to be dequeued before the
+ * moment comes before what was enqueued after it.
  *
  * @returns one moment for each of the dequeues, in their order
  */

@@ -8,8 +8,8 @@ import { countLeading } from '../count-leading.ts';
 /** An item of the queue, as this engine pairs it. */
 export interface Item extends QueueItem {
   /**
-   * All operations on the item's value if it is enqueued more than once, else null. Which two of them
-   * belong to this item is guessed by `pairRepeated`.
+   * All operations on the item's value if it is enqueued more than once, else null. Which two of
+   * them belong to this item is guessed by `pairRepeated`.
    */
   readonly repeated: RepeatedValue | null;
 }
@@ -28,8 +28,10 @@ interface Draft {
   repeated: RepeatedValue | null;
 }
 
-/** The operations on a value that is enqueued more than once, each list in the order of the calls. */
-export interface RepeatedValue {
+/**
+ * The operations on a value that is enqueued more than once, each list in the order of the calls.
+ */
+interface RepeatedValue {
   readonly enqueues: Operation[];
   /** The answered ones. */
   readonly dequeues: Operation[];
@@ -37,7 +39,7 @@ export interface RepeatedValue {
 
 /** Pairs each enqueue with the dequeue that returned its value. */
 export function findItems(operations: readonly Operation[]): Items | ImpossibleDequeue {
-  const drafts = draftsOf(operations);
+  const drafts = draftItems(operations);
   const emptyDequeues: Operation[] = [];
   const crashedDequeues: Operation[] = [];
   for (const operation of operations) {
@@ -54,16 +56,16 @@ export function findItems(operations: readonly Operation[]): Items | ImpossibleD
     if (repeated !== null) {
       const impossible = findSurplusDequeue(repeated);
       if (impossible !== null) return impossible;
-      for (const one of itemsOf(repeated)) items.push(one);
+      for (const one of createRepeatedItems(repeated)) items.push(one);
     } else if (dequeue !== null || enqueue.outcome === 'ok') {
       // A crashed enqueue is left out if no dequeue returned its value.
-      items.push(itemOf(enqueue, dequeue));
+      items.push(createItem(enqueue, dequeue));
     }
   }
   return { items, emptyDequeues, crashedDequeues };
 }
 
-function draftsOf(operations: readonly Operation[]): Map<JsonKey, Draft> {
+function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {
   const drafts = new Map<JsonKey, Draft>();
   for (const enqueue of operations) {
     if (enqueue.f !== 'enqueue') continue;
@@ -78,7 +80,9 @@ function draftsOf(operations: readonly Operation[]): Map<JsonKey, Draft> {
   return drafts;
 }
 
-/** Adds an answered dequeue to the draft of its value; returns what is wrong if that is impossible. */
+/**
+ * Adds an answered dequeue to the draft of its value; returns what is wrong if that is impossible.
+ */
 function addDequeue(
   drafts: ReadonlyMap<JsonKey, Draft>,
   operation: Operation,
@@ -98,7 +102,7 @@ function addDequeue(
   return null;
 }
 
-export function itemOf(enqueue: Operation, dequeue: Operation | null): Item {
+function createItem(enqueue: Operation, dequeue: Operation | null): Item {
   const dequeueTo = dequeue?.returnAt ?? Number.POSITIVE_INFINITY;
   return {
     enqueue,
@@ -112,16 +116,16 @@ export function itemOf(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * The items of a value that is enqueued more than once. It is not known which operation takes effect as
- * the n-th, but it does so between the n-th call and the n-th return. So a contradiction between these
- * times is a real one. Without one there may still be no order, because two items may need the same
- * operation.
+ * The items of a value that is enqueued more than once. It is not known which operation takes
+ * effect as the n-th, but it does so between the n-th call and the n-th return. So a contradiction
+ * between these times is a real one. Without one there may still be no order, because two items may
+ * need the same operation.
  */
-function itemsOf(repeated: RepeatedValue): Item[] {
+function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
   const answered = enqueues.filter(({ outcome }) => outcome === 'ok');
-  const enqueueReturns = returnsOf(answered);
-  const dequeueReturns = returnsOf(dequeues);
+  const enqueueReturns = sortReturns(answered);
+  const dequeueReturns = sortReturns(dequeues);
   const items: Item[] = [];
   for (let n = 0; n < Math.max(answered.length, dequeues.length); n++) {
     const enqueue = enqueues[n] as Operation;
@@ -140,7 +144,9 @@ function itemsOf(repeated: RepeatedValue): Item[] {
   return items;
 }
 
-/** Finds a dequeue by whose return the value was dequeued more often than it can have been enqueued. */
+/**
+ * Finds a dequeue by whose return the value was dequeued more often than it can have been enqueued.
+ */
 function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDequeue | null {
   const byReturn = dequeues.toSorted((a, b) => a.returnAt - b.returnAt);
   for (const [n, { returnAt, output: value = null }] of byReturn.entries()) {
@@ -153,38 +159,42 @@ function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDe
   return null;
 }
 
-function returnsOf(operations: readonly Operation[]): number[] {
+function sortReturns(operations: readonly Operation[]): number[] {
   return operations.map(({ returnAt }) => returnAt).sort((a, b) => a - b);
 }
 
 /**
- * Guesses which enqueue each dequeue of a repeated value belongs to: one that overtakes no item whose
- * value is enqueued once. Where operations of unknown outcome may have removed items, the n-th enqueue
- * need not belong to the n-th dequeue.
+ * Guesses which enqueue each dequeue of a repeated value belongs to: one that overtakes no item
+ * whose value is enqueued once. Where operations of unknown outcome may have removed items, the
+ * n-th enqueue need not belong to the n-th dequeue.
  *
  * @returns the items, each with operations of its own; null if no enqueue was found for a dequeue
  */
 export function pairRepeated(items: readonly Item[]): Item[] | null {
   const paired = items.filter(({ repeated }) => repeated === null);
-  const windowOf = windowsOfEnqueues(paired.filter(({ dequeue }) => dequeue !== null));
+  const findWindow = indexEnqueueWindows(paired.filter(({ dequeue }) => dequeue !== null));
   const values = new Set<RepeatedValue>();
   for (const { repeated } of items) if (repeated !== null) values.add(repeated);
   for (const { enqueues, dequeues } of values) {
     const left = new Set(enqueues.toSorted((a, b) => a.returnAt - b.returnAt));
-    const last = dequeues.map((dequeue) => ({ dequeue, ...windowOf(dequeue) }));
+    const last = dequeues.map((dequeue) => ({ dequeue, ...findWindow(dequeue) }));
     for (const { dequeue, from, to } of last.sort((a, b) => a.to - b.to)) {
       const enqueue = [...left].find(({ callAt, returnAt }) => callAt <= to && returnAt >= from);
       if (enqueue === undefined) return null;
       left.delete(enqueue);
-      paired.push(itemOf(enqueue, dequeue));
+      paired.push(createItem(enqueue, dequeue));
     }
-    for (const enqueue of left) if (enqueue.outcome === 'ok') paired.push(itemOf(enqueue, null));
+    for (const enqueue of left)
+      if (enqueue.outcome === 'ok') paired.push(createItem(enqueue, null));
   }
   return paired;
 }
 
-/** When an item must have been enqueued if a dequeue took it, by the items that left before and after. */
-function windowsOfEnqueues(
+/**
+ * When an item must have been enqueued if a dequeue took it, by the items that left before and
+ * after.
+ */
+function indexEnqueueWindows(
   items: readonly Item[],
 ): (dequeue: Operation) => { from: number; to: number } {
   const byEnd = items.toSorted((a, b) => a.dequeueTo - b.dequeueTo);
@@ -198,10 +208,13 @@ function windowsOfEnqueues(
     earliest.push(Math.min(earliest.at(-1) ?? Number.POSITIVE_INFINITY, enqueueTo));
   }
   return ({ callAt, returnAt }) => {
-    const before = countLeading(byEnd.length, (place) => (byEnd[place] as Item).dequeueTo < callAt);
+    const before = countLeading(
+      byEnd.length,
+      (position) => (byEnd[position] as Item).dequeueTo < callAt,
+    );
     const after = countLeading(
       byBegin.length,
-      (place) => (byBegin[place] as Item).dequeueFrom > returnAt,
+      (position) => (byBegin[position] as Item).dequeueFrom > returnAt,
     );
     return {
       from: latest[before - 1] ?? Number.NEGATIVE_INFINITY,

@@ -6,7 +6,10 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 /** A dequeue that found the queue empty, although too few others can have taken what was in it. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /** As few of the values as it takes. They were enqueued more often than others can have taken them. */
+  /**
+   * As few of the values as it takes. They were enqueued more often than others can have taken
+   * them.
+   */
   readonly values: readonly Json[];
 }
 
@@ -18,9 +21,9 @@ interface Count {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although something must have been in it. Before its call, enqueues had
- * returned. What they enqueued can only have been taken by dequeues that were called before its return: answered ones
- * with the same values, and crashed ones.
+ * Finds the first dequeue that found the queue empty although something must have been in it.
+ * Before its call, enqueues had returned. What they enqueued can only have been taken by dequeues
+ * that were called before its return: answered ones with the same values, and crashed ones.
  *
  * @param operations in the order of their calls
  */

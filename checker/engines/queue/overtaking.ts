@@ -4,12 +4,12 @@ import type { Item } from './items.ts';
 /**
  * Finds an item that was enqueued before another one and dequeued after it.
  *
- * If there is none, the items can be ordered, because "enqueued before" (E) and "dequeued before" (D)
- * have no cycle together. Proof: take the shortest cycle. Two steps of one kind in a row could be
- * replaced by one, so the kinds alternate: a E b D c E d. Both relations compare intervals, so a E b and
- * c E d imply a E d or c E b. The first would make the cycle shorter, the second contradicts b D c. The order in
- * which a drain took items belongs to D. It adds no other cycles, because all its dequeues end at the same time, and
- * `delayDrained` lets them begin in their order.
+ * If there is none, the items can be ordered, because "enqueued before" (E) and "dequeued before"
+ * (D) have no cycle together. Proof: take the shortest cycle. Two steps of one kind in a row could
+ * be replaced by one, so the kinds alternate: a E b D c E d. Both relations compare intervals, so a
+ * E b and c E d imply a E d or c E b. The first would make the cycle shorter, the second
+ * contradicts b D c. The order in which a drain took items belongs to D. It adds no other cycles,
+ * because all its dequeues end at the same time, and `delayDrained` lets them begin in their order.
  */
 export function findOvertaking(items: readonly Item[]): { first: Item; second: Item } | null {
   const byReturn = items.toSorted((a, b) => a.enqueueTo - b.enqueueTo);
@@ -48,7 +48,10 @@ export function sortItems(items: readonly Item[]): Item[] {
   );
   const order: Item[] = [];
   const nextInDrain = nextInDrains(items);
-  /** Per item: in how many of the two orders, and of the drains, nothing that is left comes before it. */
+  /**
+   * Per item: in how many of the two orders, and of the drains, nothing that is left comes before
+   * it.
+   */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const number of nextInDrain.values()) firstIn[number] = 0;
   const ready: number[] = [];
@@ -88,8 +91,8 @@ function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
 }
 
 /**
- * One interval per item, ordered by time: an interval comes before another if it ends before the other
- * begins. Finds the items whose interval comes after no other one that is left.
+ * One interval per item, ordered by time: an interval comes before another if it ends before the
+ * other begins. Finds the items whose interval comes after no other one that is left.
  */
 class IntervalOrder {
   readonly #byBegin: Uint32Array;

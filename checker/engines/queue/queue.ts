@@ -11,16 +11,18 @@ import { orderOperations } from './order.ts';
 import { findOvertaking } from './overtaking.ts';
 
 /**
- * Decides first-in-first-out queues, in O(n log n). If every value is enqueued once, only three things
- * can be wrong: a dequeue of a value that was not there, a value that overtakes another (also within a drain), and
- * a dequeue that finds the queue empty while something is certainly in it. If a value is enqueued more than once,
- * its n-th enqueue and n-th dequeue must pass the same tests, but there may be no order nevertheless.
+ * Decides first-in-first-out queues, in O(n log n). If every value is enqueued once, only three
+ * things can be wrong: a dequeue of a value that was not there, a value that overtakes another
+ * (also within a drain), and a dequeue that finds the queue empty while something is certainly in
+ * it. If a value is enqueued more than once, its n-th enqueue and n-th dequeue must pass the same
+ * tests, but there may be no order nevertheless.
  *
  * Two things are guessed: which item a crashed dequeue took, and which enqueue of a repeated value
  * belongs to which dequeue. If that leads to no order, the history is left to the search.
  *
- * Source of the patterns: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs",
- * CONCUR 2013. That there are no others is argued at each of them, and fuzzed against brute force.
+ * Source of the patterns: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
+ * proofs", CONCUR 2013. That there are no others is argued at each of them, and fuzzed against
+ * brute force.
  */
 export const queueEngine: Engine = {
   name: 'fifo-queue',

@@ -1,17 +1,20 @@
-import { NONE, NULL_VALUE } from './columns/columns.ts';
+import { NONE, NULL_VALUE } from './columns.ts';
 import type { CasCycle, WrongOrder } from './conflict.ts';
 import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * A block is a write, the cas that replaced its value, the cas that replaced that one, and so on, with the
- * reads of all these values. Nothing else can happen in between. The first block begins with the first
- * `null` instead of a write.
+ * A block is a write, the cas that replaced its value, the cas that replaced that one, and so on,
+ * with the reads of all these values. Nothing else can happen in between. The first block begins
+ * with the first `null` instead of a write.
  *
  * Both arrays are indexed by version and are set for the first version of each block.
  */
 export interface Blocks {
-  /** The operation of the block that returned first; NONE for the first block, which was always there. */
+  /**
+   * The operation of the block that returned first; NONE for the first block, which was always
+   * there.
+   */
   readonly firstReturned: Int32Array;
   /** The operation of the block that was called last; NONE if nothing read the first `null`. */
   readonly lastCalled: Int32Array;
@@ -46,6 +49,39 @@ export function findBlocks(
   return walker.casCount === readers.casCount ? { firstReturned, lastCalled } : 'cas cycle';
 }
 
+/**
+ * Finds a cycle of cas operations, by going from each cas to the writer of the value that it read
+ * until it comes back to a cas of the same path.
+ *
+ * @throws Error if there is no cycle: then every cas is in a block
+ */
+export function findCasCycle({ columns, writers, required }: Register): CasCycle {
+  const { valueRead, valueWritten } = columns;
+  /** By operation: the `start` of the path that visited it, plus 1. */
+  const visitedFrom = new Int32Array(valueRead.length);
+  for (let start = 0; start < valueRead.length; start++) {
+    const path: number[] = [];
+    let at = start;
+    while (isCas(at) && visitedFrom[at] === 0) {
+      visitedFrom[at] = start + 1;
+      path.push(at);
+      at = writers.writerOf[valueRead[at] as number] as number;
+    }
+    if (!isCas(at) || visitedFrom[at] !== start + 1) continue;
+    return { kind: 'cas cycle', members: path.slice(path.indexOf(at)).reverse() };
+  }
+  throw new Error('internal error: a cas is in no block and in no cycle');
+
+  function isCas(at: number): boolean {
+    return (
+      at !== NONE &&
+      required.isRequired[at] === 1 &&
+      valueRead[at] !== NONE &&
+      valueWritten[at] !== NONE
+    );
+  }
+}
+
 class BlockWalker {
   /** Of the block that was walked last; see `Blocks`. */
   firstReturned = NONE;
@@ -63,8 +99,8 @@ class BlockWalker {
   }
 
   /**
-   * Walks through a block: its first write, the reads of that value, the cas that replaced it, the reads
-   * of the new value, and so on. Reads of the same value can happen in any order.
+   * Walks through a block: its first write, the reads of that value, the cas that replaced it, the
+   * reads of the new value, and so on. Reads of the same value can happen in any order.
    */
   walk(first: number): WrongOrder | null {
     const [writers, readers] = [this.#writers, this.#readers];
@@ -106,37 +142,4 @@ class BlockWalker {
 
 function wrongOrder(first: number, second: number): WrongOrder {
   return { kind: 'wrong order', first, second };
-}
-
-/**
- * Finds a cycle of cas operations, by going from each cas to the writer of the value that it read until it
- * comes back to a cas of the same path.
- *
- * @throws Error if there is no cycle: then every cas is in a block
- */
-export function findCasCycle({ columns, writers, required }: Register): CasCycle {
-  const { valueRead, valueWritten } = columns;
-  /** By operation: the `start` of the path that visited it, plus 1. */
-  const visitedFrom = new Int32Array(valueRead.length);
-  for (let start = 0; start < valueRead.length; start++) {
-    const path: number[] = [];
-    let at = start;
-    while (isCas(at) && visitedFrom[at] === 0) {
-      visitedFrom[at] = start + 1;
-      path.push(at);
-      at = writers.writerOf[valueRead[at] as number] as number;
-    }
-    if (!isCas(at) || visitedFrom[at] !== start + 1) continue;
-    return { kind: 'cas cycle', members: path.slice(path.indexOf(at)).reverse() };
-  }
-  throw new Error('internal error: a cas is in no block and in no cycle');
-
-  function isCas(at: number): boolean {
-    return (
-      at !== NONE &&
-      required.isRequired[at] === 1 &&
-      valueRead[at] !== NONE &&
-      valueWritten[at] !== NONE
-    );
-  }
 }

@@ -1,16 +1,20 @@
-import { NONE } from './columns/columns.ts';
+import { NONE } from './columns.ts';
 import type { BlockEnds, Conflict, ConflictingBlocks } from './conflict.ts';
 import type { Register } from './register.ts';
 
 /**
- * The operations of a conflict, with those that they need to contradict each other without the rest of the
- * history: the writers of the values that they read, and a reader of what a crashed operation wrote.
+ * The operations of a conflict, with those that they need to contradict each other without the rest
+ * of the history: the writers of the values that they read, and a reader of what a crashed
+ * operation wrote.
  *
- * @returns their places in ascending order
+ * @returns their positions in ascending order
  */
-export function culpritsOf({ columns, writers, required }: Register, conflict: Conflict): number[] {
+export function collectCulprits(
+  { columns, writers, required }: Register,
+  conflict: Conflict,
+): number[] {
   const culprits = new Set<number>();
-  const todo = [...operationsOf(conflict)];
+  const todo = [...listOperations(conflict)];
   for (let at = todo.pop(); at !== undefined; at = todo.pop()) {
     if (at === NONE || culprits.has(at)) continue;
     culprits.add(at);
@@ -21,7 +25,7 @@ export function culpritsOf({ columns, writers, required }: Register, conflict: C
   return [...culprits].sort((a, b) => a - b);
 }
 
-function operationsOf(conflict: Conflict): readonly number[] {
+function listOperations(conflict: Conflict): readonly number[] {
   switch (conflict.kind) {
     case 'conflicting blocks': {
       const { one, other } = conflict;
@@ -39,18 +43,21 @@ function operationsOf(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Finds a conflict with as few culprits as possible: between the same two blocks, or between one of them
- * and another block. The simplest is a write that came after a value was there and before it was read
- * again.
+ * Finds a conflict with as few culprits as possible: between the same two blocks, or between one of
+ * them and another block. The simplest is a write that came after a value was there and before it
+ * was read again.
  */
-export function simplify(register: Register, conflict: ConflictingBlocks): ConflictingBlocks {
+export function simplifyConflict(
+  register: Register,
+  conflict: ConflictingBlocks,
+): ConflictingBlocks {
   let best = conflict;
   let fewest = Number.POSITIVE_INFINITY;
   for (const candidate of candidatesFor(register, conflict)) {
     const { one, other } = candidate;
     if (!precedes(register, one.early, other.late)) continue;
     if (!precedes(register, other.early, one.late)) continue;
-    const count = culpritsOf(register, candidate).length;
+    const count = collectCulprits(register, candidate).length;
     if (count < fewest) [best, fewest] = [candidate, count];
   }
   return best;
@@ -72,7 +79,9 @@ function* candidatesFor(
   }
 }
 
-/** Other operations of the block as its ends: writes, which are culprits anyway, or the other end. */
+/**
+ * Other operations of the block as its ends: writes, which are culprits anyway, or the other end.
+ */
 function alternativesTo(
   { columns, writers }: Register,
   { first, early, late }: BlockEnds,

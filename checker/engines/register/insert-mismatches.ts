@@ -1,9 +1,9 @@
-import { MISMATCH, NONE } from './columns/columns.ts';
+import { MISMATCH, NONE } from './columns.ts';
 import type { Register } from './register.ts';
 
 /**
- * Inserts the failed cas into an order of the other operations. Each goes to the first gap that real time
- * allows and in which the register does not hold the value that the cas compared with.
+ * Inserts the failed cas into an order of the other operations. Each goes to the first gap that
+ * real time allows and in which the register does not hold the value that the cas compared with.
  *
  * @param order an order that explains the other operations
  * @returns null if a cas has no such gap, or if it compared with a value that several operations wrote.

@@ -1,20 +1,20 @@
 import type { Blocks } from './blocks.ts';
-import { NONE, NULL_VALUE } from './columns/columns.ts';
+import { NONE, NULL_VALUE } from './columns.ts';
 import type { ConflictingBlocks } from './conflict.ts';
 import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks by real time. Block X must come before Y if an operation of X returned before one of Y
- * was called: if X's first return is before Y's last call.
+ * Orders the blocks by real time. Block X must come before Y if an operation of X returned before
+ * one of Y was called: if X's first return is before Y's last call.
  *
- * The zone of a block lies between its first return and its last call (Gibbons and Korach 1997). It is
- * forward if the return comes first: then the register certainly held the block's values all that time.
- * Otherwise it is backward. The blocks can be ordered unless two forward zones overlap, or a backward zone
- * lies inside a forward one. Then these two blocks contradict each other.
+ * The zone of a block lies between its first return and its last call (Gibbons and Korach 1997). It
+ * is forward if the return comes first: then the register certainly held the block's values all
+ * that time. Otherwise it is backward. The blocks can be ordered unless two forward zones overlap,
+ * or a backward zone lies inside a forward one. Then these two blocks contradict each other.
  *
- * Zones begin and end at places in the order of the calls. No two zones of one kind begin at the same place
- * unless they conflict, so one pass over the places sorts them.
+ * Zones begin and end at positions in the order of the calls. No two zones of one kind begin at the
+ * same position unless they conflict, so one pass over the positions sorts them.
  *
  * @returns the first version of each block, in the order of the blocks
  */
@@ -24,9 +24,9 @@ export function orderBlocks(
 ): Int32Array | ConflictingBlocks {
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
-  /** By place: the block whose forward zone begins before the call at this place. */
+  /** By position: the block whose forward zone begins before the call at this position. */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** By place: the block whose backward zone begins with the call at this place. */
+  /** By position: the block whose backward zone begins with the call at this position. */
   const backward = new Int32Array(count).fill(NONE);
   const endsOf = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },
@@ -51,14 +51,14 @@ export function orderBlocks(
   const isAfterLastForward = (version: number) =>
     (calledAtReturn[firstReturned[version] as number] as number) >
     (lastCalled[lastForward] as number);
-  for (let place = 0; place <= count; place++) {
-    const beginning = forward[place] as number;
+  for (let position = 0; position <= count; position++) {
+    const beginning = forward[position] as number;
     if (beginning !== NONE) {
       if (!isAfterLastForward(beginning)) return conflict(lastForward, beginning);
       lastForward = beginning;
       order[ordered++] = beginning;
     }
-    const instant = backward[place] ?? NONE;
+    const instant = backward[position] ?? NONE;
     if (instant === NONE) continue;
     if (!isAfterLastForward(instant)) return conflict(lastForward, instant);
     order[ordered++] = instant;
@@ -71,7 +71,7 @@ export function orderBlocks(
  *
  * @param firstVersions the first version of each block, in the order of the blocks
  */
-export function linearizationOf(
+export function buildLinearization(
   { required, writers }: Register,
   readers: Readers,
   firstVersions: Int32Array,

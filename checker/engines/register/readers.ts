@@ -1,4 +1,4 @@
-import { NONE } from './columns/columns.ts';
+import { NONE } from './columns.ts';
 import type { ReplacedTwice } from './conflict.ts';
 import type { Register } from './register.ts';
 

@@ -1,4 +1,4 @@
-import { type Columns, NONE, NULL_VALUE, OK } from './columns/columns.ts';
+import { type Columns, NONE, NULL_VALUE, OK } from './columns.ts';
 
 import type { NeverWritten } from './conflict.ts';
 
@@ -6,16 +6,18 @@ import type { NeverWritten } from './conflict.ts';
 export interface Register {
   readonly columns: Columns;
   readonly writers: Writers;
-  readonly required: Required;
+  readonly required: RequiredOperations;
 }
 
 /**
- * Which operation wrote what. Each write makes a version. The first write of a value makes the version
- * with the value's own number; a second write of it, or a write of `null`, makes a version with a new
- * number. So a version has one writer.
+ * Which operation wrote what. Each write makes a version. The first write of a value makes the
+ * version with the value's own number; a second write of it, or a write of `null`, makes a version
+ * with a new number. So a version has one writer.
  */
 export interface Writers {
-  /** By version: the operation that wrote it; NONE for the first `null` and for unwritten values. */
+  /**
+   * By version: the operation that wrote it; NONE for the first `null` and for unwritten values.
+   */
   readonly writerOf: Int32Array;
   /** By operation: the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
@@ -24,7 +26,7 @@ export interface Writers {
 }
 
 /** Which operations must have happened. */
-interface Required {
+interface RequiredOperations {
   /** By operation: 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
   /** For each required operation that crashed: a required operation that read its value. */
@@ -69,11 +71,12 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
 
 /**
  * Finds the operations that must have happened: all with an `ok`, and a crashed one if a required
- * operation read its value. A crashed write that nothing read can be left out of every linearization.
+ * operation read its value. A crashed write that nothing read can be left out of every
+ * linearization.
  *
  * @returns null if a value was read that several operations wrote
  */
-export function findRequired(columns: Columns, writers: Writers): Required | null {
+export function findRequired(columns: Columns, writers: Writers): RequiredOperations | null {
   const { answers, valueRead, valueCount } = columns;
   const isRequired = new Uint8Array(answers.length);
   const provenBy = new Map<number, number>();

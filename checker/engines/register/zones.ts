@@ -6,11 +6,11 @@ import type { Model } from '../../models/model.ts';
 import { possibleStarts } from '../../models/unknown-start.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { findBlocks, findCasCycle } from './blocks.ts';
-import { columnsOf } from './columns/columns.ts';
+import { buildColumns } from './columns.ts';
 import type { Conflict } from './conflict.ts';
-import { culpritsOf, simplify } from './culprits.ts';
+import { collectCulprits, simplifyConflict } from './culprits.ts';
 import { insertMismatches } from './insert-mismatches.ts';
-import { linearizationOf, orderBlocks } from './order-blocks.ts';
+import { buildLinearization, orderBlocks } from './order-blocks.ts';
 import { findReaders } from './readers.ts';
 import { findRequired, findWriters, type Register } from './register.ts';
 
@@ -21,14 +21,14 @@ const MAX_VALUES = 64;
 const MAX_EXAMINED = 64;
 
 /**
- * Decides registers in linear time if every read shows which write it saw: each value that was read was
- * written only once, and is not a `null` that was written. Supports cas and crashed operations. After
- * Gibbons and Korach, "Testing Shared Memories" (1997), and Golab, Li and Shah, "Analyzing Consistency
- * Properties for Fun and Profit" (2011).
+ * Decides registers in linear time if every read shows which write it saw: each value that was read
+ * was written only once, and is not a `null` that was written. Supports cas and crashed operations.
+ * After Gibbons and Korach, "Testing Shared Memories" (1997), and Golab, Li and Shah, "Analyzing
+ * Consistency Properties for Fun and Profit" (2011).
  *
- * A cas whose comparison failed is left out at first. If the other operations have no linearization, the
- * whole history has none. If they have one, the failed cas are inserted into it. If there is no room for
- * them, this engine does not decide the history.
+ * A cas whose comparison failed is left out at first. If the other operations have no
+ * linearization, the whole history has none. If they have one, the failed cas are inserted into it.
+ * If there is no room for them, this engine does not decide the history.
  */
 export const zones: Engine = {
   name: 'zones',
@@ -39,7 +39,7 @@ export const zones: Engine = {
 function decide(subject: Subject, initialValue: Json = null): Decision | null {
   const operations = subject.rows ?? new ListRows(subject.operations);
   if (hasAmbiguousReads(operations)) return null;
-  const columns = columnsOf(operations, initialValue);
+  const columns = buildColumns(operations, initialValue);
   if (columns === null) return null;
   const writers = findWriters(columns);
   const required = findRequired(columns, writers);
@@ -64,17 +64,20 @@ function linearize(register: Register): Int32Array | Conflict | null {
   if (blocks === 'cas cycle') return findCasCycle(register);
   if ('kind' in blocks) return blocks;
   const firstVersions = orderBlocks(register, blocks);
-  if ('kind' in firstVersions) return simplify(register, firstVersions);
-  return insertMismatches(register, linearizationOf(register, readers, firstVersions));
+  if ('kind' in firstVersions) return simplifyConflict(register, firstVersions);
+  return insertMismatches(register, buildLinearization(register, readers, firstVersions));
 }
 
 function violation(register: Register, conflict: Conflict): Decision {
   const { operations } = register.columns;
-  const culprits = culpritsOf(register, conflict).map((at) => operations.ids[at] as number);
+  const culprits = collectCulprits(register, conflict).map((at) => operations.ids[at] as number);
   return { verdict: 'violation', culprits, explanation: null };
 }
 
-/** Lets zones decide a register whose initial value is unknown, with each value that it may have had. */
+/**
+ * Lets zones decide a register whose initial value is unknown, with each value that it may have
+ * had.
+ */
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
   const violations: Decision[] = [];
@@ -94,9 +97,10 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
 }
 
 /**
- * Whether one of the first operations read a value that two of them write. Then the read does not show
- * which write it saw, and zones cannot decide the history. This quick test knows only integers from 0 to
- * 31 and allocates nothing, so that many short histories with few values go to the search quickly.
+ * Whether one of the first operations read a value that two of them write. Then the read does not
+ * show which write it saw, and zones cannot decide the history. This quick test knows only integers
+ * from 0 to 31 and allocates nothing, so that many short histories with few values go to the search
+ * quickly.
  */
 function hasAmbiguousReads(operations: Rows): boolean {
   const count = Math.min(operations.length, MAX_EXAMINED);
@@ -108,11 +112,11 @@ function hasAmbiguousReads(operations: Rows): boolean {
     const { f, input, output, outcome } = operations.at(at);
     const isCas = f === 'cas' && isList(input);
     if (outcome === 'ok') {
-      if (f === 'read' || f === 'get') read |= bitOf(output);
-      else if (isCas) read |= bitOf(input[0]);
+      if (f === 'read' || f === 'get') read |= toBit(output);
+      else if (isCas) read |= toBit(input[0]);
     }
     const newValue = isCas ? input[1] : f === 'write' || f === 'put' ? input : undefined;
-    const bit = outcome === 'mismatch' ? 0 : bitOf(newValue);
+    const bit = outcome === 'mismatch' ? 0 : toBit(newValue);
     repeated |= written & bit;
     written |= bit;
     if ((repeated & read) !== 0) return true;
@@ -120,7 +124,7 @@ function hasAmbiguousReads(operations: Rows): boolean {
   return false;
 }
 
-function bitOf(value: Json | undefined): number {
+function toBit(value: Json | undefined): number {
   return typeof value === 'number' && value >= 0 && value < 32 && (value | 0) === value
     ? 1 << value
     : 0;

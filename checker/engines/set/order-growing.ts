@@ -19,9 +19,9 @@ interface Window {
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Orders the operations of a set from which nothing is removed. Values that were first seen by the same
- * read are a group: they were added after the previous read and before this one. Each value is added as
- * early as its window and the earlier groups allow.
+ * Orders the operations of a set from which nothing is removed. Values that were first seen by the
+ * same read are a group: they were added after the previous read and before this one. Each value is
+ * added as early as its window and the earlier groups allow.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,

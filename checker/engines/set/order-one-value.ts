@@ -14,10 +14,10 @@ interface ValueConflict {
 }
 
 /**
- * Orders the operations on one value of a set that is never read whole. The value is added at most once
- * and removed at most once. If the add comes first, no `contains` that missed the value may lie strictly
- * between the latest moment of the add and the earliest moment of the remove. If the remove comes first,
- * every `contains` that missed the value comes before the add.
+ * Orders the operations on one value of a set that is never read whole. The value is added at most
+ * once and removed at most once. If the add comes first, no `contains` that missed the value may
+ * lie strictly between the latest moment of the add and the earliest moment of the remove. If the
+ * remove comes first, every `contains` that missed the value comes before the add.
  */
 export function orderOneValue(operations: ValueOperations): LinearizationPoint[] | ValueConflict {
   const { add, remove, found, missed } = operations;

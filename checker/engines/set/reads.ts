@@ -11,7 +11,10 @@ export interface Seen {
 
 /** What the reads of the whole set say. */
 export interface SortedReads {
-  /** Sorted by how much they returned. So if the set only grows, each saw all that the previous one saw. */
+  /**
+   * Sorted by how much they returned. So if the set only grows, each saw all that the previous one
+   * saw.
+   */
   readonly reads: readonly Operation[];
   readonly seen: ReadonlyMap<JsonKey, Seen>;
   /** The first read that returned a value more than once, and that value. */
@@ -26,8 +29,8 @@ export function valuesOf({ output }: Operation): readonly Json[] {
 }
 
 /**
- * Sorts the reads of the whole set, and compares each with the one before it. The memory grows with the
- * number of values, not with the size of all reads.
+ * Sorts the reads of the whole set, and compares each with the one before it. The memory grows with
+ * the number of values, not with the size of all reads.
  */
 export function sortReads(unsorted: readonly Operation[]): SortedReads {
   const sizeOf = (read: Operation) => valuesOf(read).length;

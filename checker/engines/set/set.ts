@@ -8,9 +8,9 @@ import { type LinearizationPoint, orderOneValue } from './order-one-value.ts';
 import { type SortedReads, sortReads, valuesOf } from './reads.ts';
 
 /**
- * Decides sets in which every value is added at most once and removed at most once, in O(n log n) plus
- * the total size of all reads. If the set is never read whole, each value is decided alone. If it is
- * read whole, nothing may be removed. A set with both is left to the search.
+ * Decides sets in which every value is added at most once and removed at most once, in O(n log n)
+ * plus the total size of all reads. If the set is never read whole, each value is decided alone. If
+ * it is read whole, nothing may be removed. A set with both is left to the search.
  */
 export const setEngine: Engine = {
   name: 'set',

@@ -1,7 +1,10 @@
 import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
-/** The table may have this many entries per operation. Without other objects there are two: one per event. */
+/**
+ * The table may have this many entries per operation. Without other objects there are two: one per
+ * event.
+ */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */

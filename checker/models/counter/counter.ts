@@ -15,7 +15,7 @@ import { counterOutlook } from './outlook.ts';
 
 const OPERATIONS = ['add', 'read'];
 
-const LARGEST_AMOUNT = 2 ** 32;
+const MAX_AMOUNT = 2 ** 32;
 
 /**
  * A counter per key, initially 0, with `read` and `add` of a whole number, which may be negative.
@@ -87,7 +87,7 @@ function objectionToCounter(operation: Operation): string | null {
   if (missing !== null) return missing;
   if (!Number.isSafeInteger(input))
     return wrongType('the value of an add', 'a whole number', input);
-  if (Math.abs(Number(input)) > LARGEST_AMOUNT) {
+  if (Math.abs(Number(input)) > MAX_AMOUNT) {
     return wrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = differentAnswer(operation);

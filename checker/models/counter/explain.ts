@@ -55,7 +55,9 @@ function explainRange(read: Operation, sum: number, adds: readonly Operation[]):
     : `all adds that had been called by then sum to ${most}`;
 }
 
-/** If all adds have one sign, the counter cannot go back, and must show the adds between two reads. */
+/**
+ * If all adds have one sign, the counter cannot go back, and must show the adds between two reads.
+ */
 function explainEarlierRead(
   violation: Violation,
   adds: readonly Operation[],

@@ -5,8 +5,9 @@ import type { Outlook } from '../hints.ts';
 export type Range = readonly [least: number, most: number];
 
 /**
- * Between which sums each read must have found a counter that starts with 0. The least one has every positive add
- * that had finished before the read, and every negative one that had been called before its return.
+ * Between which sums each read must have found a counter that starts with 0. The least one has
+ * every positive add that had finished before the read, and every negative one that had been called
+ * before its return.
  *
  * @param operations in the order of their calls, without failed ones
  * @returns the ranges by the reads' ids

@@ -8,9 +8,9 @@ import { explainFencedLock } from './explain.ts';
 import { tokenOf } from './token.ts';
 
 /**
- * A lock per key whose acquires are answered with a fencing token: a number that is larger than all before, so
- * that a store can refuse a client which still believes that it holds the lock. The token is the answer, or its
- * member `fence` or `token`. Otherwise it is like `lock`.
+ * A lock per key whose acquires are answered with a fencing token: a number that is larger than all
+ * before, so that a store can refuse a client which still believes that it holds the lock. The
+ * token is the answer, or its member `fence` or `token`. Otherwise it is like `lock`.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"acquire","key":"x"}
  *     {"index":1,"process":1,"type":"ok","f":"acquire","key":"x","value":7}

@@ -38,7 +38,9 @@ export interface ImpossibleDequeue {
   readonly culprits: readonly Operation[];
 }
 
-/** `first` was enqueued first, but left after `second`: by another dequeue, or in the same drain. */
+/**
+ * `first` was enqueued first, but left after `second`: by another dequeue, or in the same drain.
+ */
 interface WrongOrder {
   readonly kind: 'overtaken' | 'reversed in drain';
   readonly first: QueueItem;

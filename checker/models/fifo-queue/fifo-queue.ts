@@ -21,8 +21,8 @@ const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 /**
  * A first-in-first-out queue per key, initially empty. The `ok` of a dequeue carries the value that
  * it took, or `null` if the queue was empty; so null cannot be enqueued. A `fail` with the error
- * `empty` says the same. A crashed dequeue may have taken the first value, whatever it was. A `drain`
- * dequeues until the queue is empty, and returns the list of what it took.
+ * `empty` says the same. A crashed dequeue may have taken the first value, whatever it was. A
+ * `drain` dequeues until the queue is empty, and returns the list of what it took.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"enqueue","key":"x","value":5}
  *     {"index":1,"process":1,"type":"ok","f":"enqueue","key":"x","value":5}
@@ -72,6 +72,18 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   return isTaken ? rest : REFUSED;
 }
 
+/**
+ * A drain dequeues until the queue is empty. Others can use the queue meanwhile, so each of its
+ * dequeues takes effect by itself between the call and the return, in the order in which the answer
+ * lists them.
+ */
+function expandDrain(operation: Operation): readonly Operation[] | null {
+  const { f, outcome, output } = operation;
+  if (f !== 'drain' || outcome !== 'ok') return null;
+  const taken = [...(isList(output) ? output : []), null];
+  return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
+}
+
 function objectionToQueue(operation: Operation): string | null {
   const unknown = unknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
@@ -83,13 +95,24 @@ function objectionToQueue(operation: Operation): string | null {
   return missingValue(operation) ?? differentAnswer(operation);
 }
 
+function objectionToDrain(operation: Operation): string | null {
+  const { outcome, output = null } = operation;
+  if (outcome === 'info') {
+    return 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead';
+  }
+  if (outcome === 'ok' && output !== null && !isList(output)) {
+    return wrongType('the value of an ok drain', 'the list of the values that it took', output);
+  }
+  return unexpectedValue(operation);
+}
+
 /**
  * Leaves out crashed enqueues of values that no dequeue returned. An order remains valid without
  * such an enqueue, if the crashed dequeue that took its value is removed with it.
  *
- * Crashed dequeues are kept, even if answered ones took every value. The violating operation is searched
- * in beginnings of the history, and before the last answered dequeue a crashed one may have taken
- * its value.
+ * Crashed dequeues are kept, even if answered ones took every value. The violating operation is
+ * searched in beginnings of the history, and before the last answered dequeue a crashed one may
+ * have taken its value.
  */
 function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
@@ -128,26 +151,4 @@ function firstWrongOnQueue(order: Iterable<Operation>): Operation | null {
     dequeued += 1;
   }
   return null;
-}
-
-/**
- * A drain dequeues until the queue is empty. Others can use the queue meanwhile, so each of its dequeues takes
- * effect by itself between the call and the return, in the order in which the answer lists them.
- */
-function expandDrain(operation: Operation): readonly Operation[] | null {
-  const { f, outcome, output } = operation;
-  if (f !== 'drain' || outcome !== 'ok') return null;
-  const taken = [...(isList(output) ? output : []), null];
-  return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
-}
-
-function objectionToDrain(operation: Operation): string | null {
-  const { outcome, output = null } = operation;
-  if (outcome === 'info') {
-    return 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead';
-  }
-  if (outcome === 'ok' && output !== null && !isList(output)) {
-    return wrongType('the value of an ok drain', 'the list of the values that it took', output);
-  }
-  return unexpectedValue(operation);
 }

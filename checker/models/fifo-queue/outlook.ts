@@ -65,7 +65,7 @@ class QueueOutlook implements Outlook {
     const wrongAt = findWrongEmpty(operations);
     this.isHopeless = wrongAt !== null;
     if (wrongAt !== null) this.refusedForAt = wrongAt;
-    this.#valueOf = valuesOf(operations);
+    this.#valueOf = collectValues(operations);
     const dequeues = [...operations.keys()].filter((index) => operations[index]?.f === 'dequeue');
     this.#takers = dequeues.filter((index) => !foundEmpty(operations[index] as Operation));
     const returnOf = (index: number) => operations[index]?.returnAt as number;
@@ -165,8 +165,8 @@ class QueueOutlook implements Outlook {
 }
 
 /**
- * When a dequeue was answered that found the queue empty, although more had been enqueued than others can have taken. The
- * engine for queues knows this too, and counts in another way.
+ * When a dequeue was answered that found the queue empty, although more had been enqueued than
+ * others can have taken. The engine for queues knows this too, and counts in another way.
  */
 function findWrongEmpty(operations: readonly Operation[]): number | null {
   const empties = operations.filter(foundEmpty);
@@ -190,7 +190,7 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
 }
 
 /** The value that each operation enqueues or was answered with; null if it has none. */
-function valuesOf(operations: readonly Operation[]): readonly (QueueValue | null)[] {
+function collectValues(operations: readonly Operation[]): readonly (QueueValue | null)[] {
   const values = new Map<JsonKey, QueueValue>();
   return operations.map((operation) => {
     const { f, input, output, outcome, returnAt } = operation;

@@ -18,9 +18,9 @@ interface Seen {
 }
 
 /**
- * Makes the history of a register out of that of a key to which every value is appended once. A list came about in only
- * one way then, so its last value names it, and an append whose value was read is a cas from the list before it to the
- * list after it. This takes far fewer states.
+ * Makes the history of a register out of that of a key to which every value is appended once. A
+ * list came about in only one way then, so its last value names it, and an append whose value was
+ * read is a cas from the list before it to the list after it. This takes far fewer states.
  *
  * @param initial the value before the first operation
  * @returns null if nothing was appended, or a list may have come about in several ways
@@ -68,7 +68,10 @@ function statesAfter(operations: readonly Operation[], initial: Json): ReadonlyM
   return states;
 }
 
-/** Adds the first answers that show what was appended to a list, and the appends of all values in these lists. */
+/**
+ * Adds the first answers that show what was appended to a list, and the appends of all values in
+ * these lists.
+ */
 function withSources(
   ids: readonly number[],
   operations: readonly Operation[],

@@ -120,7 +120,7 @@ function firstWrongOnKv(order: Iterable<Operation>, initial: unknown = null): Op
     if (f === 'get') {
       if (!holds(held, output)) return operation;
     } else if (f === 'append') {
-      const list: string[] | null = held === 'null' ? [] : listOf(held);
+      const list: string[] | null = held === 'null' ? [] : toElementTexts(held);
       if (list === null) return operation;
       list.push(toJsonText(input));
       held = list;
@@ -142,7 +142,7 @@ function holds(held: string | readonly string[], value: unknown): boolean {
 }
 
 /** The texts of a list's elements; null if the value is not a list. */
-function listOf(held: string | string[]): string[] | null {
+function toElementTexts(held: string | string[]): string[] | null {
   if (typeof held !== 'string') return held;
   const value: unknown = JSON.parse(held);
   return Array.isArray(value) ? value.map(toJsonText) : null;

@@ -18,8 +18,9 @@ export function nameLockOperation(operation: Operation): Meaning {
 }
 
 /**
- * What an operation on a lock means. An acquire that failed because somebody held the lock, and a release that
- * failed because the process did not hold it, become `mismatch`: they say something about the lock.
+ * What an operation on a lock means. An acquire that failed because somebody held the lock, and a
+ * release that failed because the process did not hold it, become `mismatch`: they say something
+ * about the lock.
  */
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);
@@ -29,8 +30,9 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Objects to what the models of locks do not know. The answer may have any value, such as a token. The call may
- * have one only if the answer says more: `"a1"`, then `{"uid":"a1","fence":3}`. Otherwise it could name a lock.
+ * Objects to what the models of locks do not know. The answer may have any value, such as a token.
+ * The call may have one only if the answer says more: `"a1"`, then `{"uid":"a1","fence":3}`.
+ * Otherwise it could name a lock.
  */
 export function objectionToLock(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

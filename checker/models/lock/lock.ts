@@ -52,8 +52,9 @@ export function operationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Leaves out crashed acquires that their process cannot have released. Such an acquire only keeps others
- * from acquiring the lock, so an order is also valid without it. Unless a refused operation found the lock held.
+ * Leaves out crashed acquires that their process cannot have released. Such an acquire only keeps
+ * others from acquiring the lock, so an order is also valid without it. Unless a refused operation
+ * found the lock held.
  */
 export function withoutLastCrashes(operations: readonly Operation[]): readonly Operation[] {
   const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);

@@ -10,8 +10,8 @@ const MAX_TEXT = 50_000_000;
 const OF_LISTS = '\0';
 
 /**
- * Makes the history of a register out of that of a key that holds a text, if every answer shows which texts were put and
- * appended: see `withoutAppends`. This takes far fewer states.
+ * Makes the history of a register out of that of a key that holds a text, if every answer shows
+ * which texts were put and appended: see `withoutAppends`. This takes far fewer states.
  *
  * @param initial the text before the first operation
  * @returns null if an answer may have come about in several ways
@@ -46,7 +46,10 @@ export function withoutTexts(operations: readonly Operation[], initial: Json): S
   };
 }
 
-/** A text that was put, as a list of one part; null if it is empty. A part that was appended is the text itself. */
+/**
+ * A text that was put, as a list of one part; null if it is empty. A part that was appended is the
+ * text itself.
+ */
 function whole(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
@@ -92,7 +95,10 @@ class Parts {
 
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
-    /** For each place, where the part begins that ends there; or that there are several ways to get there. */
+    /**
+     * For each place, where the part begins that ends there; or that there are several ways to get
+     * there.
+     */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: ByLength) => {
       for (const [length, some] of texts) {

@@ -7,8 +7,8 @@ import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 
 /**
- * A lock per key that its holder can acquire again. It is free after as many releases. Otherwise it is like
- * `lock`.
+ * A lock per key that its holder can acquire again. It is free after as many releases. Otherwise it
+ * is like `lock`.
  */
 export const reentrantLock: Model<Json> = {
   name: 'reentrant-lock',
@@ -54,8 +54,8 @@ function repeat(state: Json, f: string): Operation[] {
 }
 
 /**
- * A second implementation of the reentrant lock, to verify orders: a stack of the acquires that were not
- * released.
+ * A second implementation of the reentrant lock, to verify orders: a stack of the acquires that
+ * were not released.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

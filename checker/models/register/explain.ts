@@ -24,7 +24,8 @@ interface Change {
 
 /**
  * Explains why a register could not give the violating operation's answer. Each explanation is a
- * proof from the operations' intervals alone: an operation of a linearizable history never gets one.
+ * proof from the operations' intervals alone: an operation of a linearizable history never gets
+ * one.
  *
  * @returns null if the intervals alone prove nothing
  */

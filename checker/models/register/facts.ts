@@ -3,20 +3,6 @@ import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Holding } from '../hints.ts';
 
-/** For registers, and for keys of `kv` without appends. */
-export const registerHolding: Holding = {
-  asksFor: (operation) => {
-    const { f, output, outcome } = operation;
-    if (isRead(f)) return output ?? null;
-    return outcome === 'mismatch' ? undefined : comparedValue(operation);
-  },
-  sets: ({ f, input, outcome }) => {
-    if (isRead(f) || outcome === 'mismatch') return undefined;
-    if (f === 'delete') return null;
-    return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
-  },
-};
-
 /** Whether the operation is a `read` of a register or a `get` of a key-value store. */
 export function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
@@ -32,3 +18,17 @@ export function neverChangesRegister({ f, input, outcome }: Operation): boolean 
 export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
+
+/** For registers, and for keys of `kv` without appends. */
+export const registerHolding: Holding = {
+  asksFor: (operation) => {
+    const { f, output, outcome } = operation;
+    if (isRead(f)) return output ?? null;
+    return outcome === 'mismatch' ? undefined : comparedValue(operation);
+  },
+  sets: ({ f, input, outcome }) => {
+    if (isRead(f) || outcome === 'mismatch') return undefined;
+    if (f === 'delete') return null;
+    return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
+  },
+};

@@ -95,6 +95,32 @@ function objectionTo(operation: Operation, known: readonly string[]): string | n
 }
 
 /**
+ * Makes a register's `interpret`. An operation that failed with the error `not-found` read null,
+ * whatever it wanted to do. One that failed because a value `exists` is a cas from null that found
+ * another value.
+ *
+ * @param read the name of a read: `read` or `get`
+ * @param hasCas whether the model knows `cas`
+ */
+export function interpretFailures(
+  read: string,
+  hasCas: boolean,
+): (operation: Operation) => Meaning {
+  return (operation) => {
+    const finding = findingOf(operation);
+    if (finding === 'not found') return { f: read, input: null, outcome: 'ok', output: null };
+    const isCas = hasCas && operation.f === 'cas';
+    if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
+    if (finding !== 'exists' || !hasCas || isRead(operation.f)) return operation;
+    return { f: 'cas', input: [null, newValue(operation)], outcome: 'mismatch', output: undefined };
+  };
+}
+
+function newValue({ f, input }: Operation): Json {
+  return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
+}
+
+/**
  * A second implementation of the register, with its own test for equal values. It verifies orders
  * that were found with `step`, so that a mistake in `step` does not verify itself.
  *
@@ -130,29 +156,4 @@ function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object') return false;
   return toJsonText(a) === toJsonText(b);
-}
-
-/**
- * Makes a register's `interpret`. An operation that failed with the error `not-found` read null, whatever it
- * wanted to do. One that failed because a value `exists` is a cas from null that found another value.
- *
- * @param read the name of a read: `read` or `get`
- * @param hasCas whether the model knows `cas`
- */
-export function interpretFailures(
-  read: string,
-  hasCas: boolean,
-): (operation: Operation) => Meaning {
-  return (operation) => {
-    const finding = findingOf(operation);
-    if (finding === 'not found') return { f: read, input: null, outcome: 'ok', output: null };
-    const isCas = hasCas && operation.f === 'cas';
-    if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
-    if (finding !== 'exists' || !hasCas || isRead(operation.f)) return operation;
-    return { f: 'cas', input: [null, newValue(operation)], outcome: 'mismatch', output: undefined };
-  };
-}
-
-function newValue({ f, input }: Operation): Json {
-  return (f === 'cas' && isList(input) ? input[1] : input) ?? null;
 }

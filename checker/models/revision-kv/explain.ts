@@ -6,8 +6,8 @@ import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 
 /**
- * Explains a revision that is older than one that was known before, or that belongs to another value. Each
- * explanation is a proof from the operations' intervals alone.
+ * Explains a revision that is older than one that was known before, or that belongs to another
+ * value. Each explanation is a proof from the operations' intervals alone.
  *
  * @returns null if the intervals alone prove nothing
  */

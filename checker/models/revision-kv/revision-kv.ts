@@ -10,10 +10,11 @@ import { explainRevision } from './explain.ts';
 const OPERATIONS = ['get', 'put', 'delete'];
 
 /**
- * A key of a store such as etcd, in which every change of any key gets the next revision. A get returns `[value,
- * revision]`, or null if there is no value. A put carries `[value, revision]` and succeeds only if the key has this
- * revision, or `[value, null]` and always succeeds. Its answer is the new revision: any number that is larger than all
- * before, also if the key was deleted meanwhile.
+ * A key of a store such as etcd, in which every change of any key gets the next revision. A get
+ * returns `[value, revision]`, or null if there is no value. A put carries `[value, revision]` and
+ * succeeds only if the key has this revision, or `[value, null]` and always succeeds. Its answer is
+ * the new revision: any number that is larger than all before, also if the key was deleted
+ * meanwhile.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"put","key":"x","value":["a",null]}
  *     {"index":1,"process":1,"type":"ok","f":"put","key":"x","value":7}
@@ -40,8 +41,9 @@ export const revisionKv: Model<Json> = {
 };
 
 /**
- * The state is `[value, revision, true]`, or `[value, revision, false]` if that is the least it can be. Without a value
- * it is the least revision that the key had at last, or null if it never had one.
+ * The state is `[value, revision, true]`, or `[value, revision, false]` if that is the least it can
+ * be. Without a value it is the least revision that the key had at last, or null if it never had
+ * one.
  */
 function stepRevisionKv(
   state: Json,
@@ -69,8 +71,8 @@ function stepRevisionKv(
 }
 
 /**
- * Leaves out gets without an answer, and crashed puts of values that no get returned. An order is also valid
- * without such a put, unless another put depends on its revision.
+ * Leaves out gets without an answer, and crashed puts of values that no get returned. An order is
+ * also valid without such a put, unless another put depends on its revision.
  */
 function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
@@ -100,8 +102,8 @@ function objectionToRevisions(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of a key with revisions, to verify orders: the JSON text of its value, the least and
- * the largest revision that it can have, and the least revision of the last value.
+ * A second implementation of a key with revisions, to verify orders: the JSON text of its value,
+ * the least and the largest revision that it can have, and the least revision of the last value.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

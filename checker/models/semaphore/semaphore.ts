@@ -8,9 +8,9 @@ import { type Model, REFUSED } from '../model.ts';
 import { wrongType } from '../objections.ts';
 
 /**
- * A semaphore per key: as many acquires as there are permits can succeed before a release. Only a process that
- * holds a permit can release one. There is one permit, unless `withInitialValue` says otherwise. An acquire that
- * failed with the error `no-permits` found none left.
+ * A semaphore per key: as many acquires as there are permits can succeed before a release. Only a
+ * process that holds a permit can release one. There is one permit, unless `withInitialValue` says
+ * otherwise. An acquire that failed with the error `no-permits` found none left.
  */
 export const semaphore: Model<Json> = {
   name: 'semaphore',

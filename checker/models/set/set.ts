@@ -47,8 +47,8 @@ export const set: Model<Json> = {
   restrict: restrictToValues,
   firstWrong: firstWrongOnSet,
   states: {
-    reach: (state) => valuesOf(state).map((value) => operation('add', value)),
-    confirm: (state) => [operation('read', undefined, valuesOf(state))],
+    reach: (state) => decodeMembers(state).map((value) => operation('add', value)),
+    confirm: (state) => [operation('read', undefined, decodeMembers(state))],
   },
 };
 
@@ -86,7 +86,7 @@ function memberText(value: Json): string {
 }
 
 /** The members of a state, which has them as `memberText` makes them: `"abc`, `=5`, `[1,2]`. */
-function valuesOf(state: Json): Json[] {
+function decodeMembers(state: Json): Json[] {
   return (isList(state) ? state : []).map((member) => {
     const text = String(member);
     if (text.startsWith('"')) return text.slice(1);
@@ -131,8 +131,8 @@ function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation
 }
 
 /**
- * A second implementation of the set, to verify orders. It holds each member with the number of the last
- * read that returned it, so that a read needs no set of its own.
+ * A second implementation of the set, to verify orders. It holds each member with the number of the
+ * last read that returned it, so that a read needs no set of its own.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
@@ -141,16 +141,16 @@ function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
   let reads = 0;
   for (const operation of order) {
     const { f, input, output } = operation;
-    if (f === 'add') members.set(memberOf(input), reads);
-    else if (f === 'remove') members.delete(memberOf(input));
+    if (f === 'add') members.set(toReferenceKey(input), reads);
+    else if (f === 'remove') members.delete(toReferenceKey(input));
     else if (f === 'contains') {
-      if (members.has(memberOf(input)) !== output) return operation;
+      if (members.has(toReferenceKey(input)) !== output) return operation;
     } else {
       const list = (output ?? []) as readonly unknown[];
       if (list.length !== members.size) return operation;
       reads += 1;
       for (const value of list) {
-        const member = memberOf(value);
+        const member = toReferenceKey(value);
         const lastRead = members.get(member);
         // Absent, or in the list twice.
         if (lastRead === undefined || lastRead === reads) return operation;
@@ -161,7 +161,10 @@ function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
   return null;
 }
 
-/** Numbers as they are, which is faster than their text. A text has quotes or brackets, or is a word. */
-function memberOf(value: unknown): string | number {
+/**
+ * Numbers as they are, which is faster than their text. A text has quotes or brackets, or is a
+ * word.
+ */
+function toReferenceKey(value: unknown): string | number {
   return typeof value === 'number' ? value : toJsonText(value);
 }

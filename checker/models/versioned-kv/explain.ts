@@ -5,8 +5,8 @@ import type { Violation } from '../model.ts';
 import { type Wording, wordViolation } from '../wording.ts';
 
 /**
- * Explains why a key could not have a version, or a value with this version. Each explanation is a proof from the
- * operations' intervals alone.
+ * Explains why a key could not have a version, or a value with this version. Each explanation is a
+ * proof from the operations' intervals alone.
  *
  * @returns null if the intervals alone prove nothing
  */

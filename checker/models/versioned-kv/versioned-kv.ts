@@ -17,16 +17,18 @@ import { explainVersion } from './explain.ts';
 const OPERATIONS = ['get', 'put', 'delete'];
 
 /**
- * A key of a key-value store that counts the puts of each key. A get returns `[value, version]`, or null if there
- * is no value. A put carries `[value, version]` and succeeds only if the key has this version, which then grows
- * by 1. A key without a value has version 0. This is the store of MIT's labs, and etcd with the `version` of keys.
+ * A key of a key-value store that counts the puts of each key. A get returns `[value, version]`, or
+ * null if there is no value. A put carries `[value, version]` and succeeds only if the key has this
+ * version, which then grows by 1. A key without a value has version 0. This is the store of MIT's
+ * labs, and etcd with the `version` of keys.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"put","key":"x","value":["a",0]}
  *     {"index":1,"process":1,"type":"ok","f":"put","key":"x"}
  *     {"index":2,"process":1,"type":"invoke","f":"get","key":"x"}
  *     {"index":3,"process":1,"type":"ok","f":"get","key":"x","value":["a",1]}
  *
- * A put that found another version is `fail` with the error `ErrVersion`. With `ErrMaybe`, it may have happened.
+ * A put that found another version is `fail` with the error `ErrVersion`. With `ErrMaybe`, it may
+ * have happened.
  */
 export const versionedKv: Model<Json> = {
   name: 'versioned-kv',
@@ -95,7 +97,8 @@ function isVersioned(value: Json | undefined): boolean {
 }
 
 /**
- * A second implementation of a versioned key, to verify orders: the JSON text of its value, and its version.
+ * A second implementation of a versioned key, to verify orders: the JSON text of its value, and its
+ * version.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

@@ -9,9 +9,9 @@ import { RequiredValues } from './required-values.ts';
 export const PRUNING_BYTES_PER_OPERATION = 200;
 
 /**
- * Reduces what a hard search has to try: operations of the same kind are interchangeable, and the model may
- * know what the remaining operations require. This drops an order only if it is a dead end or another order
- * is as good.
+ * Reduces what a hard search has to try: operations of the same kind are interchangeable, and the
+ * model may know what the remaining operations require. This drops an order only if it is a dead
+ * end or another order is as good.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
@@ -66,8 +66,8 @@ export class Pruning {
 }
 
 /**
- * Pending operations of the same kind are interchangeable, so the search tries only the one that returns
- * first. In any order that takes a later one first, the two can be swapped.
+ * Pending operations of the same kind are interchangeable, so the search tries only the one that
+ * returns first. In any order that takes a later one first, the two can be swapped.
  */
 class IdenticalOperations {
   readonly #timeline: Timeline;

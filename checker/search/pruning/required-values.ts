@@ -5,9 +5,9 @@ import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 
 /**
- * Prunes the search of an object with a single value, such as a register. It counts which of the remaining
- * operations require and set each value. If most writes have values of their own, this leaves hardly anything
- * to try.
+ * Prunes the search of an object with a single value, such as a register. It counts which of the
+ * remaining operations require and set each value. If most writes have values of their own, this
+ * leaves hardly anything to try.
  *
  * - If a remaining operation requires the current value, and no remaining operation can set it again, the
  *   value must stay until then.
@@ -30,7 +30,9 @@ export class RequiredValues {
   readonly #mayInsert: boolean;
   /** Whether operations of each kind set a value that others may need without asking for it. */
   readonly #isNeeded: readonly boolean[];
-  /** How many remaining operations require each value: those that must happen, and those that may. */
+  /**
+   * How many remaining operations require each value: those that must happen, and those that may.
+   */
   readonly #readers: number[];
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */

@@ -15,15 +15,19 @@ const CONFIGURATION_BYTES = 200;
 const CHECK_EVERY = 256;
 
 const REGISTERS: ReadonlySet<string> = new Set([
-  ...['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'],
+  'register',
+  'cas-register',
+  'kv',
+  'etcd-log',
+  'knossos-cas-register',
 ]);
 
 /**
  * Finds all configurations after a return, given those before it. The returning operation must be
- * linearized before it returns, and any other pending operation may be linearized before it (Lowe, "Testing
- * for Linearizability", 2017). Operations that never change the state are linearized as soon as their
- * answer fits, without branching. Orders with fewer crashed operations are tried first, so that an order
- * that needs more of them for the same result is never kept.
+ * linearized before it returns, and any other pending operation may be linearized before it (Lowe,
+ * "Testing for Linearizability", 2017). Operations that never change the state are linearized as
+ * soon as their answer fits, without branching. Orders with fewer crashed operations are tried
+ * first, so that an order that needs more of them for the same result is never kept.
  */
 export class Expansion {
   readonly #context: StreamContext;
@@ -153,11 +157,12 @@ export class Expansion {
 }
 
 /**
- * Finds the classes of crashed operations that can help to explain an answer before the next return.
+ * Finds the classes of crashed operations that can help to explain an answer before the next
+ * return.
  *
- * A crashed write to a register helps only if the next operation needs its value, or is a failed cas.
- * Before any other operation it can be left out, and used later. So only classes are returned whose value
- * some pending operation needs.
+ * A crashed write to a register helps only if the next operation needs its value, or is a failed
+ * cas. Before any other operation it can be left out, and used later. So only classes are returned
+ * whose value some pending operation needs.
  */
 function findUsableClasses(
   pending: PendingOperations,

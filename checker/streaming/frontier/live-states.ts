@@ -32,7 +32,10 @@ export class LiveStates {
     return this.#numbers.at(state);
   }
 
-  /** The number of the state after an operation; -1 if the model refuses it, or if there is no memory. */
+  /**
+   * The number of the state after an operation; -1 if the model refuses it, or if there is no
+   * memory.
+   */
   after(state: number, operation: Operation): number {
     const before = this.at(state);
     const next = this.#model.step(before, operation);

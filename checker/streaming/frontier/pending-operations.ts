@@ -5,12 +5,13 @@ import { recordedId } from '../../history/sub-operations.ts';
 const WORD_BITS = 32;
 
 /**
- * Gives every pending operation a bit in the masks of the configurations, which is set if the operation is
- * linearized. An operation that will return has a slot, which is free again after its return. Crashed
- * operations have their bits behind the slots, and keep them as long as some order has not used them.
+ * Gives every pending operation a bit in the masks of the configurations, which is set if the
+ * operation is linearized. An operation that will return has a slot, which is free again after its
+ * return. Crashed operations have their bits behind the slots, and keep them as long as some order
+ * has not used them.
  *
- * Crashed operations that are equal except for their times form a class. They are interchangeable, so they
- * are used in the order of their calls.
+ * Crashed operations that are equal except for their times form a class. They are interchangeable,
+ * so they are used in the order of their calls.
  */
 export class PendingOperations {
   /** By slot: the operation that will return; null if the slot is free. */
@@ -33,7 +34,9 @@ export class PendingOperations {
   readonly #placeInCrashed = new Map<Operation, number>();
   readonly #byProcess: boolean;
 
-  /** @param byProcess whether operations of different processes or keys are different for the model */
+  /**
+   * @param byProcess whether operations of different processes or keys are different for the model
+   */
   constructor(byProcess: boolean) {
     this.#byProcess = byProcess;
   }

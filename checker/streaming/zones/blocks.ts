@@ -4,8 +4,8 @@ import { type Block, makeBlock, makeValue, unsettledOperationsOf, type Value } f
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
- * The values of a register that can still be read, in their blocks. The values of an operation decide to
- * which block it belongs, and real time decides whether that is possible.
+ * The values of a register that can still be read, in their blocks. The values of an operation
+ * decide to which block it belongs, and real time decides whether that is possible.
  */
 export class Blocks {
   /** Includes the values of writes that are pending or crashed. */
@@ -23,7 +23,10 @@ export class Blocks {
     return { blocks: this.#active.count, values: this.#values.size };
   }
 
-  /** @returns false if the value can still be read from an earlier write: a read would not tell them apart */
+  /**
+   * @returns false if the value can still be read from an earlier write: a read would not tell them
+   * apart
+   */
   addValue(key: JsonKey, writer: Operation, replacedKey: JsonKey | undefined): boolean {
     if (this.#values.has(key)) return false;
     this.#values.set(key, makeValue(key, writer, replacedKey));
@@ -33,8 +36,8 @@ export class Blocks {
   /**
    * Takes the return of an operation that read or wrote a value.
    *
-   * If the value is unknown, no operation that was called so far wrote it, or it was settled before this
-   * operation was called. The answer is impossible in both cases.
+   * If the value is unknown, no operation that was called so far wrote it, or it was settled before
+   * this operation was called. The answer is impossible in both cases.
    *
    * @returns false if no order explains the answer
    */
@@ -56,9 +59,9 @@ export class Blocks {
   }
 
   /**
-   * Whether every order has room for a failed cas, because the register certainly did not hold the value at
-   * one end of it: at its call, if the value's write was called later, or at its return, if the value was
-   * closed by then.
+   * Whether every order has room for a failed cas, because the register certainly did not hold the
+   * value at one end of it: at its call, if the value's write was called later, or at its return,
+   * if the value was closed by then.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -68,8 +71,9 @@ export class Blocks {
   }
 
   /**
-   * Removes operations that no later operation can precede. A block is complete if every operation that was
-   * called before it closed has returned. Then every block that must come before it is complete as well.
+   * Removes operations that no later operation can precede. A block is complete if every operation
+   * that was called before it closed has returned. Then every block that must come before it is
+   * complete as well.
    *
    * @param pendingSince when the oldest pending operation was called, without crashed ones
    */
@@ -99,9 +103,10 @@ export class Blocks {
   }
 
   /**
-   * Removes the complete part at the start of the only active block. Without this, a block could grow
-   * forever: if a value is read again and again, or if every write is a cas. It is safe, because every
-   * pending operation was called after the block's first return, so all other blocks must come after it.
+   * Removes the complete part at the start of the only active block. Without this, a block could
+   * grow forever: if a value is read again and again, or if every write is a cas. It is safe,
+   * because every pending operation was called after the block's first return, so all other blocks
+   * must come after it.
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -121,8 +126,8 @@ export class Blocks {
   }
 
   /**
-   * Puts a value into its block, now that its writer certainly happened. If the writer is a cas, the value
-   * that it replaced was there as well, and so on.
+   * Puts a value into its block, now that its writer certainly happened. If the writer is a cas,
+   * the value that it replaced was there as well, and so on.
    *
    * @returns null if that is impossible
    */
@@ -153,14 +158,15 @@ export class Blocks {
 /**
  * The blocks that have had a return and can still grow, and what real time says about their order.
  *
- * Block X must come before Y if an operation of X returned before one of Y was called: if X's first return
- * is before Y's last call (Gibbons and Korach 1997). The blocks can be ordered unless two of them must each
- * come before the other. So X is closed as soon as a block that must come after it has had a return: an
- * operation of X that is called later would make the two contradict each other.
+ * Block X must come before Y if an operation of X returned before one of Y was called: if X's first
+ * return is before Y's last call (Gibbons and Korach 1997). The blocks can be ordered unless two of
+ * them must each come before the other. So X is closed as soon as a block that must come after it
+ * has had a return: an operation of X that is called later would make the two contradict each
+ * other.
  *
- * There are never more active blocks than operations were pending at one time. Of any two of them, each was
- * last called before the other's first return. So when the earliest of these returns came, each block had
- * an operation pending.
+ * There are never more active blocks than operations were pending at one time. Of any two of them,
+ * each was last called before the other's first return. So when the earliest of these returns came,
+ * each block had an operation pending.
  */
 class ActiveBlocks {
   #blocks: Block[] = [];

@@ -3,7 +3,7 @@ import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
 /** What an operation tells about the values of a register. */
-export interface RegisterValues {
+interface RegisterValues {
   /** The value that the register held before it, for reads and successful cas. */
   readonly valueRead?: Json;
   /** The value that the register held after it, for writes and successful cas. */

@@ -13,28 +13,29 @@ import { OrderBuilder } from './order-builder.ts';
 import { registerValuesOf } from './register-values.ts';
 
 /** Where another engine has to continue. */
-export interface Handover {
+interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
   /** The calls and returns of all other operations, in their order. */
   readonly events: readonly HandoverEvent[];
 }
 
-export interface HandoverEvent {
+interface HandoverEvent {
   readonly kind: 'call' | 'return';
   readonly operation: Operation;
 }
 
 /**
- * Decides a register while it is recorded, if every read shows which write it saw, like the engine `zones`.
- * A return takes time in proportion to the values that could be the current one. These are never more than
- * operations were pending at one time. A value can be written again once nothing can read the old one.
+ * Decides a register while it is recorded, if every read shows which write it saw, like the engine
+ * `zones`. A return takes time in proportion to the values that could be the current one. These are
+ * never more than operations were pending at one time. A value can be written again once nothing
+ * can read the old one.
  *
- * It cannot decide the object if a value is written again before that, if its order has no room for a failed
- * cas while another order may have, or if there is an append. Then a frontier continues, from the register's
- * value after the verified operations, with the calls and returns of all others. That is sound, because no
- * pending operation can precede the verified ones. So if the whole history has an order, it has one that
- * begins with them.
+ * It cannot decide the object if a value is written again before that, if its order has no room for
+ * a failed cas while another order may have, or if there is an append. Then a frontier continues,
+ * from the register's value after the verified operations, with the calls and returns of all
+ * others. That is sound, because no pending operation can precede the verified ones. So if the
+ * whole history has an order, it has one that begins with them.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
@@ -104,7 +105,9 @@ export class ZonesStream implements StreamEngine {
     this.#pending.clear();
   }
 
-  /** Verifies as much of the order as possible, and returns what another engine needs to continue. */
+  /**
+   * Verifies as much of the order as possible, and returns what another engine needs to continue.
+   */
   handOver(): Handover {
     this.#order.cut();
     const { window, start, passed } = this.#order;
@@ -129,7 +132,10 @@ function timeOf({ kind, operation }: HandoverEvent): number {
   return kind === 'call' ? operation.callAt : operation.returnAt;
 }
 
-/** Zones know models by name. A user's own model may have the same name, so only this package's count. */
+/**
+ * Zones know models by name. A user's own model may have the same name, so only this package's
+ * count.
+ */
 export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
   return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);
 }

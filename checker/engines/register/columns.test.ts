@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Operation } from '../../../history/operation.ts';
-import { ListRows } from '../../../history/table/rows.ts';
-import { countCalledAtReturn } from './columns.ts';
+import type { Json } from '../../history/event.ts';
+import type { Operation } from '../../history/operation.ts';
+import { ListRows } from '../../history/table/rows.ts';
+import { countCalledAtReturn, ValueNumbers } from './columns.ts';
 
 const SEED = 20_261_126;
 
@@ -83,4 +84,24 @@ test.each<[string, readonly (readonly [number, number])[]]>([
   ],
 ])('counts calls %s', (_, intervals) => {
   expectCorrectCounts(intervals);
+});
+
+test('equal values have the same number, different values different ones, and null has 0', () => {
+  const numbers = new ValueNumbers();
+  const values: Json[] = [
+    ...[null, 0, 1, -1, 2 ** 31 - 1, -(2 ** 31), 2 ** 31, 1.5, true, false, ''],
+    ...['1', '[1]', '"x', 'null', [1], [null], {}, [], { a: 1, b: [2] }],
+  ];
+  expect(values.map((value) => numbers.numberOf(value))).toEqual([...values.keys()]);
+  expect(numbers.numberOf({ b: [2], a: 1 })).toBe(values.length - 1);
+  expect(numbers.numberOf(-0)).toBe(1);
+  expect(numbers.count).toBe(values.length);
+});
+
+test('numbers many integers that are far apart', () => {
+  const numbers = new ValueNumbers();
+  const integers = Array.from({ length: 20_000 }, (_, n) => (n % 50) * 1_000_003 + n * 64 - 9_000);
+  const first = integers.map((value) => numbers.numberOf(value));
+  expect(new Set(first).size).toBe(new Set(integers).size);
+  expect(integers.map((value) => numbers.numberOf(value))).toEqual(first);
 });

@@ -1,15 +1,7 @@
-import type { Json } from '../../../history/event.ts';
-import { isList, type JsonKey, jsonKey } from '../../../history/json.ts';
-import type { Rows } from '../../../history/table/rows.ts';
-import { countLeading } from '../../count-leading.ts';
-
-/** The number of a register's first value, which is `null` unless the model says otherwise. */
-export const NULL_VALUE = 0;
-
-const NONE = -1;
-
-/** Integers below this multiple of the expected count are looked up in an array instead of a `Map`. */
-const ARRAY_FACTOR = 3;
+import type { Json } from '../../history/event.ts';
+import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
+import type { Rows } from '../../history/table/rows.ts';
+import { countLeading } from '../count-leading.ts';
 
 /** Stands for "no value" and "no operation". */
 export const NONE = -1;
@@ -19,9 +11,17 @@ export const OK = 1;
 /** In `answers`: the operation is a cas whose comparison failed. */
 export const MISMATCH = 2;
 
+/** The number of a register's first value, which is `null` unless the model says otherwise. */
+export const NULL_VALUE = 0;
+
 /**
- * The operations on one register as columns of numbers, with one entry per operation. An operation is
- * named by its place in the order of the calls, a value by its number. Number 0 is the
+ * Integers below this multiple of the expected count are looked up in an array instead of a `Map`.
+ */
+const ARRAY_FACTOR = 3;
+
+/**
+ * The operations on one register as columns of numbers, with one entry per operation. An operation
+ * is named by its position in the order of the calls, a value by its number. Number 0 is the
  * register's first value.
  */
 export interface Columns {
@@ -30,11 +30,14 @@ export interface Columns {
   readonly answers: Uint8Array;
   /** The value that a read returned or a cas compared with; NONE for a write. */
   readonly valueRead: Int32Array;
-  /** The value that the register has after a write or cas; NONE if the operation changes nothing. */
+  /**
+   * The value that the register has after a write or cas; NONE if the operation changes nothing.
+   */
   readonly valueWritten: Int32Array;
   /**
    * How many operations had been called when this one returned, including those called at that very
-   * moment. So a precedes b if and only if `calledAtReturn[a] <= b`, and times are not needed any more.
+   * moment. So a precedes b if and only if `calledAtReturn[a] <= b`, and times are not needed any
+   * more.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;
@@ -44,7 +47,7 @@ export interface Columns {
  * @returns null if the operations are not in the order of their calls, or if one of them is neither a
  *   read nor a write nor a cas
  */
-export function columnsOf(operations: Rows, initialValue: Json): Columns | null {
+export function buildColumns(operations: Rows, initialValue: Json): Columns | null {
   const count = operations.length;
   const valueRead = new Int32Array(count).fill(NONE);
   const valueWritten = new Int32Array(count).fill(NONE);
@@ -81,11 +84,11 @@ function isSortedByCall({ callsAt, length }: Rows): boolean {
 }
 
 /**
- * Counts, for each operation, how many had been called when it returned, including those called at that
- * very moment. An operation that never returned counts them all.
+ * Counts, for each operation, how many had been called when it returned, including those called at
+ * that very moment. An operation that never returned counts them all.
  *
- * To avoid a binary search over all calls, the time from the first call to the last is divided into as
- * many equal parts as there are calls. Most parts then hold only a few calls.
+ * To avoid a binary search over all calls, the time from the first call to the last is divided into
+ * as many equal buckets as there are calls. Most buckets then hold only a few calls.
  *
  * @param rows in the order of their calls
  */
@@ -94,15 +97,15 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
   if (length === 0) return counts;
   const firstAt = callsAt[0] as number;
   const lastAt = callsAt[length - 1] as number;
-  const perUnit = partsPerUnit(firstAt, lastAt, length);
-  const starts = startsOfParts(callsAt, length, perUnit);
+  const perUnit = bucketsPerUnit(firstAt, lastAt, length);
+  const starts = findBucketStarts(callsAt, length, perUnit);
   for (let at = 0; at < length; at++) {
     const moment = returnsAt[at] as number;
     if (moment >= lastAt) counts[at] = length;
     else if (moment >= firstAt) {
-      const part = partOf(moment, firstAt, perUnit);
-      const start = starts[part] as number;
-      const count = (starts[part + 1] as number) - start;
+      const bucket = findBucket(moment, firstAt, perUnit);
+      const start = starts[bucket] as number;
+      const count = (starts[bucket + 1] as number) - start;
       counts[at] = start + countLeading(count, (i) => (callsAt[start + i] as number) <= moment);
     }
   }
@@ -110,37 +113,49 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
 }
 
 /**
- * Parts per unit of time. Returns 0, which makes one single part, if the quotient is not finite: the
- * calls are all at one moment, or too close together or too far apart for floating point.
+ * Buckets per unit of time. Returns 0, which makes one single bucket, if the quotient is not
+ * finite: the calls are all at one moment, or too close together or too far apart for floating
+ * point.
  */
-function partsPerUnit(firstAt: number, lastAt: number, length: number): number {
+function bucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);
   return Number.isFinite(perUnit) ? perUnit : 0;
 }
 
-/** Rounding is harmless because it is monotonic: a call in an earlier part than a return is before it. */
-function partOf(moment: number, firstAt: number, perUnit: number): number {
+/**
+ * Rounding is harmless because it is monotonic: a call in an earlier bucket than a return is before
+ * it.
+ */
+function findBucket(moment: number, firstAt: number, perUnit: number): number {
   return perUnit === 0 ? 0 : Math.floor((moment - firstAt) * perUnit);
 }
 
-/** For each part, the place of the first call in it or after it; with one more entry for the end. */
-function startsOfParts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
+/**
+ * For each bucket, the position of the first call in it or after it; with one more entry for the
+ * end.
+ */
+function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
   const starts = new Int32Array(length + 1);
   const firstAt = callsAt[0] as number;
   let next = 0;
   for (let at = 0; at < length; at++) {
-    const part = partOf(callsAt[at] as number, firstAt, perUnit);
-    while (next <= part) starts[next++] = at;
+    const bucket = findBucket(callsAt[at] as number, firstAt, perUnit);
+    while (next <= bucket) starts[next++] = at;
   }
   return starts.fill(length, next);
 }
 
-/** Numbers the distinct values of a history from 0. Most histories write small integers, which are fastest. */
+/**
+ * Numbers the distinct values of a history from 0. Most histories write small integers, which are
+ * fastest.
+ */
 export class ValueNumbers {
   /** How many values have a number, including the first one. */
   count = 0;
   #null = NONE;
-  /** Strings have a map of their own, so that the string `[1]` is not mistaken for the list `[1]`. */
+  /**
+   * Strings have a map of their own, so that the string `[1]` is not mistaken for the list `[1]`.
+   */
   readonly #strings = new Map<string, number>();
   readonly #others = new Map<JsonKey, number>();
   /** By small integer: its number + 1, or 0 if it has none yet. */
