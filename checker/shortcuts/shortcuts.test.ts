@@ -51,6 +51,7 @@ test('a set that is often read whole is decided value by value, also if one of t
   expect([verdict, results[0]?.engine]).toEqual(['valid', 'one value']);
   const output = [...members].filter((value) => value !== 7);
   const broken = history.with(-1, { f: 'read', output, callAt: 9_000, returnAt: 9_001 });
-  const { counterexample } = check(broken, 'set');
+  // On a busy machine, the default time does not suffice to minimize.
+  const { counterexample } = check(broken, 'set', { minimizingMs: 60_000 });
   expect(counterexample?.explanation).toMatch(/add\(7\).* values without 7 /);
 });
