@@ -125,7 +125,7 @@ export async function checkParts(
     ...(violation && locateCall(parts, locate, violation.violatingOperation)),
     details: {
       hasTimes,
-      ...counter.inspectKey(violation?.key ?? null),
+      readsAppendedStrings: counter.readsAppendedStrings(violation),
       anomalyLines,
     },
     doubts,

@@ -27,12 +27,6 @@ export interface Evidence {
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
 
-interface Call {
-  readonly f: string;
-  readonly key?: string | null;
-  readonly process: number | string;
-}
-
 /** The initial values of the models that do not start with null. */
 const INITIAL_VALUES: Readonly<Record<string, Json>> = {
   counter: 0,
@@ -57,8 +51,6 @@ export class EvidenceCounter {
   readonly #firstValues = new Map<string | null, Json>();
   readonly #keysWithStringAppends = new Set<string | null>();
   readonly #keysWithStringReads = new Set<string | null>();
-  readonly #lockHolders = new Set<string>();
-  readonly #unbalancedLocks = new Set<string | null>();
 
   constructor(model: string, options: CheckFilesOptions) {
     this.#model = model;
@@ -67,13 +59,12 @@ export class EvidenceCounter {
   }
 
   /** Counts an operation that succeeded, or that failed with an error such as "not found". */
-  add({ f, key = null, process }: Call, isOk: boolean, input?: Json, output?: Json): void {
+  add(f: string, key: string | null, isOk: boolean, input?: Json, output?: Json): void {
     const { evidence } = this;
     evidence.answers += 1;
     if (!isOk) return;
     if (ACQUIRES.includes(f)) evidence.acquisitions += 1;
     else if (this.#showsWritten(f, key, input, output ?? null)) evidence.writtenValues += 1;
-    if (this.#model === 'lock') this.#trackLock(ACQUIRES.includes(f), key, process);
     if (this.#model !== 'kv') return;
     if (f === 'append' && typeof input === 'string') this.#keysWithStringAppends.add(key);
     if (READS.includes(f) && typeof output === 'string') this.#keysWithStringReads.add(key);
@@ -83,15 +74,14 @@ export class EvidenceCounter {
   countHistory({ table }: Paired, needsOrder: boolean): Evidence {
     const ignored = new Map<string, number>();
     let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];
-    for (const operation of table) {
-      const { f, outcome, error, input, output, callAt, returnAt } = operation;
+    for (const { f, key, outcome, error, input, output, callAt, returnAt } of table) {
       if (outcome === 'fail' && !isAnswer(error)) {
         if (f === 'cas' && error !== undefined) countError(ignored, error);
         continue;
       }
       lastCall = Math.max(lastCall, callAt);
       if (outcome === 'info') continue;
-      this.add(operation, outcome === 'ok', input, output);
+      this.add(f, key, outcome === 'ok', input, output);
       firstCall = Math.min(firstCall, callAt);
       firstReturn = Math.min(firstReturn, returnAt);
       lastReturn = Math.max(lastReturn, returnAt);
@@ -105,20 +95,13 @@ export class EvidenceCounter {
     return { ...evidence, order: firstCall === lastReturn ? 'one time' : 'none' };
   }
 
-  /** Returns what the answers so far reveal about the key of a violation. */
-  inspectKey(key: string | null): { readsAppendedStrings: boolean; isLockUnbalanced: boolean } {
-    return {
-      readsAppendedStrings:
-        this.#keysWithStringAppends.has(key) && this.#keysWithStringReads.has(key),
-      isLockUnbalanced: this.#unbalancedLocks.has(key),
-    };
-  }
-
-  #trackLock(isAcquire: boolean, key: string | null, process: Call['process']): void {
-    const holder = JSON.stringify([key, process]);
-    if (this.#lockHolders.has(holder) === isAcquire) this.#unbalancedLocks.add(key);
-    if (isAcquire) this.#lockHolders.add(holder);
-    else this.#lockHolders.delete(holder);
+  /**
+   * Whether the store seems to concatenate strings on this key, while the `kv` model expects lists.
+   */
+  readsAppendedStrings(violation: { readonly key: string | null } | null): boolean {
+    if (violation === null) return false;
+    const { key } = violation;
+    return this.#keysWithStringAppends.has(key) && this.#keysWithStringReads.has(key);
   }
 
   #showsWritten(f: string, key: string | null, input: Json | undefined, output: Json): boolean {

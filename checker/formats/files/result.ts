@@ -66,11 +66,6 @@ interface ViolationDetails {
   readonly hasTimes: boolean;
   /** Whether clients appended strings to the violating key and also read a string from it. */
   readonly readsAppendedStrings: boolean;
-  /**
-   * Whether a process acquired the violating lock twice in a row, or released it without holding
-   * it.
-   */
-  readonly isLockUnbalanced: boolean;
   /** For transactions: the explanation of the anomaly, with one line for each dependency. */
   readonly anomalyLines: readonly string[];
 }

@@ -72,8 +72,8 @@ async function streamOnce(
       const events = next.value;
       if (counter.evidence.answers === 0 && events.some(({ f }) => isTransaction(f)))
         throw new ArgumentError(NO_TRANSACTIONS);
-      for (const event of events.filter(isAnswered)) {
-        counter.add(event, event.type === 'ok', event.value, event.value);
+      for (const { f, key = null, type, value } of events.filter(isAnswered)) {
+        counter.add(f, key, type === 'ok', value, value);
       }
       const position = await locateErrors(locate, () =>
         events.findIndex((event) => checker.push(event) === 'violation'),
@@ -114,7 +114,7 @@ async function streamOnce(
     evidence: counter.evidence,
     details: {
       hasTimes: lastNs !== null,
-      ...counter.inspectKey(result.violation?.key ?? null),
+      readsAppendedStrings: counter.readsAppendedStrings(result.violation),
       anomalyLines: [],
     },
   };

@@ -28,7 +28,6 @@ function createResult(operations: number, partitions: number): FileResult {
     details: {
       hasTimes: true,
       readsAppendedStrings: false,
-      isLockUnbalanced: false,
       anomalyLines: [],
     },
     skipped: 0,

@@ -118,9 +118,8 @@ function describeViolation(entry: CheckedFile): string[] {
 function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
   if (calledAt !== undefined) return [`this operation was called in ${calledAt}`, CLOCK_WARNING];
   if (calledInLine > 1) return [`this operation was called in line ${calledInLine}`];
-  // Without times, the explanation already names the event, unless it is about an unbalanced lock.
-  const isInExplanation = !details.hasTimes && !details.isLockUnbalanced;
-  return isInExplanation ? [] : [`this operation was called at event ${id}, counted from 0`];
+  // In a history without times, the explanation already refers to events by number.
+  return details.hasTimes ? [`this operation was called at event ${id}, counted from 0`] : [];
 }
 
 function describeViolatingKeys({ result }: CheckedFile): string[] {
