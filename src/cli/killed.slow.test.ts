@@ -6,6 +6,7 @@ import type { RunRecords } from '../run/records/records.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { readRecords } from '../run/records/run-records.ts';
 import { conclude } from '../run/verdict/conclude.ts';
+import { findBundledStore } from '../systems/index.ts';
 import {
   command,
   eventually,
@@ -84,7 +85,7 @@ async function killedRun(parent: string, afterEvents: number): Promise<string> {
 
 /** The records of the whole run, cut off where those of the killed run end. */
 async function cutLike(folder: string, whole: RunRecords): Promise<RunRecords> {
-  const killed = await readRecords(folder);
+  const killed = await readRecords(folder, findBundledStore);
   const history = whole.history.slice(0, killed.history.length);
   const observations = whole.observations.slice(0, killed.observations.length);
   return { ...killed, history, observations };

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { isList } from '../../checker/history/json.ts';
+import { findBundledStore } from '../systems/index.ts';
 import type { RunOptions } from './plan/plan.ts';
 import { readRecords } from './records/run-records.ts';
 import { exerciseStore, type Flaw } from './testing/exercise-store.ts';
@@ -26,7 +27,7 @@ describe('nodes that need not be linearizable (seed 1)', () => {
       ),
     );
     expect(verdict.convergence.detail).toBe('every node answered at the end');
-    expect(conclude(await readRecords(folder))).toEqual(verdict);
+    expect(conclude(await readRecords(folder, findBundledStore))).toEqual(verdict);
   });
 
   test('break it if one of them lacks an element at the end', async () => {
@@ -42,7 +43,7 @@ describe('nodes that need not be linearizable (seed 1)', () => {
     // The clients are silent for 10 s before they read for the last time.
     expect(verdict.withoutServiceMs).toBe(0);
     const [{ violatingOperation = 0 } = {}] = verdict.check?.counterexamples ?? [];
-    const { history } = await readRecords(folder);
+    const { history } = await readRecords(folder, findBundledStore);
     const settled = history.findIndex(({ f, value }) => f === 'phase' && value === 'final');
     expect(violatingOperation).toBeGreaterThan(settled);
     expect((history[settled + 1]?.time ?? 0) - (history[settled]?.time ?? 0)).toBe(10e9);
@@ -69,7 +70,7 @@ describe('nodes that need not be linearizable (seed 1)', () => {
       "error: --workload: the nodes do not know 'echo', which 'echo' needs.",
     );
     // The run ends at once.
-    const { history } = await readRecords(folder);
+    const { history } = await readRecords(folder, findBundledStore);
     expect(history.at(-1)?.time).toBeLessThan(1e9);
   });
 

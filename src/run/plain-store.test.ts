@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { HarnessError } from '../base/errors.ts';
 import { writeReport } from '../report/write.ts';
+import { findBundledStore } from '../systems/index.ts';
 import { readRecords } from './records/run-records.ts';
 import { plainStore } from './testing/plain-store.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
@@ -27,7 +28,7 @@ describe('a store that reports nothing about itself', () => {
       detail: 'every key was read through every node',
     });
     expect(file.config.system).toEqual({ name: 'plain', abilities: ABILITIES, evidence: [] });
-    expect(conclude(await readRecords(folder)).sentence).toBe(verdict.sentence);
+    expect(conclude(await readRecords(folder, findBundledStore)).sentence).toBe(verdict.sentence);
   });
 
   it('is a violation if clients get wrong answers (seed 1)', async () => {
@@ -73,7 +74,7 @@ describe('a store whose nodes have names', () => {
     const nodeNames = ['kv1', 'kv2', 'kv3', 'kv4', 'kv5'];
     const system = { ...plainStore({ abilities: ABILITIES, evidence: ['leader'] }), nodeNames };
     const { folder } = await run({ seed: 1, system, faults: FAULTS });
-    const { observations, history } = await readRecords(folder);
+    const { observations, history } = await readRecords(folder, findBundledStore);
     const texts = [
       ...observations.flatMap((each) => (each.type === 'fault' ? each.fault.what : [])),
       ...history.flatMap(({ process, value }) =>
