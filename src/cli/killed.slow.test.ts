@@ -68,7 +68,7 @@ async function wholeRun(): Promise<RunRecords> {
     ...OPTIONS,
     '--json',
   );
-  return await readRecords(JSON.parse(stdout).folder);
+  return await readRecords(JSON.parse(stdout).folder, findBundledStore);
 }
 
 /** Kills a run after it has recorded this many events. Returns its folder. */
