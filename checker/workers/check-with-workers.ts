@@ -108,26 +108,25 @@ async function decideInThreads(
 ): Promise<Map<Partition, PartitionResult>> {
   const decided = new Map<Partition, PartitionResult>();
   if (objects.length === 0) return decided;
-  const { memoryLimitBytes, minimizingMs, stopAtViolation } = limits;
+  const { startMs, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = limits;
   const { name, initialValue, initialValues, isInitialUnknown } = model;
   const initial = { initialValue, initialValues, isInitialUnknown };
   const shared = { model: name, initial, clock, minimizingMs, stopAtViolation };
-  const endMs = limits.startMs + limits.timeLimitMs;
   const groups = divide(objects, Math.min(count, objects.length));
   const share = Math.floor(memoryLimitBytes / groups.length);
   const stop = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
   const tasks = groups.map((group): Task => {
-    const timeLimitMs = Math.max(0, endMs - performance.now());
+    const elapsedMs = performance.now() - startMs;
     const sent = group.map(({ subject: { key }, operations }) => ({
       key,
       operations: [...operations],
     }));
-    return { ...shared, objects: sent, timeLimitMs, memoryLimitBytes: share, stop };
+    return { ...shared, objects: sent, timeLimitMs, elapsedMs, memoryLimitBytes: share, stop };
   });
   // Loaded only when needed, because most histories are decided without threads.
   const { runInThreads } = await import('./threads.ts');
-  const timeLimitMs = Math.max(0, endMs - performance.now());
-  const results = await runInThreads(tasks, { ...threads, timeLimitMs, stop });
+  const leftMs = Math.max(0, startMs + timeLimitMs - performance.now());
+  const results = await runInThreads(tasks, { ...threads, timeLimitMs: leftMs, stop });
   for (const [number, group] of groups.entries()) {
     for (const [index, partition] of group.entries()) {
       const result = results[number]?.[index];

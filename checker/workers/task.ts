@@ -12,8 +12,9 @@ export interface Task {
   };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
-  /** The time that is left. */
+  /** The limit of the whole check, and how much of it had passed when the task was made. */
   readonly timeLimitMs: number;
+  readonly elapsedMs: number;
   readonly memoryLimitBytes: number;
   readonly minimizingMs: number;
   readonly stopAtViolation: boolean;

@@ -20,8 +20,12 @@ export default function decideObjects(task: Task): TaskResult {
     return new Partition(subject, new ListRows(operations), context);
   });
   const objects = new ObjectChecks(partitions, model, {
-    ...{ nowMs: () => performance.now(), startMs: performance.now() },
-    ...{ timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation },
+    nowMs: () => performance.now(),
+    startMs: performance.now() - task.elapsedMs,
+    timeLimitMs,
+    memoryLimitBytes,
+    minimizingMs,
+    stopAtViolation,
   });
   const stop = new Int32Array(task.stop);
   for (const _ of objects.steps()) if (Atomics.load(stop, 0) !== 0) break;
