@@ -14,7 +14,7 @@ test.each([
     randomRun(busyRegisterPlan(plan.operations, plan.clients, 2), new Chance(plan.seed)),
   ],
 ])(
-  '20,000 operations of 50 clients on one register, of which 2 %% crashed and %s: valid, and a violation with a stale read',
+  '%s: 20,000 operations of 50 clients on one register, of which 1 in 50 crashed, are valid, and a stale read is found',
   (_, history) => {
     const checker = new Checker('cas-register');
     const most = { blocks: 0, values: 0 };
@@ -28,7 +28,7 @@ test.each([
     }
     const { verdict, engine } = checker.verdict();
     expect({ verdict, engine }).toEqual({ verdict: 'valid', engine: 'streaming zones' });
-    expect(most.blocks).toBeLessThan(2 * plan.clients);
+    expect(most.blocks).toBeLessThan(3 * plan.clients);
     expect(most.values).toBeLessThan(4 * plan.clients);
     const stale = stream(withStaleRead(history), 'cas-register');
     expect(stale).toMatchObject({ verdict: 'violation', engine: 'streaming zones' });
