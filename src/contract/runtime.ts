@@ -1,5 +1,3 @@
-import type { PlaceName } from '../base/place.ts';
-
 /** What follows for a run from where its nodes run. */
 export interface RuntimeTraits {
   /** Whether the same seed gives the same run. */
@@ -19,7 +17,7 @@ export interface RuntimeTraits {
 
 const REAL = { isRepeatable: false, hasVirtualTime: false, runsInWorker: false };
 
-const TRAITS: Readonly<Record<PlaceName, RuntimeTraits>> = {
+const TRAITS: Readonly<Record<RuntimeName, RuntimeTraits>> = {
   sim: {
     isRepeatable: true,
     hasVirtualTime: true,
@@ -30,8 +28,17 @@ const TRAITS: Readonly<Record<PlaceName, RuntimeTraits>> = {
   processes: { ...REAL, usesContainers: false, overheadMs: 10_000 },
   docker: { ...REAL, usesContainers: true, overheadMs: 30_000 },
 };
+/** Where nodes run. */
+export type RuntimeName = 'sim' | 'docker' | 'processes';
+
+/** As the end of a phrase such as `the bundled store in the simulator`. */
+export const RUNTIME_PHRASES: Readonly<Record<RuntimeName, string>> = {
+  sim: 'in the simulator',
+  docker: 'in containers',
+  processes: 'as processes',
+};
 
 /** The traits of a `System`, or of a stored record of one, such as the configuration of a run. */
-export function getTraits({ cluster }: { readonly cluster: PlaceName }): RuntimeTraits {
+export function getTraits({ cluster }: { readonly cluster: RuntimeName }): RuntimeTraits {
   return TRAITS[cluster];
 }

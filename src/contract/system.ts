@@ -4,8 +4,8 @@ import type { Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
-import type { PlaceName } from '../base/place.ts';
 import type { Random } from '../base/random.ts';
+import type { RuntimeName } from './runtime.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 
 export { clientHostOf } from '../base/network.ts';
@@ -17,7 +17,7 @@ export type {
   Endpoint,
   Link,
   NodeId,
-  PlaceName,
+  RuntimeName,
   Session,
   SessionOptions,
   Skew,
@@ -186,7 +186,7 @@ export interface System {
   /** Shown in reports. */
   readonly name: string;
   /** Where its nodes run. In the simulator, the same seed repeats a run exactly. */
-  readonly cluster: PlaceName;
+  readonly cluster: RuntimeName;
   readonly abilities: ReadonlySet<Ability>;
   readonly evidence: ReadonlySet<Evidence>;
   /** Abilities that may turn out to be missing when the nodes start. The seed draws no faults that need them. */

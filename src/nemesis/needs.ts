@@ -1,4 +1,4 @@
-import { PLACES } from '../base/place.ts';
+import { RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
 import { type Body, FAULT_TYPES, type FaultKind, typeOf } from './faults/list.ts';
@@ -41,7 +41,7 @@ export function possibleFaultsText(system: SystemTraits): string {
 /** Why a system does not support a fault, in a sentence with the fix; null if it does. */
 export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
-  const where = `${name} ${PLACES[cluster]}`;
+  const where = `${name} ${RUNTIME_PHRASES[cluster]}`;
   if (!possibleFaults(system).includes(fault.kind)) {
     return `does not work with ${where}. These faults do: ${possibleFaultsText(system)}.`;
   }

@@ -1,5 +1,5 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
-import type { PlaceName } from '../contract/system.ts';
+import type { RuntimeName } from '../contract/system.ts';
 import type { FaultKind } from '../nemesis/fault-record.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
@@ -59,7 +59,7 @@ export interface NightRecord {
 export interface Job {
   /** The name of its claim. */
   readonly claim: string;
-  readonly cluster: PlaceName;
+  readonly cluster: RuntimeName;
   readonly seed: number;
   /** In the time of the cluster. A seed that failed is run again with the same length. */
   readonly durationMs: number;
@@ -120,7 +120,7 @@ export interface RunResult {
 export interface FailureLine extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'run'> {
   readonly claim: string;
   readonly conditions: string;
-  readonly cluster: PlaceName;
+  readonly cluster: RuntimeName;
   readonly seed: number;
   readonly durationMs: number;
   /** The command that repeats the run. */

@@ -1,4 +1,4 @@
-import type { Evidence, PlaceName, System } from '../contract/system.ts';
+import type { Evidence, RuntimeName, System } from '../contract/system.ts';
 import { raftKv } from './raft-kv/raft-kv.ts';
 
 export { loadSystem } from './load-system.ts';
@@ -12,7 +12,7 @@ export function bundledSystem(cluster: 'sim' | 'docker'): System {
  * The bundled store, if an earlier run tested it. A user's store may have its name, but no traces.
  */
 export function findBundledStore(config: {
-  readonly cluster: PlaceName;
+  readonly cluster: RuntimeName;
   readonly system: { readonly name: string; readonly evidence: readonly Evidence[] };
 }): System | null {
   const { cluster, system } = config;

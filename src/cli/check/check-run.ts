@@ -3,12 +3,13 @@ import { readVerdictFile } from '../../run/records/folder.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { readRecords } from '../../run/records/run-records.ts';
 import { conclude } from '../../run/verdict/conclude.ts';
+import { findBundledStore } from '../../systems/index.ts';
 
 type Conclusion = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
 
 /** Judges the folder of a splitbrain run by all of its records, as the run itself did. */
 export async function checkRun(folder: string): Promise<VerdictFile> {
-  const run = conclude(await readRecords(folder));
+  const run = conclude(await readRecords(folder, findBundledStore));
   return { ...run, sentence: mentionStoredViolation(run, readStoredVerdict(folder)) };
 }
 

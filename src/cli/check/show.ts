@@ -3,7 +3,7 @@ import type { CheckedHistory, HistorySource } from '../../../checker/formats/fil
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
-import { consistencyFacts } from '../../explain/check-summary.ts';
+import { consistencyFacts } from '../../run/findings/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './check-files.ts';
 import { suggestFlags } from './hints.ts';

@@ -1,6 +1,6 @@
 import { workloadByName } from '../../../workloads/index.ts';
-import { PLACES } from '../../base/place.ts';
 import { plural } from '../../base/plural.ts';
+import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
 
@@ -20,7 +20,7 @@ export function planLines(config: RunConfig, store: string): readonly string[] {
   const on = workloadByName(workload).guarantee === undefined ? ` on ${plural(keys, 'key')}` : '';
   const load = `${plural(concurrency, 'client')}, up to ${plural(peakRate, 'operation')} per second${on}`;
   return [
-    `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${PLACES[cluster]}`,
+    `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${RUNTIME_PHRASES[cluster]}`,
     line('workload', `${workload}: ${load}`),
     ...(config.consistency === undefined ? [] : [line('consistency', config.consistency)]),
     ...settingLines(config),

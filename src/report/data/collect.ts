@@ -1,5 +1,5 @@
 import { visible } from '../../../checker/history/visible.ts';
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
 import { bucketsOf } from './buckets.ts';

@@ -1,6 +1,6 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { isTransaction } from '../../../checker/history/steps.ts';
-import type { CounterexampleSummary } from '../../explain/check-summary.ts';
+import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import { isRead } from './is-read.ts';
 import type { ReportedOperation } from './operations.ts';
 

@@ -3,7 +3,7 @@ import type { Note } from '../../../checker/history/pairing.ts';
 import { valueText } from '../../../checker/history/text.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { CheckResult } from '../../../checker/index.ts';
-import { consistencyFacts, promiseOf, summaryOf } from '../../explain/check-summary.ts';
+import { consistencyFacts, promiseOf, summaryOf } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';
 import { pageDataOf } from '../data/collect.ts';

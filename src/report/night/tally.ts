@@ -1,5 +1,5 @@
 import { inflect } from '../../base/plural.ts';
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from '../../run/findings/check-summary.ts';
 import { FAILED_RESTART, OUTAGE } from '../../run/findings/finding.ts';
 import type { ClaimRow } from './night-page-data.ts';
 

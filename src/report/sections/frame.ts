@@ -1,4 +1,4 @@
-import { PLACES } from '../../base/place.ts';
+import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { date } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -36,7 +36,7 @@ export function masthead(run: RunFile, has: Sections): Html {
 
 /** Which store was tested, and where it ran. */
 export function systemPhrase({ config: { system, cluster } }: RunFile): string {
-  return `${system.name} ${PLACES[cluster]}`;
+  return `${system.name} ${RUNTIME_PHRASES[cluster]}`;
 }
 
 export function footer({ runId }: RunFile): Html {

@@ -1,7 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { inflect } from '../../base/plural.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from '../../run/findings/check-summary.ts';
 import {
   FAILED_RESTART,
   findRecoveryProblem,

@@ -1,5 +1,5 @@
 import { nodeName } from '../../base/network.ts';
-import type { CounterexampleSummary } from '../../explain/check-summary.ts';
+import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { isRead } from '../data/is-read.ts';
 import type { LogLine, MessageLine } from '../data/node-logs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CONSISTENCIES } from '../../../checker/transactions/consistency.ts';
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from './check-summary.ts';
 import { type Finding, makeFindingKey } from './finding.ts';
 import { readFindings } from './stored-findings.ts';
 

@@ -1,6 +1,6 @@
 import { inflect, plural } from '../../base/plural.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from './check-summary.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';
 
 const BUG = 'this is a bug in splitbrain';

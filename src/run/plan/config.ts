@@ -3,7 +3,7 @@ import type {
   Ability,
   Evidence,
   NodeId,
-  PlaceName,
+  RuntimeName,
   Settings,
   SettingsNotes,
   System,
@@ -16,7 +16,7 @@ export type DrawnOption = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys'
 export interface RunConfig {
   readonly seed: number;
   readonly system: SystemRecord;
-  readonly cluster: PlaceName;
+  readonly cluster: RuntimeName;
   readonly nodes: readonly NodeId[];
   readonly workload: string;
   /** What must hold, if the workload has transactions. */

@@ -1,4 +1,4 @@
-import { promiseOf } from '../../explain/check-summary.ts';
+import { promiseOf } from '../findings/check-summary.ts';
 import { findRecoveryProblem } from '../findings/finding.ts';
 import { type JunitCase, junitXml } from './junit-xml.ts';
 import type { VerdictFile } from './results.ts';

@@ -1,7 +1,7 @@
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { Advice, StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
-import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
+import type { CheckSummary } from '../findings/check-summary.ts';
 import type { FindingLabel } from '../findings/finding.ts';
 import type { RunConfig } from '../plan/config.ts';
 

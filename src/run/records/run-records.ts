@@ -6,7 +6,6 @@ import { isRunning } from '../../base/process-identity.ts';
 import { saveTraces } from '../../containers/docker/leftovers/collect.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
-import { findBundledStore } from '../../systems/index.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
@@ -24,10 +23,7 @@ type SystemFinder = (config: RunConfig) => System | null;
  *
  * @throws UsageError if the folder is not that of a run
  */
-export async function readRecords(
-  folder: string,
-  findSystem: SystemFinder = findBundledStore,
-): Promise<RunRecords> {
+export async function readRecords(folder: string, findSystem: SystemFinder): Promise<RunRecords> {
   const run = readRunFile(folder);
   const system = findSystem(run.config);
   const hasTraces = run.config.system.evidence.includes('traces');

@@ -11,7 +11,7 @@ import {
   type CheckSummary,
   type CounterexampleSummary,
   summaryOf,
-} from '../../explain/check-summary.ts';
+} from '../findings/check-summary.ts';
 
 /**
  * Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest

@@ -2,9 +2,9 @@ import { nodeName } from '../../base/network.ts';
 import { inflect, plural } from '../../base/plural.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
-import { type CheckSummary, promiseOf } from '../../explain/check-summary.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { typeOf } from '../../nemesis/faults/list.ts';
+import { type CheckSummary, promiseOf } from '../findings/check-summary.ts';
 import {
   FAILED_RESTART,
   type Finding,

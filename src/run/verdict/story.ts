@@ -1,8 +1,8 @@
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
-import type { CheckSummary } from '../../explain/check-summary.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import type { CheckSummary } from '../findings/check-summary.ts';
 import type { LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 

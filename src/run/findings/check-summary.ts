@@ -1,10 +1,10 @@
-import type { CheckResult, Counterexample } from '../../checker/index.ts';
+import type { CheckResult, Counterexample } from '../../../checker/index.ts';
 import {
   ADJECTIVES,
   CONSISTENCIES,
   type Consistency,
-} from '../../checker/transactions/consistency.ts';
-import { type Anomaly, isOfTransactions } from '../../checker/transactions/result.ts';
+} from '../../../checker/transactions/consistency.ts';
+import { type Anomaly, isOfTransactions } from '../../../checker/transactions/result.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */
 export interface CounterexampleSummary {
