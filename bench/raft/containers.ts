@@ -1,5 +1,5 @@
-import { docker } from '../../src/containers/docker/docker-cli.ts';
-import { OWN_LABEL, RUN_LABEL } from '../../src/containers/docker/layout.ts';
+import { docker } from '../../src/containers/engine/docker-cli.ts';
+import { OWN_LABEL, RUN_LABEL } from '../../src/containers/engine/names.ts';
 import type { NodeProgram, Runtime } from './cluster.ts';
 
 const FIRST_PORT = 7001;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { skipsDocker } from '../containers/docker/testing/engine.ts';
+import { skipsDocker } from '../containers/engine/testing/engine.ts';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import { readTraced } from '../run/testing/traced.ts';
 import { command } from './testing/command.ts';

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { NodeId } from '../contract/system.ts';
 import type { ClientFactory, NodeAddress } from './client-factory.ts';
 import { ComposeCluster } from './compose-cluster.ts';
-import { baseImage } from './docker/images.ts';
-import { skipsDocker } from './docker/testing/engine.ts';
+import { baseImage } from './engine/images.ts';
+import { skipsDocker } from './engine/testing/engine.ts';
 
 const isSkipped = await skipsDocker('clocks that run too fast or too slow');
 const PORT = 8000;

@@ -6,11 +6,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
 import type { ClusterConfig, Link, NodeId, Observation } from '../contract/system.ts';
 import { ComposeCluster } from './compose-cluster.ts';
-import { type ComposeTool, compose, findCompose } from './docker/compose-tool.ts';
-import { docker } from './docker/docker-cli.ts';
-import { baseImage } from './docker/images.ts';
-import { findRuns } from './docker/leftovers/engine-runs.ts';
-import { skipsDocker } from './docker/testing/engine.ts';
+import { type ComposeTool, compose, findCompose } from './engine/compose-tool.ts';
+import { docker } from './engine/docker-cli.ts';
+import { baseImage } from './engine/images.ts';
+import { skipsDocker } from './engine/testing/engine.ts';
+import { findRuns } from './leftovers/engine-runs.ts';
 import { LIST_TRAFFIC, parseTraffic } from './network/rules.ts';
 import { askNode, CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 

@@ -17,13 +17,13 @@ import type {
 } from '../contract/system.ts';
 import type { ClientFactory } from './client-factory.ts';
 import type { ComposeProject } from './compose-project.ts';
-import { RealClock } from './docker/clock.ts';
-import { type ContainerState, Containers } from './docker/containers.ts';
-import { controlProxyName, proxyName } from './docker/layout.ts';
-import { cleanRun } from './docker/leftovers/clean.ts';
+import { type ContainerState, Containers } from './engine/containers.ts';
+import { controlProxyName, proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
+import { cleanRun } from './leftovers/clean.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { type Exit, NodeProcesses } from './node-processes.ts';
+import { RealClock } from './real-clock.ts';
 import { Restarts } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {

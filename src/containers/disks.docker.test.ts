@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
 import { ComposeCluster } from './compose-cluster.ts';
-import { docker, tryDocker } from './docker/docker-cli.ts';
-import { baseImage } from './docker/images.ts';
-import { findRuns } from './docker/leftovers/engine-runs.ts';
-import { skipsDocker } from './docker/testing/engine.ts';
+import { docker, tryDocker } from './engine/docker-cli.ts';
+import { baseImage } from './engine/images.ts';
+import { skipsDocker } from './engine/testing/engine.ts';
+import { findRuns } from './leftovers/engine-runs.ts';
 import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('power cuts');

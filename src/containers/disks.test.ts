@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Disks } from './disks.ts';
-import { withFakeDocker } from './docker/testing/fake-docker.ts';
+import { withFakeDocker } from './engine/testing/fake-docker.ts';
 
 test('an engine without loop devices cannot cut the power, and the error says what to do', () =>
   withFakeDocker('echo "no such file: /dev/loop-control" >&2; exit 1', async () => {

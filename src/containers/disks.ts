@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { shellWord } from '../base/command-line.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../contract/system.ts';
-import { docker } from './docker/docker-cli.ts';
+import { docker } from './engine/docker-cli.ts';
 import type { ClusterLayout } from './layout.ts';
 import { HolderShell } from './network/holder-shell.ts';
 

@@ -1,6 +1,6 @@
 import type { ClientHost, ClusterConfig, NodeId } from '../contract/system.ts';
 import type { ComposeProject, NodeTrace } from './compose-project.ts';
-import { controlProxyName, type Layout, planLayout, proxyName } from './docker/layout.ts';
+import { controlProxyName, type Layout, planLayout, proxyName } from './engine/names.ts';
 
 /**
  * How connections from one endpoint reach one port of a node, through a proxy of their own.

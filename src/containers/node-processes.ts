@@ -3,8 +3,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../base/errors.ts';
 import type { NodeId } from '../contract/system.ts';
-import type { ContainerState, Containers } from './docker/containers.ts';
-import { nodeContainer, RUN_LABEL } from './docker/layout.ts';
+import type { ContainerState, Containers } from './engine/containers.ts';
+import { nodeContainer, RUN_LABEL } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ContainerState } from './docker/containers.ts';
+import type { ContainerState } from './engine/containers.ts';
 import type { Exit } from './node-processes.ts';
 import { Restarts } from './restarts.ts';
 

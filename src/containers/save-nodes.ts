@@ -5,10 +5,10 @@ import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { NodeId } from '../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
-import { docker, tryDocker } from './docker/docker-cli.ts';
-import { networkService, RUN_LABEL } from './docker/layout.ts';
-import { copyTrace, saveLog } from './docker/leftovers/collect.ts';
+import { docker, tryDocker } from './engine/docker-cli.ts';
+import { networkService, RUN_LABEL } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
+import { copyTrace, saveLog } from './leftovers/collect.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 
 /** The limit for one volume or folder. */

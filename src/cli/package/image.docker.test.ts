@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
-import { baseImage } from '../../containers/docker/images.ts';
-import { skipsDocker } from '../../containers/docker/testing/engine.ts';
+import { baseImage } from '../../containers/engine/images.ts';
+import { skipsDocker } from '../../containers/engine/testing/engine.ts';
 import { runFolder, temporaryFolder } from '../testing/command.ts';
 
 const isSkipped = await skipsDocker('the image of splitbrain itself');

@@ -1,6 +1,6 @@
 import { HarnessError } from '../../base/errors.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { networkContainer } from '../docker/layout.ts';
+import { networkContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { HolderShell } from './holder-shell.ts';
 import { LIST_TRAFFIC, type NetworkNode, parseTraffic, type Traffic } from './rules.ts';

@@ -1,7 +1,7 @@
 import { HarnessError } from '../../base/errors.ts';
 import { hashOf } from '../../base/random.ts';
 import type { Link, NodeId } from '../../contract/system.ts';
-import { proxyName } from '../docker/layout.ts';
+import { proxyName } from '../engine/names.ts';
 import { FIRST_PROXY_PORT, LAST_PROXY_PORT, type PeerRoute, type Route } from '../layout.ts';
 import type { Holders } from './holders.ts';
 import { acceptRules, cutRules, delayRules, NO_DELAYS, redirectRule } from './rules.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../base/errors.ts';
-import type { Containers } from '../docker/containers.ts';
-import { docker } from '../docker/docker-cli.ts';
-import { networkContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../docker/layout.ts';
+import type { Containers } from '../engine/containers.ts';
+import { docker } from '../engine/docker-cli.ts';
+import { networkContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { Holders } from './holders.ts';
 import { Links } from './links.ts';

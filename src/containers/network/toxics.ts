@@ -3,7 +3,7 @@ import { type Proxy as ProxyHandle, type Toxic, Toxiproxy } from 'toxiproxy-node
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import type { Link } from '../../base/network.ts';
 import { within } from '../../base/within.ts';
-import { proxyName } from '../docker/layout.ts';
+import { proxyName } from '../engine/names.ts';
 
 /** A call to Toxiproxy's API that takes longer counts as failed. */
 const CALL_TIMEOUT_MS = 5_000;

@@ -8,7 +8,7 @@ import {
   TOXIPROXY_API_PORT,
   TRACE_LABEL,
   toxiproxyContainer,
-} from '../docker/layout.ts';
+} from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { fixedSubnet } from './check-services.ts';
 import { isStoredElsewhere } from './mounts.ts';

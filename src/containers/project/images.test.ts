@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withFakeDocker } from '../docker/testing/fake-docker.ts';
+import { withFakeDocker } from '../engine/testing/fake-docker.ts';
 import { ensureClusterImages } from './images.ts';
 
 /** Has no image of `db`, and writes down what it pulls. */

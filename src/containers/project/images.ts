@@ -9,7 +9,7 @@ import {
   hasImage,
   type PullOptions,
   toxiproxyImage,
-} from '../docker/images.ts';
+} from '../engine/images.ts';
 import type { Project } from './read-project.ts';
 
 const HOLDER_REPOSITORY = 'splitbrain-network';

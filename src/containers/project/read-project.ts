@@ -1,8 +1,8 @@
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
-import type { ComposeTool } from '../docker/compose-tool.ts';
-import { tryCommand } from '../docker/docker-cli.ts';
+import type { ComposeTool } from '../engine/compose-tool.ts';
+import { tryCommand } from '../engine/docker-cli.ts';
 
 /**
  * A compose file after variables, `extends` and `env_file` were resolved. All paths are absolute.

@@ -1,6 +1,6 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { cleanKilledRun } from '../../containers/docker/leftovers/clean.ts';
+import { cleanKilledRun } from '../../containers/leftovers/clean.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';

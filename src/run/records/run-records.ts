@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/history-file.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
-import { saveTraces } from '../../containers/docker/leftovers/collect.ts';
+import { saveTraces } from '../../containers/leftovers/collect.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import type { RunConfig } from '../plan/config.ts';

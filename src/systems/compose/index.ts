@@ -3,7 +3,7 @@ import { hasTransactions } from '../../../workloads/transactions/transactions.ts
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { ComposeCluster } from '../../containers/compose-cluster.ts';
-import { findCompose } from '../../containers/docker/compose-tool.ts';
+import { findCompose } from '../../containers/engine/compose-tool.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
 import { waitForFirstWrite } from './client/first-write.ts';

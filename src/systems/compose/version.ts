@@ -1,7 +1,7 @@
 import { commitOf } from '../../base/commit.ts';
-import { findCompose } from '../../containers/docker/compose-tool.ts';
-import { docker } from '../../containers/docker/docker-cli.ts';
-import { ensurePulled } from '../../containers/docker/images.ts';
+import { findCompose } from '../../containers/engine/compose-tool.ts';
+import { docker } from '../../containers/engine/docker-cli.ts';
+import { ensurePulled } from '../../containers/engine/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { SystemDefinition } from './definition.ts';

@@ -1,5 +1,5 @@
 import type { ClientFactory, NodeAddress, NodeReport } from '../../../containers/client-factory.ts';
-import { RealClock } from '../../../containers/docker/clock.ts';
+import { RealClock } from '../../../containers/real-clock.ts';
 import type {
   NodeId,
   Order,

@@ -1,4 +1,4 @@
-import { nodeName } from '../../../containers/docker/layout.ts';
+import { nodeName } from '../../../containers/engine/names.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 

@@ -5,13 +5,13 @@ import { dirname, join, relative } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
-import { tryDocker } from '../../../containers/docker/docker-cli.ts';
+import { tryDocker } from '../../../containers/engine/docker-cli.ts';
 import {
   baseImage,
   buildImage,
   ensurePulled,
   hasImage,
-} from '../../../containers/docker/images.ts';
+} from '../../../containers/engine/images.ts';
 
 const NODE_REPOSITORY = 'splitbrain-node';
 /** Set by docker/node.Dockerfile. */

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../../../base/random.ts';
 import type { ComposeCluster } from '../../../containers/compose-cluster.ts';
-import { cleanKilledRun, cleanRun } from '../../../containers/docker/leftovers/clean.ts';
-import { skipsDocker } from '../../../containers/docker/testing/engine.ts';
+import { skipsDocker } from '../../../containers/engine/testing/engine.ts';
+import { cleanKilledRun, cleanRun } from '../../../containers/leftovers/clean.ts';
 import type { NodeId, Observation } from '../../../contract/system.ts';
 import { storeCluster } from './store-cluster.ts';
 

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { ComposeCluster } from '../../../containers/compose-cluster.ts';
 import type { ComposeProject } from '../../../containers/compose-project.ts';
-import { nodeName } from '../../../containers/docker/layout.ts';
+import { nodeName } from '../../../containers/engine/names.ts';
 import type { StoreClusterConfig } from '../server-config.ts';
 import { StoreClients } from './clients.ts';
 import { composeFile, NODE_PORTS, TRACE_FILE } from './compose-file.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../../base/errors.ts';
-import { docker, tryDocker } from '../docker-cli.ts';
+import { messageOf } from '../../base/errors.ts';
+import { docker, tryDocker } from '../engine/docker-cli.ts';
 import { collectTraces } from './collect.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withFakeDocker } from '../testing/fake-docker.ts';
+import { withFakeDocker } from '../engine/testing/fake-docker.ts';
 import { clean } from './clean.ts';
 
 /** Reports a killed run of a store that has no volumes. */

@@ -1,7 +1,7 @@
 import { HarnessError } from '../../base/errors.ts';
 import type { NodeId } from '../../base/network.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
-import { type Layout, nodeContainer, toxiproxyContainer } from './layout.ts';
+import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
 
 export type ContainerState = 'running' | 'paused' | 'down';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { planLayout } from './layout.ts';
+import { planLayout } from './names.ts';
 
 const layout = planLayout('2026-11-23T10.00_A', [1, 2, 3], 2);
 

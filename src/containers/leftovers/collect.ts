@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { HarnessError, messageOf } from '../../../base/errors.ts';
-import { docker, lastLine, tryDocker } from '../docker-cli.ts';
-import { toxiproxyImage } from '../images.ts';
-import { RUN_LABEL, TRACE_LABEL } from '../layout.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
+import { toxiproxyImage } from '../engine/images.ts';
+import { RUN_LABEL, TRACE_LABEL } from '../engine/names.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
 /** The errors of `docker cp` if the node died before it wrote a trace. */

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { docker } from '../docker-cli.ts';
-import { baseImage } from '../images.ts';
-import { skipsDocker } from '../testing/engine.ts';
+import { docker } from '../engine/docker-cli.ts';
+import { baseImage } from '../engine/images.ts';
+import { skipsDocker } from '../engine/testing/engine.ts';
 import { clean } from './clean.ts';
 import { findRuns } from './engine-runs.ts';
 

@@ -1,6 +1,6 @@
-import { isRunning, type ProcessIdentity } from '../../../base/process-identity.ts';
-import { docker } from '../docker-cli.ts';
-import { FOLDER_LABEL, HARNESS_LABEL, OWN_LABEL, RUN_LABEL } from '../layout.ts';
+import { isRunning, type ProcessIdentity } from '../../base/process-identity.ts';
+import { docker } from '../engine/docker-cli.ts';
+import { FOLDER_LABEL, HARNESS_LABEL, OWN_LABEL, RUN_LABEL } from '../engine/names.ts';
 
 /** The containers, networks and volumes of one run, found by their labels. */
 export interface EngineRun {

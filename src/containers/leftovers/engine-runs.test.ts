@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { thisProcess } from '../../../base/process-identity.ts';
+import { thisProcess } from '../../base/process-identity.ts';
 import { type EngineRun, whyInUse } from './engine-runs.ts';
 
 const runOf = (harness: EngineRun['harness'], toxiproxy?: string): EngineRun => ({
