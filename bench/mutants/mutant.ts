@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../src/node/server-rules.ts';
+import type { ServerRules } from '../../src/node/rules.ts';
 import type * as profiles from '../../src/raft/testing/profiles.ts';
 
 export const GROUPS = [

@@ -1,5 +1,5 @@
 import { KvStore } from '../../src/kv/index.ts';
-import { type ServerRules, withDefaults } from '../../src/node/server-rules.ts';
+import { type ServerRules, withDefaults } from '../../src/node/rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import type { Mutant } from './mutant.ts';
 import { runWith } from './search.ts';

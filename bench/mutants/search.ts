@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../src/node/server-rules.ts';
+import type { ServerRules } from '../../src/node/rules.ts';
 import type { PlannedRun } from '../../src/run/plan/plan.ts';
 import type { Verdict, VerdictFile } from '../../src/run/records/results.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';

@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../src/node/server-rules.ts';
+import type { ServerRules } from '../../src/node/rules.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import { planNightly } from './nightly-plan.ts';

@@ -10,6 +10,9 @@ import type { LinkCounters } from './protocol.ts';
 
 type Send = Extract<Effect, { readonly type: 'send' }>;
 
+/** The messages between nodes, for the code that only transports them. */
+export { isReply, type NodeId, type RaftMessage as PeerMessage } from '../raft/index.ts';
+
 /** Messages that wait for a write to become durable, in order. */
 export class Outbox {
   readonly #send: (message: Send) => void;

@@ -1,5 +1,5 @@
-import type { Command, KvResult, KvStore } from '../kv/index.ts';
-import type { Entry } from '../raft/index.ts';
+import { type Command, KV_RULES, type KvResult, type KvRules, type KvStore } from '../kv/index.ts';
+import { type Entry, RULES, type Rules } from '../raft/index.ts';
 import type { Host } from './host.ts';
 
 /**
@@ -43,6 +43,16 @@ export interface NodeRules {
   readonly leadershipLossIsDefinite: boolean;
 }
 
+/** All rules that a server follows. */
+export interface AllRules {
+  readonly raft: Rules;
+  readonly node: NodeRules;
+  readonly kv: KvRules;
+}
+
+/** Rules to override, to inject a bug. The others are those of the paper. */
+export type ServerRules = { readonly [Part in keyof AllRules]?: Partial<AllRules[Part]> };
+
 export const NODE_RULES: NodeRules = {
   timeMs: (host) => host.monotonicMs(),
   syncsBeforeReply: true,
@@ -84,3 +94,15 @@ export const NODE_RULE_SOURCES: Readonly<Record<keyof NodeRules, string>> = {
   leadershipLossIsDefinite:
     '§8 a leader that lost its leadership may have committed the entry before it could respond',
 };
+
+export function withDefaults({ raft, node, kv }: ServerRules): AllRules {
+  return {
+    raft: override(RULES, raft),
+    node: override(NODE_RULES, node),
+    kv: override(KV_RULES, kv),
+  };
+}
+
+function override<T extends object>(rules: T, overrides?: Partial<T>): T {
+  return overrides === undefined ? rules : { ...rules, ...overrides };
+}

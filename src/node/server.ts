@@ -19,8 +19,8 @@ import type {
   Status,
 } from './protocol.ts';
 import { type RecoveredNode, recover } from './recovery/recovery.ts';
+import { type AllRules, type ServerRules, withDefaults } from './rules.ts';
 import { assembleServer, collectStatus, type ServerParts } from './server-parts.ts';
-import { type AllRules, type ServerRules, withDefaults } from './server-rules.ts';
 import { CorruptionError } from './wal/corruption.ts';
 
 export type { ServerRules };

@@ -1,7 +1,7 @@
 import type { Recovered } from '../../raft/index.ts';
 import { type DiskStep, runInOrder } from '../disk-steps.ts';
 import type { Disk, DiskCallback } from '../host.ts';
-import { type AllRules, withDefaults } from '../server-rules.ts';
+import { type AllRules, withDefaults } from '../rules.ts';
 import { snapshotsAmong } from '../snapshots/snapshot-file.ts';
 import { CorruptionError, corruptionMessage } from '../wal/corruption.ts';
 import type { SegmentHeader } from '../wal/record-types.ts';

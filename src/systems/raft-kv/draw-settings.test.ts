@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { makeRaftConfig } from '../../node/raft-config.ts';
+import { makeRaftConfig } from '../../node/server-parts.ts';
 import { RULES } from '../../raft/index.ts';
 import { drawSettings } from './draw-settings.ts';
 import { serverConfigOf } from './server-config.ts';

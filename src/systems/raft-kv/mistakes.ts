@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../node/server-rules.ts';
+import type { ServerRules } from '../../node/rules.ts';
 
 interface Mistake {
   /** For `--help` and reports. */

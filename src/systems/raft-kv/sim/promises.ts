@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../base/network.ts';
-import type { PeerMessage } from '../../../node/peers/messages.ts';
+import type { PeerMessage } from '../../../node/peer-messages.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
 import type { BrokenPromise, PromiseName } from '../invariants/finding.ts';
 import { LeasePromise } from './lease-promise.ts';

@@ -1,4 +1,4 @@
-import type { PeerMessage } from '../../../node/peers/messages.ts';
+import type { PeerMessage } from '../../../node/peer-messages.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
 
 /** How often an ambush hits a node that does this, in percent. 0 if it is nothing rare. */

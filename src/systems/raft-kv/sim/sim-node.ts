@@ -1,6 +1,6 @@
 import type { Random } from '../../../base/random.ts';
 import type { Disk, Host, Timer } from '../../../node/host.ts';
-import { isReply, type PeerMessage } from '../../../node/peers/messages.ts';
+import { isReply, type PeerMessage } from '../../../node/peer-messages.ts';
 import type {
   AdminOrder,
   AdminReply,
@@ -12,10 +12,10 @@ import type {
 } from '../../../node/protocol.ts';
 import { Server, type ServerRules } from '../../../node/server.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
-import { PostponedEvents } from '../../../simulator/postponed-events.ts';
 import { SimClock } from '../../../simulator/sim-clock.ts';
 import type { SimDisk } from '../../../simulator/sim-disk.ts';
 import type { Timeline } from '../../../simulator/timeline.ts';
+import { PostponedEvents } from './postponed-events.ts';
 
 /** What a simulated node needs from its environment. */
 export interface SimEnvironment {

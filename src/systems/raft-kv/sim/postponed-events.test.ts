@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Random } from '../base/random.ts';
+import { Random } from '../../../base/random.ts';
 import { PostponedEvents } from './postponed-events.ts';
 
 /** The order in which a process sees events that arrived as a1, b1, a2. */

@@ -1,4 +1,4 @@
-import type { Random } from '../base/random.ts';
+import type { Random } from '../../../base/random.ts';
 
 /**
  * Events that a paused process has not seen yet. When it continues, it reads everything that has
