@@ -55,9 +55,7 @@ export async function check(
     if (error instanceof PrerequisiteError) {
       return { name, ok: false, detail: error.problem, fix: error.fix ?? usualFix() };
     }
-    // Everything after the semicolon is the fix, which `usualFix` already provides.
-    const detail = messageOf(error).split('; ')[0] ?? '';
-    return { name, ok: false, detail, fix: usualFix() };
+    return { name, ok: false, detail: messageOf(error), fix: usualFix() };
   }
 }
 

@@ -3,9 +3,8 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { shellWord } from '../../../base/command-line.ts';
-import { HarnessError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
-import { tryDocker } from '../../../containers/engine/docker-cli.ts';
+import { PrerequisiteError, tryDocker } from '../../../containers/engine/docker-cli.ts';
 import {
   baseImage,
   buildImage,
@@ -81,8 +80,9 @@ async function scriptsIn(folder: string): Promise<readonly string[]> {
   const entries = await readdir(absolute, { recursive: true, withFileTypes: true }).catch(() => []);
   const files = entries.filter((entry) => entry.isFile() && entry.name.endsWith('.js'));
   if (files.length === 0) {
-    throw new HarnessError(
-      `${absolute} has no compiled code; run: npm --prefix ${shellWord(packageFolder())} run build`,
+    throw new PrerequisiteError(
+      `${absolute} has no compiled code`,
+      `run: npm --prefix ${shellWord(packageFolder())} run build`,
     );
   }
   return files.map((entry) => join(entry.parentPath, entry.name)).sort();
