@@ -3,7 +3,7 @@ import { parseDurationMs } from '../base/duration.ts';
 import { AdminClient } from '../node/host/http/admin-client.ts';
 import type { AdminOrder } from '../node/protocol.ts';
 import { ORDERS, parseAddress, parseNode } from './admin/orders.ts';
-import { lineOfConfiguration, linesOf } from './admin/show.ts';
+import { formatConfiguration, formatStatus } from './admin/show.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { print, printJson, tell } from './terminal/print.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
@@ -58,7 +58,7 @@ const statusCommand: CommandModule<object, AdminArguments> = {
   handler: async ({ at, json }) => {
     const seen = await new AdminClient(at.map(parseAddress)).statuses();
     if (json) printJson(seen);
-    else for (const line of linesOf(seen)) print(line);
+    else for (const line of formatStatus(seen)) print(line);
     if (seen.every(({ status }) => status === null)) process.exitCode = EXIT_CODES.error;
   },
 };
@@ -120,6 +120,6 @@ async function giveOrder(order: AdminOrder, { at, timeout, json }: AdminArgument
   else if (status === null) {
     print(`Node ${reply.node} has started the change, but it was not done within ${timeout}.`);
   } else {
-    print(`Done. Node ${status.node} is the leader; ${lineOfConfiguration(status.configuration)}`);
+    print(`Done. Node ${status.node} is the leader; ${formatConfiguration(status.configuration)}`);
   }
 }

@@ -5,7 +5,7 @@ import type { Changes } from './changes/changes.ts';
 import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import type { Effect, FaultSnapshots, Plan } from './faults/fault-type.ts';
-import { type Fault, typeOf } from './faults/list.ts';
+import { type Fault, getFaultType } from './faults/list.ts';
 import {
   findTarget,
   type ObservationContext,
@@ -62,7 +62,7 @@ export class FaultInForce {
       skipFault(fault, scene, context);
       return null;
     }
-    const plan = typeOf(fault).plan(fault, scene, context.changes);
+    const plan = getFaultType(fault).plan(fault, scene, context.changes);
     const force = new FaultInForce(fault, plan, scene.snapshot, context);
     await force.#orHeal(() => force.#apply());
     return force;

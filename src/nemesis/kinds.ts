@@ -30,7 +30,7 @@ export function parseKinds(text: string): readonly FaultKind[] {
 }
 
 /** The kinds of fault in a scenario, each once. */
-export function kindsOf(scenario: Scenario): readonly FaultKind[] {
+export function listFaultKinds(scenario: Scenario): readonly FaultKind[] {
   const actions = faultActions(scenario);
   return faultKinds.filter((kind) => actions.some(({ fault }) => fault.kind === kind));
 }

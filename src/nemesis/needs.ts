@@ -1,7 +1,7 @@
 import { RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
-import { type Body, FAULT_TYPES, type FaultKind, typeOf } from './faults/list.ts';
+import { type Body, FAULT_TYPES, type FaultKind, getFaultType } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
@@ -45,7 +45,7 @@ export function whyUnsupported(fault: Body, system: SystemTraits): string | null
   if (!possibleFaults(system).includes(fault.kind)) {
     return `does not work with ${where}. These faults do: ${possibleFaultsText(system)}.`;
   }
-  const variant = typeOf(fault).variantOf?.(fault);
+  const variant = getFaultType(fault).variantOf?.(fault);
   if (variant !== undefined && !abilities.has(variant.ability)) {
     return `with '${variant.field}' does not work with ${where}. ${variant.fix}`;
   }

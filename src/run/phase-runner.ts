@@ -5,7 +5,7 @@ import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
-import { kindsOf } from '../nemesis/kinds.ts';
+import { listFaultKinds } from '../nemesis/kinds.ts';
 import { runNemesis } from '../nemesis/nemesis.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
@@ -166,7 +166,7 @@ export class PhaseRunner {
 
   async #restore(stop: StopSignal): Promise<void> {
     if (this.#cluster.waitForRestarts !== undefined) await this.#cluster.waitForRestarts(stop);
-    if (!kindsOf(this.#scenario).includes('membership')) return;
+    if (!listFaultKinds(this.#scenario).includes('membership')) return;
     await restoreMembers(this.#cluster, RESTORE_MS, stop);
   }
 

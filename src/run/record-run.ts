@@ -4,7 +4,7 @@ import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster, ClusterConfig } from '../contract/system.ts';
-import { kindsOf } from '../nemesis/kinds.ts';
+import { listFaultKinds } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
@@ -38,7 +38,7 @@ export function clusterOptionsOf(
     workload,
     settings,
     clockProfiles: clockProfiles(scenario, nodes),
-    powerCuts: kindsOf(scenario).includes('power-cut'),
+    powerCuts: listFaultKinds(scenario).includes('power-cut'),
   };
 }
 

@@ -5,7 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import type { Cluster, System } from '../contract/system.ts';
-import { fileOf } from '../nemesis/scenario/file-schema.ts';
+import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import { clusterOptionsOf, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
@@ -53,7 +53,7 @@ export async function executeRun(request: RunRequest): Promise<RunOutcome> {
     harness: thisProcess(),
   };
   writeJson(join(folder, RUN_FILES.run), run);
-  writeJson(join(folder, RUN_FILES.scenario), fileOf(scenario));
+  writeJson(join(folder, RUN_FILES.scenario), toScenarioFile(scenario));
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const cluster = system.makeCluster({
     ...clusterOptions,

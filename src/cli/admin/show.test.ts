@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Status } from '../../node/protocol.ts';
-import { linesOf } from './show.ts';
+import { formatStatus } from './show.ts';
 
 const configuration = {
   ...{ voters: [1, 2, 3], outgoing: [], learners: [4], index: 7, isCommitted: true },
@@ -26,7 +26,7 @@ describe('splitbrain admin status', () => {
       { address: 'd:1', status: statusOf(4) },
       { address: 'e:1', status: statusOf(5, { configuration: { ...configuration, index: 0 } }) },
     ];
-    expect(linesOf(seen)).toEqual([
+    expect(formatStatus(seen)).toEqual([
       'a:1  node 1, leader, term 3; last 9, committed 8, applied 8',
       'b:1  node 2, follower, term 3; last 9, committed 8, applied 8',
       'c:1  no answer',
@@ -42,10 +42,12 @@ describe('splitbrain admin status', () => {
       { address: 'a:1', status: statusOf(1) },
       { address: 'b:1', status: statusOf(2, { configuration: { ...joint, learners: [] } }) },
     ];
-    expect(linesOf(seen).at(-1)).toBe('voters 1, 2, 3 → 3, 4, 5 (entry 8, change in progress)');
+    expect(formatStatus(seen).at(-1)).toBe(
+      'voters 1, 2, 3 → 3, 4, 5 (entry 8, change in progress)',
+    );
   });
 
   it('does not show members if no node answers', () => {
-    expect(linesOf([{ address: 'a:1', status: null }])).toEqual(['a:1  no answer']);
+    expect(formatStatus([{ address: 'a:1', status: null }])).toEqual(['a:1  no answer']);
   });
 });

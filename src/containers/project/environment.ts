@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 
 /** Settings as environment variables, for compose files and for clients that are commands. */
-export function environmentOf(
+export function toEnvironment(
   settings: Readonly<Record<string, Json>>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(

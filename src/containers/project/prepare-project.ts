@@ -10,7 +10,7 @@ import { makeComposeLabels, makeLabels } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { checkAccess, checkServices } from './check-services.ts';
 import { deriveProject } from './derive-project.ts';
-import { environmentOf } from './environment.ts';
+import { toEnvironment } from './environment.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
@@ -43,7 +43,7 @@ export async function checkProject(
   { composeFile, nodes }: ComposeProject,
   settings: Settings,
 ): Promise<Project> {
-  const project = await readProject(tool, composeFile, environmentOf(settings));
+  const project = await readProject(tool, composeFile, toEnvironment(settings));
   const file = new YamlFile(composeFile, 'other');
   checkServices(project, nodes, file);
   checkAccess(project, file);
@@ -74,7 +74,7 @@ export async function prepareProject(
   // In this folder, the tool finds the user's `.env`, which may have secrets and choose profiles.
   const userFolder = ['--project-directory', dirname(definition.composeFile)];
   const tool = { ...found, args: [...found.args, ...userFolder] };
-  const environment = environmentOf(settings);
+  const environment = toEnvironment(settings);
   const project = await checkProject(tool, definition, settings);
   const { runId, project: name, hasClocks, hasPowerCuts } = layout;
   const volumes = hasPowerCuts

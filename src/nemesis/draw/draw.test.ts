@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
-import { FAULT_TYPES, type Fault, type FaultKind, typeOf } from '../faults/list.ts';
-import { faultKinds, kindsOf, parseKinds } from '../kinds.ts';
+import { FAULT_TYPES, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
+import { faultKinds, listFaultKinds, parseKinds } from '../kinds.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
@@ -54,7 +54,8 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
 
   test(`has all requested kinds of fault and no other, for ${SEEDS} seeds`, () => {
     const expected = faultKinds.filter((kind) => kinds.includes(kind));
-    for (let seed = 0; seed < SEEDS; seed++) expect(kindsOf(draw(seed, options))).toEqual(expected);
+    for (let seed = 0; seed < SEEDS; seed++)
+      expect(listFaultKinds(draw(seed, options))).toEqual(expected);
   });
 
   test(`has two faults that keep the leader away for three longest election timeouts, for ${SEEDS} seeds`, () => {
@@ -156,7 +157,7 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
 
 /** Whether a fault takes nodes away, so that the others need time to recover. */
 function isOutage(fault: Fault): boolean {
-  return typeOf(fault).drawing.schedule === 'outages';
+  return getFaultType(fault).drawing.schedule === 'outages';
 }
 
 /** The nodes that a fault's target names. */
@@ -310,7 +311,10 @@ describe('drawScenario', () => {
   });
 
   test('can draw for a single node, except for faults that need more', () => {
-    expect(kindsOf(draw(1, { kinds: ['crash', 'skew'], nodes: [1] }))).toEqual(['crash', 'skew']);
+    expect(listFaultKinds(draw(1, { kinds: ['crash', 'skew'], nodes: [1] }))).toEqual([
+      'crash',
+      'skew',
+    ]);
     expect(() => draw(1, { kinds: ['partition'], nodes: [1] })).toThrow(/at least 2 nodes/);
     expect(() => draw(1, { kinds: ['transfer'], nodes: [1] })).toThrow(/at least 2 nodes/);
     expect(() => draw(1, { kinds: ['membership'], nodes: [1, 2] })).toThrow(

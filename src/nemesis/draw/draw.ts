@@ -1,7 +1,13 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { type Body, FAULT_TYPES, type Fault, type FaultKind, typeOf } from '../faults/list.ts';
+import {
+  type Body,
+  FAULT_TYPES,
+  type Fault,
+  type FaultKind,
+  getFaultType,
+} from '../faults/list.ts';
 import { type Scenario, timedScenario } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import { type FaultGroup, faultSourceFor, fill, kindsIn, placeGroups } from './fault-group.ts';
@@ -116,7 +122,7 @@ function parallelSpan(timing: Timing, isAlone: boolean): Span {
  * Replaces `leader` and `follower` by random nodes, for systems that do not report their leader.
  */
 function aimByNumber(random: Random, fault: Fault, nodes: readonly NodeId[]): Fault {
-  const other = typeOf(fault).drawing.withoutRoles?.(fault, nodes) ?? fault;
+  const other = getFaultType(fault).drawing.withoutRoles?.(fault, nodes) ?? fault;
   const fields: Readonly<Record<string, unknown>> = { ...other };
   const aimed = TARGET_FIELDS.filter((field) =>
     ['leader', 'follower'].includes(String(fields[field])),

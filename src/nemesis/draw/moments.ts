@@ -1,6 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import type { DrawContext } from '../faults/fault-type.ts';
-import { type Fault, typeOf } from '../faults/list.ts';
+import { type Fault, getFaultType } from '../faults/list.ts';
 import { type ConditionName, getCondition } from '../scenario/conditions.ts';
 import type { Step } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
@@ -30,7 +30,7 @@ export function aimAtMoments(
   const canObserve = (name: ConditionName) =>
     getCondition(name).evidence.every((each) => system?.evidence.has(each) ?? true);
   const moments = new Map<Fault, Moment>();
-  const outages = faults.filter((fault) => typeOf(fault).drawing.schedule === 'outages');
+  const outages = faults.filter((fault) => getFaultType(fault).drawing.schedule === 'outages');
   let freeMs = 0;
   for (const [i, fault] of outages.entries()) {
     const fromMs = freeMs;

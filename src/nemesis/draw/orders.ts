@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { maxRemoved } from '../changes/roster.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
-import { FAULT_TYPES, type FaultKind, typeOf } from '../faults/list.ts';
+import { FAULT_TYPES, type FaultKind, getFaultType } from '../faults/list.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import {
@@ -141,7 +141,7 @@ function removeDifferentNodes(
   { parts: [one] }: FaultGroup,
   { parts: [other] }: FaultGroup,
 ): boolean {
-  if ([one, other].some(({ body }) => typeOf(body).takes !== 'membership')) return false;
+  if ([one, other].some(({ body }) => getFaultType(body).takes !== 'membership')) return false;
   const [first, second] = [fixedNodes(getTarget(one.body)), fixedNodes(getTarget(other.body))];
   // Null means the leader. It is a member when the second fault begins, so the first one has not
   // removed it.

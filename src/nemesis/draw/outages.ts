@@ -1,7 +1,7 @@
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
-import { type Body, typeOf } from '../faults/list.ts';
+import { type Body, getFaultType } from '../faults/list.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import {
   type FaultGroup,
@@ -68,7 +68,7 @@ export function drawOutages(
 /** A fault of the leader must outlast an election; a blackout of all nodes is kept short. */
 function chooseSpan(body: Body, aim: Aim, timing: Timing, random: Random): Span {
   if (aim === 'leader') return { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
-  const isShort = typeOf(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
+  const isShort = getFaultType(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
   if (isShort) return { minMs: timing.shortestOutageMs, maxMs: timing.blackoutMs };
   return getTarget(body) === 'all'
     ? { minMs: timing.blackoutMs, maxMs: timing.faultMs }

@@ -50,6 +50,6 @@ export type Body = BodyOf<Fault>;
 
 export const FAULT_TYPES: Readonly<Record<FaultKind, FaultType<Fault>>> = TYPES;
 
-export function typeOf({ kind }: { readonly kind: FaultKind }): FaultType<Fault> {
+export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<Fault> {
   return FAULT_TYPES[kind];
 }

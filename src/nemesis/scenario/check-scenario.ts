@@ -2,7 +2,7 @@ import { messageOf, UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
-import { type Body, typeOf } from '../faults/list.ts';
+import { type Body, getFaultType } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
@@ -106,7 +106,7 @@ function faultProblem(fault: Body, environment: Environment): string | null {
       : `the client hosts are ${clientHosts?.join(', ')}`;
     return `'${fault.kind}' names ${endpointName(unknown)}, but ${known}`;
   }
-  const problem = typeOf(fault).problem?.(fault, nodes) ?? null;
+  const problem = getFaultType(fault).problem?.(fault, nodes) ?? null;
   return problem === null ? null : `${fault.kind}: ${problem}`;
 }
 
@@ -115,7 +115,7 @@ function listEndpoints(fault: Body): readonly Endpoint[] {
   const named = listTargets(fault).flatMap((target) =>
     typeof target === 'string' ? [] : mayHit(target, []),
   );
-  return [...named, ...(typeOf(fault).endpoints?.(fault) ?? [])];
+  return [...named, ...(getFaultType(fault).endpoints?.(fault) ?? [])];
 }
 
 function timeProblem({ atMs }: Step, { faultPhaseMs }: Environment): string | null {
@@ -171,8 +171,8 @@ function overlapProblem(
  * clock is already skewed.
  */
 function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string | null {
-  const { takes } = typeOf(a);
-  if (takes === null || takes !== typeOf(b).takes) return null;
+  const { takes } = getFaultType(a);
+  if (takes === null || takes !== getFaultType(b).takes) return null;
   const [first, second] = [getTarget(a), getTarget(b)];
   if (first === null || second === null) return null;
   const isByRole = [first, second].some((target) => target === 'leader' || target === 'follower');

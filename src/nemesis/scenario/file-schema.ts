@@ -134,7 +134,7 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
 }
 
 /** Converts a scenario to the format of scenario files. */
-export function fileOf({ everyMs, steps, expect, run, ...rest }: Scenario): unknown {
+export function toScenarioFile({ everyMs, steps, expect, run, ...rest }: Scenario): unknown {
   const file: ScenarioFile = {
     ...rest,
     run: run && toFileRun(run),

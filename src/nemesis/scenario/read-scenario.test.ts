@@ -9,7 +9,7 @@ import { drawScenario } from '../draw/draw.ts';
 import { faultKinds } from '../kinds.ts';
 import { offerOf } from '../testing/offer.ts';
 import { checkScenario } from './check-scenario.ts';
-import { fileOf, scenarioSchema } from './file-schema.ts';
+import { scenarioSchema, toScenarioFile } from './file-schema.ts';
 import { describeScenarios, scenarioNames, scenarioPath } from './named-scenarios.ts';
 import { readScenario } from './read-scenario.ts';
 
@@ -110,7 +110,7 @@ steps:
       },
       { action: { id: 'f7', fault: { kind: 'pause' } } },
     ]);
-    const again = read(JSON.stringify(fileOf({ name: 'again', steps, expect: [] })));
+    const again = read(JSON.stringify(toScenarioFile({ name: 'again', steps, expect: [] })));
     expect(JSON.stringify(again.steps)).toEqual(JSON.stringify(steps));
   });
 
@@ -138,7 +138,7 @@ steps:
         faultPhaseMs: 30_000,
         electionTimeoutMs: 150,
       });
-      const text = JSON.stringify(fileOf(drawn), null, 2);
+      const text = JSON.stringify(toScenarioFile(drawn), null, 2);
       expect(JSON.parse(JSON.stringify(read(text)))).toEqual(JSON.parse(JSON.stringify(drawn)));
     }
   });

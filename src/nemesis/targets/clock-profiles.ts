@@ -39,7 +39,7 @@ export function mayHit(target: Target, nodes: readonly NodeId[]): readonly NodeI
 }
 
 /** How far clocks will differ from the true rate at most, in parts per million. */
-export function clockDriftPpmOf(scenario: Scenario): number {
+export function findClockDriftPpm(scenario: Scenario): number {
   const rates = faultActions(scenario).map(({ fault }) =>
     fault.kind === 'skew' ? (fault.rate ?? 1) : 1,
   );

@@ -1,5 +1,5 @@
 import type { LinkEnd } from '../faults/fields.ts';
-import { type Body, type Fault, typeOf } from '../faults/list.ts';
+import { type Body, type Fault, getFaultType } from '../faults/list.ts';
 import type { Scene, Target } from './target.ts';
 
 /** The fields of a fault that say which nodes it hits. */
@@ -21,12 +21,12 @@ export function listTargets(fault: Body): readonly Target[] {
 }
 
 export function isAimedAtLeader(fault: Body): boolean {
-  return typeOf(fault).isAimedAtLeader?.(fault) ?? listTargets(fault).includes('leader');
+  return getFaultType(fault).isAimedAtLeader?.(fault) ?? listTargets(fault).includes('leader');
 }
 
 /** Whether each target of a fault matches a node now. */
 export function isPossible(fault: Fault, { snapshot, oldLeader }: Scene): boolean {
-  const possible = typeOf(fault).isPossible?.(fault, snapshot);
+  const possible = getFaultType(fault).isPossible?.(fault, snapshot);
   if (possible !== undefined) return possible;
   if (isAimedAtLeader(fault) && snapshot.leader === null) return false;
   if (listTargets(fault).includes('old-leader') && oldLeader === null) return false;

@@ -8,11 +8,11 @@ import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
 import { drawScenario } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
-import { kindsOf } from '../../nemesis/kinds.ts';
+import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
-import { clockDriftPpmOf } from '../../nemesis/targets/clock-profiles.ts';
+import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import { type DrawnOption, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
 import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './duration.ts';
@@ -90,7 +90,7 @@ export function planRun(given: PlanOptions): PlannedRun {
   const scenario = isQuiet && load.rate > base.rate ? withRate(steps, load.rate) : steps;
   const settings = chooseSettings(options, system, scenario, random);
   const drawn = drawnIn(options, system);
-  const record = recordOf(system, settings, clockDriftPpmOf(scenario));
+  const record = recordOf(system, settings, findClockDriftPpm(scenario));
   const config = {
     ...base,
     ...peakOf(scenario, base.rate),
@@ -177,7 +177,7 @@ function chooseSettings(
   scenario: Scenario,
   random: Random,
 ): Settings {
-  const clockDriftPpm = clockDriftPpmOf(scenario);
+  const clockDriftPpm = findClockDriftPpm(scenario);
   const drawn = system.drawSettings?.(chosen, random.fork('settings'), clockDriftPpm) ?? {};
   try {
     return system.chooseSettings({ ...drawn, ...chosen });
@@ -213,7 +213,7 @@ function planFaults(
   const { scenario, error } = source;
   const clientHosts = Array.from({ length: base.concurrency }, (_, i) => clientHostOf(i));
   checkScenario(scenario, { system, nodes, clientHosts, faultPhaseMs, error });
-  return { scenario, faults: kindsOf(scenario) };
+  return { scenario, faults: listFaultKinds(scenario) };
 }
 
 function refuseShort(

@@ -1,7 +1,7 @@
 import { renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
-import { fileOf } from '../../nemesis/scenario/file-schema.ts';
+import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
@@ -81,7 +81,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
       isMinimal,
       ...(repeated && { repeated }),
     };
-    writeJson(join(work, RUN_FILES.scenario), fileOf(scenario));
+    writeJson(join(work, RUN_FILES.scenario), toScenarioFile(scenario));
     writeJson(join(work, FILE), shrunk);
     rmSync(results, { recursive: true, force: true });
     renameSync(work, results);

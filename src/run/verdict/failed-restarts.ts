@@ -1,6 +1,6 @@
 import { inflect } from '../../base/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { typeOf } from '../../nemesis/faults/list.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
 
 interface FailedRestart {
   readonly node: number;
@@ -38,5 +38,5 @@ function findCauses(node: number, faults: readonly FaultRecord[]): readonly Faul
 }
 
 export function takesDown({ kind, state }: FaultRecord): boolean {
-  return state === 'done' && typeOf({ kind }).restartsNodes !== undefined;
+  return state === 'done' && getFaultType({ kind }).restartsNodes !== undefined;
 }

@@ -3,7 +3,7 @@ import { inflect, plural } from '../../base/plural.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
-import { typeOf } from '../../nemesis/faults/list.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
 import { type CheckSummary, promiseOf } from '../findings/check-summary.ts';
 import {
   FAILED_RESTART,
@@ -127,7 +127,7 @@ function findOutages(facts: RunFacts): Finding[] {
 
 /** Nodes that stopped because of their disks, although no fault affected these. */
 function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskFailure[] {
-  const broken = faults.filter(({ kind }) => typeOf({ kind }).failsDisks === true);
+  const broken = faults.filter(({ kind }) => getFaultType({ kind }).failsDisks === true);
   const victims = new Set(broken.flatMap(({ nodes }) => nodes));
   return (invariants?.diskFailures ?? []).filter(({ node }) => !victims.has(node));
 }
@@ -145,7 +145,7 @@ function findErrors(facts: RunFacts): Finding[] {
   for (const [id, starts] of Object.entries(invariants?.starts ?? {})) {
     const node = Number(id);
     const hits = faults.filter((fault) => takesDown(fault) && fault.nodes.includes(node));
-    if (hits.some(({ kind }) => typeOf({ kind }).restartsNodes === 'often')) continue;
+    if (hits.some(({ kind }) => getFaultType({ kind }).restartsNodes === 'often')) continue;
     if (starts <= 1 + hits.length || diskFailures.some((each) => each.node === node)) continue;
     errors.push({ kind: 'unexplained stop', node, starts, stopsByFaults: hits.length });
   }

@@ -3,7 +3,7 @@ import { hasTransactions, transactionOf } from '../../../workloads/transactions/
 import type { Completion, Invocation, Session } from '../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
-import { environmentOf } from '../../containers/project/environment.ts';
+import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Cluster, Settings } from '../../contract/system.ts';
 import type { ClientFinding } from '../compose/index.ts';
 import { chooseSettings } from '../compose/settings.ts';
@@ -73,7 +73,7 @@ export async function checkProgram(
   onCluster: (cluster: Cluster) => void,
 ): Promise<readonly ClientFinding[]> {
   const { nodeCount, workload = 'register' } = definition;
-  const environment = environmentOf(chooseSettings(definition, chosen));
+  const environment = toEnvironment(chooseSettings(definition, chosen));
   const runtime = (await prepareRuntime(definition))({ environment, dataFolder: null });
   const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };

@@ -1,4 +1,4 @@
-import { environmentOf } from '../../containers/project/environment.ts';
+import { toEnvironment } from '../../containers/project/environment.ts';
 import { chooseSettings } from '../compose/settings.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import type { ProgramDefinition } from './program-definition.ts';
@@ -28,7 +28,7 @@ export async function findOffer(
 ): Promise<ProgramOffer> {
   const { electionTimeoutMs } = definition;
   const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
-  const environment = environmentOf(chooseSettings(definition, {}));
+  const environment = toEnvironment(chooseSettings(definition, {}));
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
   const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, runtime);

@@ -1,6 +1,6 @@
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
-import { environmentOf } from '../../containers/project/environment.ts';
+import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { chooseSettings } from '../compose/settings.ts';
 import { findOffer, type ProgramOffer } from './find-offer.ts';
@@ -99,7 +99,7 @@ function makeCluster(
   tellsLeader: boolean,
 ): ProgramCluster {
   const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
-  const environment = environmentOf(chooseSettings(definition, settings));
+  const environment = toEnvironment(chooseSettings(definition, settings));
   const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
   const { electionTimeoutMs } = definition;
   const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };

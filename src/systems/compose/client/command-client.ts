@@ -1,5 +1,5 @@
 import { within } from '../../../base/within.ts';
-import { environmentOf } from '../../../containers/project/environment.ts';
+import { toEnvironment } from '../../../containers/project/environment.ts';
 import {
   type Body,
   isDefinite,
@@ -122,7 +122,7 @@ export class CommandClient implements UserClient {
     const process = new CommandProcess(command, folder, {
       SPLITBRAIN_HOST: host,
       SPLITBRAIN_PORT: String(port),
-      ...environmentOf(settings),
+      ...toEnvironment(settings),
     });
     this.#processes.add(process);
     return process;
