@@ -1,9 +1,8 @@
 import type { ArgumentsCamelCase, CommandModule, Options } from 'yargs';
 import { parseDurationMs } from '../base/duration.ts';
-import { AdminClient } from '../node/host/http/admin-client.ts';
-import type { AdminOrder } from '../node/protocol.ts';
+import { type AddressedStatus, AdminClient, findLeader } from '../node/host/http/admin-client.ts';
+import type { AdminOrder, ConfigurationStatus } from '../node/protocol.ts';
 import { ORDERS, parseAddress, parseNode } from './admin/orders.ts';
-import { formatConfiguration, formatStatus } from './admin/show.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { print, printJson, tell } from './terminal/print.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
@@ -122,4 +121,42 @@ async function giveOrder(order: AdminOrder, { at, timeout, json }: AdminArgument
   } else {
     print(`Done. Node ${status.node} is the leader; ${formatConfiguration(status.configuration)}`);
   }
+}
+
+/**
+ * One line for each node and one for the members. The leader knows best who they are; without a
+ * leader, the node with the latest configuration.
+ */
+export function formatStatus(seen: readonly AddressedStatus[]): string[] {
+  const lines = seen.map(({ address, status }) => {
+    if (status === null) return `${address}  no answer`;
+    const { node, role, term, commitIndex, appliedIndex, lastIndex } = status;
+    const shownRole = role === 'follower' ? describeMembership(node, status.configuration) : role;
+    const indices = `last ${lastIndex}, committed ${commitIndex}, applied ${appliedIndex}`;
+    return `${address}  node ${node}, ${shownRole}, term ${term}; ${indices}`;
+  });
+  const best = findLeader(seen)?.status ?? latest(seen);
+  return best === null ? lines : [...lines, formatConfiguration(best.configuration)];
+}
+
+/** The members, and whether they are changing. */
+function formatConfiguration(configuration: ConfigurationStatus): string {
+  const { voters, outgoing, learners, index, isCommitted } = configuration;
+  const old = outgoing.length > 0 ? `${outgoing.join(', ')} → ` : '';
+  const others = learners.length > 0 ? `; learners ${learners.join(', ')}` : '';
+  const state = isCommitted && outgoing.length === 0 ? 'committed' : 'change in progress';
+  return `voters ${old}${voters.join(', ')}${others} (entry ${index}, ${state})`;
+}
+
+function describeMembership(
+  node: number,
+  { voters, outgoing, learners }: ConfigurationStatus,
+): string {
+  if (voters.includes(node) || outgoing.includes(node)) return 'follower';
+  return learners.includes(node) ? 'learner' : 'not a member';
+}
+
+function latest(seen: readonly AddressedStatus[]) {
+  const statuses = seen.flatMap(({ status }) => status ?? []);
+  return statuses.sort((a, b) => b.configuration.index - a.configuration.index)[0] ?? null;
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
+import { isFolder } from '../../checker/formats/files/find-history.ts';
 import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { writeReport } from '../report/write.ts';
@@ -9,7 +10,6 @@ import { findRun } from '../run/records/list.ts';
 import { ensureVerdict } from '../run/records/run-records.ts';
 import { findBundledStore } from '../systems/index.ts';
 import { checkFiles } from './check/check-files.ts';
-import { isFolder } from './check/files/find-history.ts';
 import { watchHeap } from './check/heap.ts';
 import { writePage } from './check/write-page.ts';
 import { printLine } from './terminal/print.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Status } from '../../node/protocol.ts';
-import { formatStatus } from './show.ts';
+import type { Status } from '../node/protocol.ts';
+import { formatStatus } from './admin.ts';
 
 const configuration = {
   ...{ voters: [1, 2, 3], outgoing: [], learners: [4], index: 7, isCommitted: true },

@@ -1,1 +1,0 @@
-export { isFolder } from '../../../../checker/formats/files/find-history.ts';
