@@ -79,8 +79,6 @@ const orderCommands = ORDERS.map(
 );
 
 export const adminCommand: CommandModule<object, object> = {
-  command: 'admin',
-  describe: 'Inspect or change a running cluster of the bundled store',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'admin <command> --at <host:port> [options]',

@@ -49,7 +49,7 @@ const OPTIONS = {
     requiresArg: true,
     choices: MODEL_NAMES,
     defaultDescription: 'that of the run.json next to the file, or cas-register',
-    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/check-a-history.md describes them`,
+    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/models.md describes them`,
   },
   consistency: {
     type: 'string',
@@ -112,7 +112,7 @@ const OPTIONS = {
   'allow-truncated': {
     type: 'boolean',
     default: false,
-    describe: 'Ignore an incomplete last line, or the missing end of a packed file',
+    describe: 'Ignore an incomplete last line, or the missing end of a compressed file',
   },
   stream: {
     type: 'boolean',
@@ -155,8 +155,6 @@ const EXIT_CODE_HELP = [
 ] as const;
 
 export const checkCommand: CommandModule<object, CheckArguments> = {
-  command: 'check <file..>',
-  describe: 'Check recorded histories for linearizability',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'check <file..> [options]',
@@ -171,7 +169,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         array: true,
         demandOption: true,
         describe:
-          'Histories, also packed; folders of runs of splitbrain or Jepsen, or of files from several clients; - for standard input',
+          'Histories, also compressed; folders of runs of splitbrain or Jepsen, or of files from several clients; - for standard input',
       })
       .options(describeOptions(OPTIONS))
       .coerce(SINGLE_VALUED, takeLast)

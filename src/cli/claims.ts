@@ -19,8 +19,6 @@ interface ClaimsArguments {
 }
 
 export const claimsCommand: CommandModule<object, ClaimsArguments> = {
-  command: 'claims',
-  describe: 'Show what a store promises, and whether nightly tests confirm it',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'claims [options]',

@@ -9,8 +9,6 @@ interface CleanArguments {
 }
 
 export const cleanCommand: CommandModule<object, CleanArguments> = {
-  command: 'clean',
-  describe: 'Remove the containers of runs that were killed',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'clean [options]',

@@ -2,33 +2,109 @@ import type { CommandModule } from 'yargs';
 
 type Command = CommandModule<object, never>;
 
-/** Loads each command, in the order of the help page. */
-const loaders = new Map<string, () => Promise<unknown>>([
-  ['run', async () => (await import('./run.ts')).runCommand],
-  ['scenario', async () => (await import('./scenario.ts')).scenarioCommand],
-  ['check', async () => (await import('./check.ts')).checkCommand],
-  ['nightly', async () => (await import('./nightly.ts')).nightlyCommand],
-  ['claims', async () => (await import('./claims.ts')).claimsCommand],
-  ['list', async () => (await import('./list.ts')).listCommand],
-  ['report', async () => (await import('./report.ts')).reportCommand],
-  ['shrink', async () => (await import('./shrink.ts')).shrinkCommand],
-  ['serve', async () => (await import('./serve.ts')).serveCommand],
-  ['init', async () => (await import('./init.ts')).initCommand],
-  ['doctor', async () => (await import('./doctor.ts')).doctorCommand],
-  ['clean', async () => (await import('./clean.ts')).cleanCommand],
-  ['wal', async () => (await import('./wal.ts')).walCommand],
-  ['admin', async () => (await import('./admin.ts')).adminCommand],
-  ['completion', async () => (await import('./completion.ts')).completionCommand],
-]);
+/** What the main help page shows of a command, and how to load its options and its handler. */
+interface ListedCommand {
+  /** Its name and its arguments. */
+  readonly command: string;
+  readonly describe: string;
+  readonly load: () => Promise<object>;
+}
+
+/** In the order of the help page. */
+const COMMANDS: readonly ListedCommand[] = [
+  {
+    command: 'run',
+    describe: 'Test a store under faults, and write a report',
+    load: async () => (await import('./run.ts')).runCommand,
+  },
+  {
+    command: 'scenario <command>',
+    describe: 'Check a file that describes faults step by step',
+    load: async () => (await import('./scenario.ts')).scenarioCommand,
+  },
+  {
+    command: 'check <file..>',
+    describe: 'Check recorded histories for linearizability',
+    load: async () => (await import('./check.ts')).checkCommand,
+  },
+  {
+    command: 'nightly',
+    describe: 'Test the claims of a store, with as many runs as fit into the time',
+    load: async () => (await import('./nightly.ts')).nightlyCommand,
+  },
+  {
+    command: 'claims',
+    describe: 'Show what a store promises, and whether nightly tests confirm it',
+    load: async () => (await import('./claims.ts')).claimsCommand,
+  },
+  {
+    command: 'list',
+    describe: 'List the runs and their verdicts',
+    load: async () => (await import('./list.ts')).listCommand,
+  },
+  {
+    command: 'report [run]',
+    describe: 'Write the report of a run again, or that of a killed run or a history',
+    load: async () => (await import('./report.ts')).reportCommand,
+  },
+  {
+    command: 'shrink [run]',
+    describe: 'Find the simplest run that fails like another one',
+    load: async () => (await import('./shrink.ts')).shrinkCommand,
+  },
+  {
+    command: 'serve',
+    describe: 'Show all reports in your browser',
+    load: async () => (await import('./serve.ts')).serveCommand,
+  },
+  {
+    command: 'init [folder]',
+    describe: 'Prepare the test of your own store, from its compose file or its program',
+    load: async () => (await import('./init.ts')).initCommand,
+  },
+  {
+    command: 'doctor',
+    describe: 'Check that runs in Docker will work, or check the client of your own store',
+    load: async () => (await import('./doctor.ts')).doctorCommand,
+  },
+  {
+    command: 'clean',
+    describe: 'Remove the containers of runs that were killed',
+    load: async () => (await import('./clean.ts')).cleanCommand,
+  },
+  {
+    command: 'wal',
+    describe: 'Print or verify the write-ahead log of a node of the bundled store',
+    load: async () => (await import('./wal.ts')).walCommand,
+  },
+  {
+    command: 'admin',
+    describe: 'Inspect or change a running cluster of the bundled store',
+    load: async () => (await import('./admin.ts')).adminCommand,
+  },
+  {
+    command: 'completion',
+    describe: 'Print a completion script for your shell',
+    load: async () => (await import('./completion.ts')).completionCommand,
+  },
+];
 
 /**
- * Loads the command that is named in the arguments, or all commands if there is none. Loading all takes
- * longer than checking a small history.
+ * Returns the command that the arguments start with, or else all commands. Only those that the
+ * arguments name are loaded, because loading all takes longer than checking a small history.
  */
 export async function commandsFor(args: readonly string[]): Promise<readonly Command[]> {
   // To complete a command line, the shell passes all of it, with the program's name first.
   const words = args[0] === '--get-yargs-completions' ? args.slice(2) : args;
-  const named = loaders.get(words.find((word) => !word.startsWith('-')) ?? '');
-  const loading = named === undefined ? [...loaders.values()] : [named];
-  return (await Promise.all(loading.map((load) => load()))) as readonly Command[];
+  const first = words.find((word) => !word.startsWith('-'));
+  const called = COMMANDS.filter(({ command }) => parseName(command) === first);
+  const commands = (called.length > 0 ? called : COMMANDS).map(async ({ load, ...listed }) => {
+    const definition = words.includes(parseName(listed.command)) ? await load() : {};
+    return { ...listed, handler: () => {}, ...definition };
+  });
+  return await Promise.all(commands);
+}
+
+function parseName(command: string): string {
+  return command.replace(/ .*/, '');
 }

@@ -14,8 +14,6 @@ interface DoctorArguments extends Pick<TargetArguments, 'system' | 'set'> {
 }
 
 export const doctorCommand: CommandModule<object, DoctorArguments> = {
-  command: 'doctor',
-  describe: 'Check that runs in Docker will work, or check the client of your own store',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'doctor [options]',

@@ -17,8 +17,6 @@ interface InitArguments {
 }
 
 export const initCommand: CommandModule<object, InitArguments> = {
-  command: 'init [folder]',
-  describe: 'Prepare the test of your own store, from its compose file or its program',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'init [folder] [options]',

@@ -13,8 +13,6 @@ interface ListArguments {
 }
 
 export const listCommand: CommandModule<object, ListArguments> = {
-  command: 'list',
-  describe: 'List the runs and their verdicts',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'list [options]',

@@ -31,8 +31,6 @@ const NIGHT_CODES = [
 ] as const;
 
 export const nightlyCommand: CommandModule<object, NightlyArguments> = {
-  command: 'nightly',
-  describe: 'Test the claims of a store, with as many runs as fit into the time',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'nightly [options]',

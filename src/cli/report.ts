@@ -21,8 +21,6 @@ interface ReportArguments {
 }
 
 export const reportCommand: CommandModule<object, ReportArguments> = {
-  command: 'report [run]',
-  describe: 'Write the report of a run again, or that of a killed run or a history',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'report [run] [options]',

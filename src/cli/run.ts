@@ -47,8 +47,6 @@ const SHRINK_OPTION = {
 } as const;
 
 export const runCommand: CommandModule<object, RunArguments> = {
-  command: 'run',
-  describe: 'Test a store under faults, and write a report',
   builder: (yargs) =>
     withCommonOptions(
       introduce(yargs, {

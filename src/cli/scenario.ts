@@ -59,8 +59,6 @@ function check(hasSystem: boolean, options: PlanOptions): ReturnType<typeof plan
 }
 
 export const scenarioCommand: CommandModule = {
-  command: 'scenario <command>',
-  describe: 'Check a file that describes faults step by step',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'scenario <command>',

@@ -15,8 +15,6 @@ interface ServeArguments {
 }
 
 export const serveCommand: CommandModule<object, ServeArguments> = {
-  command: 'serve',
-  describe: 'Show all reports in your browser',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'serve [options]',

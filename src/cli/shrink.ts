@@ -18,8 +18,6 @@ interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set
 }
 
 export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
-  command: 'shrink [run]',
-  describe: 'Find the simplest run that fails like another one',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'shrink [run] [options]',

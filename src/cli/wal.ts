@@ -111,8 +111,6 @@ const verifyCommand: CommandModule<object, WalArguments> = {
 };
 
 export const walCommand: CommandModule<object, object> = {
-  command: 'wal',
-  describe: 'Print or verify the write-ahead log of a node of the bundled store',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'wal <command> [options]',

@@ -14,7 +14,7 @@ const EVENTS = [
 ];
 
 /**
- * The store that the test in the README connects to. It is correct, but slow enough for operations to
+ * The store that the test in docs/check-in-typescript.md connects to. It is correct, but slow enough for operations to
  * overlap.
  */
 const STORE = `const values = new Map<string, string>();
