@@ -42,8 +42,6 @@ const folders = {
   'src/serve': ['src/base', 'src/run', 'src/report', 'src/nightly'],
 };
 
-const pattern = (path) => (path.endsWith('.ts') ? `${path.replace('.', '[.]')}$` : `${path}/`);
-
 const allowed = Object.entries(folders).map(([folder, mayImport]) => ({
   name: `${folder.replace('/', '-')}-imports`,
   comment: `${folder}/ may import ${mayImport.join(', ') || 'nothing outside itself'}.`,
@@ -51,7 +49,7 @@ const allowed = Object.entries(folders).map(([folder, mayImport]) => ({
   from: { path: `^${folder}/`, pathNot: '/testing/' },
   to: {
     path: '^(src|checker|workloads)/',
-    pathNot: `^(${[folder, ...mayImport].map(pattern).join('|')})`,
+    pathNot: `^(${[folder, ...mayImport].join('|')})/`,
   },
 }));
 
@@ -74,15 +72,10 @@ module.exports = {
     pure,
     {
       name: 'no-cycles',
+      comment:
+        'Types count too. A type that two files need is in a third one, or the two are one file.',
       severity: 'error',
       from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
-    {
-      name: 'no-cycles-of-types',
-      comment: 'A type that two files need is in a third one, or the two are one file.',
-      severity: 'error',
-      from: { path: '^(workloads|src/(base|contract|nemesis|run|nightly|report|serve|systems))/' },
       to: { circular: true },
     },
     {

@@ -1,5 +1,8 @@
 import { HistoryError } from '../history/history-error.ts';
 
+/** The command that messages suggest. */
+export const CHECK_COMMAND = 'npx splitbrain check';
+
 /** Why a file was refused. Code must look at these facts, never at the message. */
 type ErrorFacts =
   /** The file breaks the rules of its format. */
@@ -69,7 +72,7 @@ export function extendError(error: FileFormatError, text: string): FileFormatErr
 export function createConversionError(
   { file, line }: Pick<FileFormatError, 'file' | 'line'>,
   { advice, converter }: { readonly advice: string; readonly converter: string },
-  checkCommand = 'npx splitbrain check -',
+  checkCommand: string = `${CHECK_COMMAND} -`,
 ): FileFormatError {
   const facts = { kind: 'needs conversion', advice, converter } as const;
   return new FileFormatError(file, line, `${advice}: ${converter} | ${checkCommand}`, { facts });

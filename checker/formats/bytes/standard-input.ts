@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { CHECK_COMMAND } from '../file-format-error.ts';
 
 /** Pass this as the file name to read standard input. Messages show it too. */
 export const STANDARD_INPUT = 'standard input';
@@ -29,7 +30,7 @@ export function formatConverter(program: string, file: string): string {
 
 /** Returns a shell command that extracts an archive into the folder `unpacked` and checks it. */
 export function formatExtraction(program: string, file: string): string {
-  return `mkdir unpacked && ${appendArgument(program, file)} && npx splitbrain check unpacked`;
+  return `mkdir unpacked && ${appendArgument(program, file)} && ${CHECK_COMMAND} unpacked`;
 }
 
 /** Appends a shell-quoted argument to a command. Appends nothing for standard input. */

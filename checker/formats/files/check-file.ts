@@ -4,7 +4,13 @@ import { isOfTransactions } from '../../transactions/result.ts';
 import { checkWithWorkers } from '../../workers/check-with-workers.ts';
 import { appendArgument, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream, refuseMissingFields } from '../event-stream.ts';
-import { extendError, FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
+import {
+  CHECK_COMMAND,
+  extendError,
+  FileFormatError,
+  hasKind,
+  locateErrors,
+} from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 import { mentionUnusedFields, settleDoubts } from '../reading/doubts.ts';
 import { mergeNotes } from '../reading/notes.ts';
@@ -51,7 +57,7 @@ async function checkWholeFile(file: string, settings: CheckSettings): Promise<Fi
 function suggestOlderLogs(file: string): string | null {
   const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
   if (oldest === undefined) return null;
-  const command = [oldest, ...others, file].reduce(appendArgument, 'npx splitbrain check');
+  const command = [oldest, ...others, file].reduce(appendArgument, CHECK_COMMAND);
   return `its beginning may be in ${oldest}: ${command}`;
 }
 

@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import type { HistoryEvent } from '../../index.ts';
 import { appendArgument } from '../bytes/standard-input.ts';
 import type { EventStreamOptions } from '../event-stream.ts';
+import { CHECK_COMMAND } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-history.ts';
 import { addTime, findSplitLog, joinLogs, type Log, previewFile, toLog } from './join-logs.ts';
@@ -107,7 +108,7 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
   const fix = 'or pass --no-merge to check each alone';
   const splitLog = await findSplitLog(files, options);
   if (splitLog.length > 0) {
-    const command = `${splitLog.reduce(appendArgument, 'cat')} | npx splitbrain check --stream -`;
+    const command = `${splitLog.reduce(appendArgument, 'cat')} | ${CHECK_COMMAND} --stream -`;
     const problem = `${splitLog.join(', ')} seem to be parts of one log`;
     throw new ArgumentError(`${problem}; join them: ${command}, ${fix}`);
   }
