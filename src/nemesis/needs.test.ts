@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
 import type { System } from '../contract/system.ts';
 import { OPTIONAL_MESSAGES } from '../systems/compose/definition.ts';
-import { offerOf } from '../systems/compose/index.ts';
+import { listClientCapabilities } from '../systems/compose/index.ts';
 import { bundledSystem } from '../systems/index.ts';
-import { offerOf as programOfferOf } from '../systems/maelstrom/program-system.ts';
+import { listProgramCapabilities } from '../systems/maelstrom/program-system.ts';
 import { possibleFaults } from './needs.ts';
 
 const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: true, hasDisk: true };
@@ -14,18 +14,18 @@ const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: tru
 const OFFERS: readonly (readonly [string, Pick<System, 'abilities' | 'evidence'>])[] = [
   ['the bundled store in the simulator', bundledSystem('sim')],
   ['the bundled store in containers', bundledSystem('docker')],
-  ['your own store', offerOf({})],
-  ['… whose client has `leads`', offerOf({ leads: true })],
-  ['… and also `lead`', offerOf({ leads: true, lead: true })],
+  ['your own store', listClientCapabilities({})],
+  ['… whose client has `leads`', listClientCapabilities({ leads: true })],
+  ['… and also `lead`', listClientCapabilities({ leads: true, lead: true })],
   [
     '… and everything else',
-    offerOf(Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true]))),
+    listClientCapabilities(Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true]))),
   ],
-  ['a program as processes', programOfferOf(false, PROGRAM)],
-  ['a program in the simulator', programOfferOf(true, PROGRAM)],
+  ['a program as processes', listProgramCapabilities(false, PROGRAM)],
+  ['a program in the simulator', listProgramCapabilities(true, PROGRAM)],
   [
     '… that answers `leads` and `lead`',
-    programOfferOf(true, { ...PROGRAM, tellsLeader: true, transfersLeadership: true }),
+    listProgramCapabilities(true, { ...PROGRAM, tellsLeader: true, transfersLeadership: true }),
   ],
 ];
 

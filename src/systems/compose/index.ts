@@ -1,9 +1,12 @@
 import { relative } from 'node:path';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { forReader } from '../../base/command-line.ts';
+import { commitOf } from '../../base/commit.ts';
 import { UsageError } from '../../base/errors.ts';
 import { ComposeCluster } from '../../containers/compose-cluster.ts';
 import { findCompose } from '../../containers/engine/compose-tool.ts';
+import { docker } from '../../containers/engine/docker-cli.ts';
+import { ensurePulled } from '../../containers/engine/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
 import { waitForFirstWrite } from './client/first-write.ts';
@@ -11,10 +14,49 @@ import { loadClient, UserClientFactory } from './client/index.ts';
 import type { OptionalMessage, SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 import { chooseSettings } from './settings.ts';
-import { versionOf } from './version.ts';
 
 export { type ClientFinding, checkSystem } from './check-client/check-system.ts';
-export { initSystem } from './init/init-system.ts';
+export { initSystem } from './init-system.ts';
+
+/** Short, so that clients do not wait for a node that is paused. */
+const OPERATION_TIMEOUT_MS = 1000;
+
+/**
+ * A user's own store, which `splitbrain.yaml` describes.
+ *
+ * @param path the system's folder, or the file itself
+ * @throws UsageError that names the file, the line and the fix
+ */
+export async function loadComposeSystem(path: string): Promise<System> {
+  const definition = readDefinition(path);
+  const client = await loadClient(definition);
+  return {
+    name: definition.name,
+    cluster: 'docker',
+    uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
+    nodeCount: definition.nodes.length,
+    nodeNames: definition.nodes,
+    workloads: [definition.consistency === undefined ? 'register' : 'transactions'],
+    workloadsOnRequest: ['register', 'counter', 'lock', 'transactions'],
+    consistency: definition.consistency,
+    electionTimeoutMs: definition.electionTimeoutMs,
+    operationTimeoutMs: OPERATION_TIMEOUT_MS,
+    chooseSettings: (chosen) => chooseSettings(definition, chosen),
+    ...listClientCapabilities(client),
+    checkFiles: async (settings) => {
+      await checkProject(await findCompose(), definition, settings);
+    },
+    version: (settings) => describeVersion(definition, settings),
+    makeCluster: (config) => {
+      const settings = chooseSettings(definition, config.settings);
+      return new WritableCluster(
+        config,
+        definition,
+        new UserClientFactory(client, settings, definition.nodes),
+      );
+    },
+  };
+}
 
 /** A cluster whose `start` also waits until the user's client can write to it. */
 class WritableCluster extends ComposeCluster {
@@ -59,7 +101,7 @@ const ABILITIES: readonly Ability[] = [
 ];
 
 /** What a user's own store offers. It depends on the optional methods of its client. */
-export function offerOf(
+export function listClientCapabilities(
   client: Partial<Record<OptionalMessage, unknown>>,
 ): Pick<System, 'abilities' | 'evidence'> {
   const { leads, lead, status, state, addMember, removeMember } = client;
@@ -83,42 +125,33 @@ export function offerOf(
   };
 }
 
-/** Short, so that clients do not wait for a node that is paused. */
-const OPERATION_TIMEOUT_MS = 1000;
+const DIGITS = 12;
 
 /**
- * A user's own store, which `splitbrain.yaml` describes.
+ * The images of the nodes with their digests. For images that compose builds, the commit of the folder that
+ * has the `splitbrain.yaml`.
  *
- * @param path the system's folder, or the file itself
- * @throws UsageError that names the file, the line and the fix
+ * @throws HarnessError if an image cannot be pulled
  */
-export async function loadComposeSystem(path: string): Promise<System> {
-  const definition = readDefinition(path);
-  const client = await loadClient(definition);
-  return {
-    name: definition.name,
-    cluster: 'docker',
-    uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
-    nodeCount: definition.nodes.length,
-    nodeNames: definition.nodes,
-    workloads: [definition.consistency === undefined ? 'register' : 'transactions'],
-    workloadsOnRequest: ['register', 'counter', 'lock', 'transactions'],
-    consistency: definition.consistency,
-    electionTimeoutMs: definition.electionTimeoutMs,
-    operationTimeoutMs: OPERATION_TIMEOUT_MS,
-    chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    ...offerOf(client),
-    checkFiles: async (settings) => {
-      await checkProject(await findCompose(), definition, settings);
-    },
-    version: (settings) => versionOf(definition, settings),
-    makeCluster: (config) => {
-      const settings = chooseSettings(definition, config.settings);
-      return new WritableCluster(
-        config,
-        definition,
-        new UserClientFactory(client, settings, definition.nodes),
-      );
-    },
-  };
+async function describeVersion(definition: SystemDefinition, settings: Settings): Promise<string> {
+  const { services } = await checkProject(await findCompose(), definition, settings);
+  const used = definition.nodes.map((node) => services[node]);
+  const images = new Map(
+    used.flatMap((service) =>
+      service?.image === undefined || service.build !== undefined
+        ? []
+        : [[service.image, service.platform]],
+    ),
+  );
+  const versions = await Promise.all([...images].map((image) => describeImage(...image)));
+  const isBuilt = used.some((service) => service?.build !== undefined);
+  const commit = isBuilt ? [`commit ${commitOf(definition.folder) ?? 'unknown'}`] : [];
+  return [...versions, ...commit].join(', ');
+}
+
+async function describeImage(image: string, platform: string | undefined): Promise<string> {
+  const fix = 'check the image in the compose file, or build it first';
+  await ensurePulled(image, new AbortController().signal, { platform, fix });
+  const id = await docker(['image', 'inspect', '--format', '{{.Id}}', image]);
+  return `${image} (${id.trim().replace('sha256:', '').slice(0, DIGITS)})`;
 }

@@ -1,11 +1,16 @@
 import { checkCount } from '../../base/count.ts';
 import type { System } from '../../contract/system.ts';
-import { ELECTION_TIMEOUT_MS, MAX_NODE_COUNT, NODE_COUNT, nameOf } from './program-definition.ts';
+import {
+  deriveProgramName,
+  ELECTION_TIMEOUT_MS,
+  MAX_NODE_COUNT,
+  NODE_COUNT,
+  readProgramDefinition,
+} from './program-definition.ts';
 import { programSystem } from './program-system.ts';
-import { readProgramDefinition } from './read-program-definition.ts';
 
 export { checkProgram } from './check-program.ts';
-export { initProgram } from './init-program.ts';
+export { initProgram } from './program-definition.ts';
 export { readProgramDefinition };
 
 /**
@@ -23,7 +28,7 @@ export async function loadProgram(
   const nodeCount = checkCount('--nodes', nodes, 1, MAX_NODE_COUNT);
   const definition = { command, folder, nodeCount, electionTimeoutMs: ELECTION_TIMEOUT_MS };
   return await programSystem(
-    { ...definition, name: nameOf(command, folder), settings: {} },
+    { ...definition, name: deriveProgramName(command, folder), settings: {} },
     workload,
   );
 }

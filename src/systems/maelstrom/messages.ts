@@ -75,3 +75,98 @@ export function isMismatch(reply: Body, from: Json): boolean {
 export function nameError({ code, text }: ErrorBody): string {
   return code === ERROR_CODES.notSupported ? NOT_SUPPORTED : (text ?? `error ${code}`);
 }
+
+const STRING_OR_BRACKET = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;
+
+/**
+ * Returns the messages that a program printed in one line; null if there is something else. There are several if
+ * threads print at the same time: Python, for example, writes the end of a line separately.
+ */
+export function parseMessages(line: string): readonly Message[] | null {
+  const message = parseMessage(line);
+  if (message !== null) return [message];
+  const messages = splitObjects(line).map(parseMessage);
+  return messages.includes(null) ? null : messages.filter((each) => each !== null);
+}
+
+function parseMessage(text: string): Message | null {
+  try {
+    const { src, dest, body } = JSON.parse(text);
+    const isMessage = typeof dest === 'string' && typeof body?.type === 'string';
+    return isMessage ? { src, dest, body, text: extractBody(text) } : null;
+  } catch {
+    return null;
+  }
+}
+
+/** The text of the object `body` in the JSON of a message. */
+function extractBody(message: string): string {
+  let [text, name, from, depth] = ['', '', 0, 0];
+  for (const { 0: token, index } of message.matchAll(STRING_OR_BRACKET)) {
+    if (token === '{' || token === '[') {
+      depth += 1;
+      if (depth === 2) from = index;
+    } else if (token === '}' || token === ']') {
+      depth -= 1;
+      if (depth === 1 && JSON.parse(name) === 'body') text = message.slice(from, index + 1);
+    } else if (depth === 1) name = token;
+  }
+  return text;
+}
+
+/** Splits a text after each object that is complete. */
+function splitObjects(text: string): string[] {
+  const objects: string[] = [];
+  let [from, depth, isInString] = [0, 0, false];
+  for (let i = 0; i < text.length; i++) {
+    const character = text[i];
+    if (character === '"') isInString = !isInString;
+    else if (isInString) i += character === '\\' ? 1 : 0;
+    else if (character === '{') depth += 1;
+    else if (character === '}') {
+      depth -= 1;
+      if (depth !== 0) continue;
+      objects.push(text.slice(from, i + 1));
+      from = i + 1;
+    }
+  }
+  return [...objects, text.slice(from)].filter((each) => each.trim() !== '');
+}
+
+/** Shorter numbers without an exponent are exact in JavaScript. */
+const MAYBE_LONG = /\d[\d.]{15}|\d[eE]/;
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+/** Begins with a code point that Unicode reserves for internal use, so no text of a program has it. */
+const MARK = '\uFDD0number ';
+const MARKED = new RegExp(`"${MARK}([\\d.eE+-]+)"`, 'g');
+
+/** Like `JSON.parse`, but a number that JavaScript would round becomes a string of its digits, as in histories. */
+export function parseWithDigits(json: string): Json {
+  return JSON.parse(quoteLongNumbers(json, ''));
+}
+
+/** Like `parseWithDigits`, but these strings differ from all others, and `stringifyMarked` writes them as numbers. */
+export function parseMarked(json: string): Json {
+  return JSON.parse(quoteLongNumbers(json, MARK));
+}
+
+export function stringifyMarked(value: unknown): string {
+  return JSON.stringify(value).replace(MARKED, '$1');
+}
+
+function quoteLongNumbers(json: string, prefix: string): string {
+  if (!MAYBE_LONG.test(json)) return json;
+  return json.replace(STRING_OR_NUMBER, (token) =>
+    token.startsWith('"') || isExact(token) ? token : `"${prefix}${token}"`,
+  );
+}
+
+function isExact(token: string): boolean {
+  const number = Number(token);
+  const isSafe = Math.abs(number) <= Number.MAX_SAFE_INTEGER;
+  return isSafe && significantDigits(token) === significantDigits(String(number));
+}
+
+function significantDigits(number: string): string {
+  return number.replace(/[eE].*|\D/g, '').replace(/^0+|0+$/g, '');
+}

@@ -2,8 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { BoundedFile } from './bounded-file.ts';
-import { NodeLog } from './node-log.ts';
+import { BoundedFile, NodeLog } from './node-log.ts';
 
 const frames = (indent: string) => Array.from({ length: 30 }, (_, i) => `${indent}frame ${i}`);
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../checker/history/event.ts';
 import { UsageError } from '../../base/errors.ts';
-import { completionOf, requestOf, setupRequests, withoutReply } from './operations.ts';
+import { makeGrid, setupRequests, toCompletion, toRequest, withoutReply } from './operations.ts';
 
 const error = (code: number, text?: string) => ({
   type: 'error',
@@ -14,13 +14,13 @@ describe('the key-value store', () => {
   const write = { f: 'write', key: 'k12', value: 7 };
   const cas = (from: Json) => ({ f: 'cas', key: 'k12', value: [from, 8] });
   const end = (operation: typeof read | typeof write | ReturnType<typeof cas>, reply: object) =>
-    completionOf('register', operation, reply as never, 'n1');
+    toCompletion('register', operation, reply as never, 'n1');
 
   test('has the requests of Maelstrom, with integers as keys', () => {
-    expect(requestOf('register', read)).toEqual({ type: 'read', key: 12 });
-    expect(requestOf('register', write)).toEqual({ type: 'write', key: 12, value: 7 });
-    expect(requestOf('register', cas(7))).toEqual({ type: 'cas', key: 12, from: 7, to: 8 });
-    expect(requestOf('register', { ...read, key: 'a b' })).toEqual({ type: 'read', key: 'a b' });
+    expect(toRequest('register', read)).toEqual({ type: 'read', key: 12 });
+    expect(toRequest('register', write)).toEqual({ type: 'write', key: 12, value: 7 });
+    expect(toRequest('register', cas(7))).toEqual({ type: 'cas', key: 12, from: 7, to: 8 });
+    expect(toRequest('register', { ...read, key: 'a b' })).toEqual({ type: 'read', key: 'a b' });
   });
 
   test('answers', () => {
@@ -68,15 +68,15 @@ describe('other workloads', () => {
     ['echo', 'echo', 'hi', { echo: 'hi' }, { echo: 'ho' }, 'ho'],
   ])('%s: %s', (workload, f, value, request, reply, answer) => {
     const operation = { f, value };
-    expect(requestOf(workload, operation)).toEqual({ type: f, ...request });
+    expect(toRequest(workload, operation)).toEqual({ type: f, ...request });
     const body = { type: `${f}_ok`, in_reply_to: 3, ...reply };
-    expect(completionOf(workload, operation, body, 'n1')).toEqual({ type: 'ok', value: answer });
+    expect(toCompletion(workload, operation, body, 'n1')).toEqual({ type: 'ok', value: answer });
   });
 
   test('show a reply that does not have what the workload needs', () => {
     const read = { f: 'read', value: null };
     const end = (workload: string, reply: object) => () =>
-      completionOf(workload, read, { in_reply_to: 3, msg_id: 4, ...reply } as never, 'n2');
+      toCompletion(workload, read, { in_reply_to: 3, msg_id: 4, ...reply } as never, 'n2');
     expect(end('broadcast', { type: 'read_ok', value: [1] })).toThrow(
       new UsageError(
         `n2 answered 'read' with {"type":"read_ok","value":[1]}. ` +
@@ -89,11 +89,11 @@ describe('other workloads', () => {
 
   test('do not mistake error 20 for an empty key', () => {
     const read = { f: 'read', value: null };
-    expect(completionOf('g-counter', read, error(20), 'n1').type).toBe('fail');
+    expect(toCompletion('g-counter', read, error(20), 'n1').type).toBe('fail');
   });
 
   test('refuse an operation that the protocol lacks', () => {
-    expect(() => requestOf('kv', { f: 'append', key: 'k1', value: 1 })).toThrow(
+    expect(() => toRequest('kv', { f: 'append', key: 'k1', value: 1 })).toThrow(
       /no operation 'append' for the workload 'kv', only read, write, cas/,
     );
   });
@@ -104,4 +104,20 @@ test('only broadcast tells nodes their neighbours', () => {
   expect(setupRequests('broadcast', ['n1', 'n2'])).toEqual([
     { type: 'topology', topology: { n1: ['n2'], n2: ['n1'] } },
   ]);
+});
+
+test('arranges five nodes in rows of three', () => {
+  // a b c
+  // d e
+  expect(makeGrid(['a', 'b', 'c', 'd', 'e'])).toEqual({
+    a: ['d', 'b'],
+    b: ['e', 'c', 'a'],
+    c: ['b'],
+    d: ['a', 'e'],
+    e: ['b', 'd'],
+  });
+});
+
+test('knows no neighbours of a single node', () => {
+  expect(makeGrid(['n1'])).toEqual({ n1: [] });
 });

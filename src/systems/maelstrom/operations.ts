@@ -4,7 +4,6 @@ import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
-import { parseWithDigits } from './long-numbers.ts';
 import {
   type Body,
   type ErrorBody,
@@ -13,8 +12,8 @@ import {
   isMismatch,
   isMissingKey,
   nameError,
+  parseWithDigits,
 } from './messages.ts';
-import { gridOf } from './topology.ts';
 
 /** The field of a reply that has the result. */
 interface Result {
@@ -61,15 +60,15 @@ const anythingIn = (field: string): Result => ({ field, example: 'x', read: ({ e
 
 const LIN_KV: Exchanges = {
   read: {
-    fields: ({ key }) => ({ key: keyOf(key) }),
+    fields: ({ key }) => ({ key: toProgramKey(key) }),
     // Some nodes leave out the value of a key that has none.
     result: { field: 'value', example: 3, read: ({ exact }) => exact ?? null },
   },
-  write: { fields: ({ key, value }) => ({ key: keyOf(key), value }) },
+  write: { fields: ({ key, value }) => ({ key: toProgramKey(key), value }) },
   cas: {
     fields: ({ key, value }) => {
       const [from, to] = value as readonly [Json, Json];
-      return { key: keyOf(key), from, to };
+      return { key: toProgramKey(key), from, to };
     },
   },
 };
@@ -82,7 +81,11 @@ const COUNTER: Exchanges = {
 const TRANSACTIONS: Exchanges = {
   [TXN]: {
     fields: ({ value }) => ({
-      txn: (value as readonly Step[]).map(([f, key, element]) => [f, keyOf(String(key)), element]),
+      txn: (value as readonly Step[]).map(([f, key, element]) => [
+        f,
+        toProgramKey(String(key)),
+        element,
+      ]),
     }),
     result: {
       field: 'txn',
@@ -90,7 +93,7 @@ const TRANSACTIONS: Exchanges = {
         ['append', 1, 3],
         ['r', 2, [1, 2]],
       ],
-      read: ({ asked, given }) => answeredSteps(asked, given, keyOf),
+      read: ({ asked, given }) => answeredSteps(asked, given, toProgramKey),
     },
   },
 };
@@ -120,7 +123,7 @@ export function usesKeys(workload: string): boolean {
 
 /** The requests that each node must answer after `init`, before clients use it. */
 export function setupRequests(workload: string, nodes: readonly string[]): readonly Body[] {
-  return workload === 'broadcast' ? [{ type: 'topology', topology: gridOf(nodes) }] : [];
+  return workload === 'broadcast' ? [{ type: 'topology', topology: makeGrid(nodes) }] : [];
 }
 
 /**
@@ -128,8 +131,8 @@ export function setupRequests(workload: string, nodes: readonly string[]): reado
  *
  * @throws UsageError if the protocol has no such operation
  */
-export function requestOf(workload: string, operation: Invocation): Body {
-  return { type: operation.f, ...exchangeOf(workload, operation).fields(operation) };
+export function toRequest(workload: string, operation: Invocation): Body {
+  return { type: operation.f, ...findExchange(workload, operation).fields(operation) };
 }
 
 /**
@@ -140,16 +143,16 @@ export function requestOf(workload: string, operation: Invocation): Body {
  * @param text the reply as the node printed it, with all digits of its numbers
  * @throws UsageError if the protocol does not allow this reply
  */
-export function completionOf(
+export function toCompletion(
   workload: string,
   operation: Invocation,
   reply: Body,
   node: string,
   text: string = JSON.stringify(reply),
 ): Completion {
-  if (isError(reply)) return completionOfError(workload, operation, reply);
+  if (isError(reply)) return toErrorCompletion(workload, operation, reply);
   const { f, value } = operation;
-  const { result } = exchangeOf(workload, operation);
+  const { result } = findExchange(workload, operation);
   if (reply.type === `${f}_ok`) {
     if (result === undefined) return { type: 'ok', value };
     const exact = (parseWithDigits(text) as Body)[result.field];
@@ -167,7 +170,7 @@ export function completionOf(
   );
 }
 
-function completionOfError(workload: string, operation: Invocation, reply: ErrorBody): Completion {
+function toErrorCompletion(workload: string, operation: Invocation, reply: ErrorBody): Completion {
   const { f, value } = operation;
   if (usesKeys(workload) && f === 'read' && isMissingKey(reply)) return { type: 'ok', value: null };
   if (usesKeys(workload) && f === 'cas' && isMismatch(reply, (value as readonly [Json, Json])[0])) {
@@ -184,7 +187,7 @@ export function withoutReply({ f, value }: Invocation, error: string): Completio
   return { type: isRead ? 'fail' : 'info', value, error };
 }
 
-function exchangeOf(workload: string, { f }: Invocation): Exchange {
+function findExchange(workload: string, { f }: Invocation): Exchange {
   const exchanges = WORKLOADS[workload] ?? LIN_KV;
   const exchange = exchanges[f];
   if (exchange !== undefined) return exchange;
@@ -195,7 +198,32 @@ function exchangeOf(workload: string, { f }: Invocation): Exchange {
 }
 
 /** Maelstrom's keys are integers, and many nodes accept nothing else. */
-function keyOf(key = ''): Json {
+function toProgramKey(key = ''): Json {
   const [, digits] = /^[a-z]+(\d+)$/.exec(key) ?? [];
   return digits === undefined ? key : Number(digits);
+}
+
+/** The neighbours of each node, by name. */
+type Topology = Readonly<Record<string, readonly string[]>>;
+
+/**
+ * Arranges the nodes in rows of a square. Each has at most four neighbours: below, above, right and left. This is what
+ * Maelstrom suggests to nodes by default.
+ */
+export function makeGrid(nodes: readonly string[]): Topology {
+  const side = Math.ceil(Math.sqrt(nodes.length));
+  const at = (row: number, column: number) =>
+    column < 0 || column >= side ? undefined : nodes[row * side + column];
+  return Object.fromEntries(
+    nodes.map((node, i) => {
+      const [row, column] = [Math.floor(i / side), i % side];
+      const around = [
+        at(row + 1, column),
+        at(row - 1, column),
+        at(row, column + 1),
+        at(row, column - 1),
+      ];
+      return [node, around.filter((other) => other !== undefined)];
+    }),
+  );
 }

@@ -20,17 +20,15 @@ import { Ambush } from '../../simulator/ambush.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
-import { BoundedFile } from './bounded-file.ts';
-import { waitForFirstWrite } from './first-write.ts';
-import { NodeLog } from './node-log.ts';
+import { RareMessages } from './message-counts.ts';
+import { BoundedFile, NodeLog } from './node-log.ts';
 import { setupRequests, usesKeys } from './operations.ts';
-import { nodeNamesOf } from './program-definition.ts';
+import { usesLinks, waitForFirstWrite } from './probes.ts';
+import { listNodeNames } from './program-definition.ts';
 import { ProgramNode } from './program-node.ts';
 import { ProgramObserver } from './program-observer.ts';
 import { ProgramSession } from './program-session.ts';
-import { RareMessages } from './rare-messages.ts';
 import { Router } from './router.ts';
-import { usesLinks } from './uses-links.ts';
 
 /** Where the programs run. */
 export interface ProgramRuntime {
@@ -118,7 +116,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       nodes: new Map([...this.#programs.values()].map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#onMistake(id, problem),
       onSent: ({ from, to, body, text }) => {
-        this.#ambush.noticed(from.id, rareMessages.rarityOf(body.type));
+        this.#ambush.noticed(from.id, rareMessages.rateRarity(body.type));
         this.#messages?.write(
           `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
         );
@@ -138,7 +136,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   /** What the programs call a node. */
   nameOf(id: NodeId): string {
-    return nodeName(id, nodeNamesOf(this.nodes.length));
+    return nodeName(id, listNodeNames(this.nodes.length));
   }
 
   async start(): Promise<void> {
@@ -166,7 +164,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     const client = this.#router.nextClient();
     return new ProgramSession({
       workload: this.#config.workload,
-      names: nodeNamesOf(this.nodes.length),
+      names: listNodeNames(this.nodes.length),
       home: pinnedTo ?? home,
       isPinned: pinnedTo !== undefined,
       request: (id, body) => {

@@ -1,6 +1,12 @@
-import { statSync } from 'node:fs';
-import { basename, extname, resolve } from 'node:path';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { z } from 'zod';
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import { durationMsOf } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
+import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { DEFINITION_FILE, problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
 
 /** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
@@ -22,25 +28,119 @@ export const NODE_COUNT = 3;
 export const MAX_NODE_COUNT = 9;
 export const ELECTION_TIMEOUT_MS = 1000;
 
+/** Describes the value of each key, as the end of the sentence "expected …". */
+const EXPECTED = {
+  node: 'a command that starts one node, such as ./my-raft, or a .wasm file',
+  nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
+  workload: 'what the nodes do, if they are no key-value store, such as broadcast',
+} as const;
+
+const isNodeCount = (text: string): boolean => {
+  return /^\d$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_NODE_COUNT;
+};
+
+const { name, ...sharedFields } = SHARED_FIELDS;
+
+const file = z.strictObject({
+  name,
+  node: textField(EXPECTED.node),
+  nodes: textField(EXPECTED.nodes, isNodeCount).default(String(NODE_COUNT)),
+  workload: textField(EXPECTED.workload).optional(),
+  ...sharedFields,
+});
+
+/**
+ * Reads and checks a `splitbrain.yaml` that has `node`.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
+export function readProgramDefinition(
+  path: string,
+): ProgramDefinition & { readonly workload?: string } {
+  const yaml = new YamlFile(path);
+  const parsed = file.safeParse(yaml.text, { reportInput: true });
+  if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
+  const { name, node, nodes, consistency, electionTimeout, settings = {} } = parsed.data;
+  const { workload = consistency && 'transactions' } = parsed.data;
+  return {
+    ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
+    folder: resolve(dirname(path)),
+    electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
+    ...(workload !== undefined && { workload }),
+  };
+}
+
+/**
+ * Writes the `splitbrain.yaml` of a program that runs as a node.
+ *
+ * @returns its path
+ * @throws UsageError if it exists
+ */
+export function initProgram(folder: string, command: string): string {
+  const file = join(folder, DEFINITION_FILE);
+  if (existsSync(file)) {
+    throw new UsageError(`${file} already exists. Choose another folder, or remove the file.`);
+  }
+  mkdirSync(folder, { recursive: true });
+  const name = basename(resolve(folder)).replaceAll(/[^\w.-]/g, '-');
+  writeFileSync(file, formatDefinition(name, rebaseCommand(folder, command)));
+  return file;
+}
+
+/** The command runs in the new folder, so the paths of its files change. */
+function rebaseCommand(folder: string, command: string): string {
+  return splitWords(command).reduce((text, word) => {
+    if (word.startsWith('/') || !existsSync(word)) return text;
+    const path = relative(folder, word);
+    return text.replace(word, path.startsWith('.') ? path : `./${path}`);
+  }, command);
+}
+
+function formatDefinition(name: string, command: string): string {
+  const inline = (value: string) => stringify(value, { lineWidth: 0 }).trim();
+  return `name: ${inline(name)}
+# Starts one node, in this folder. A .wasm file runs in the simulator, where each seed repeats exactly.
+node: ${inline(command)}
+# nodes: 3
+
+# Optional: what the nodes do, if they are no key-value store.
+# workload: broadcast
+
+# Optional: how long nodes wait before they replace a lost leader. Faults last several times as long.
+# electionTimeout: 1s
+
+# Optional: settings for the program, as environment variables. The first value is the default. To choose another one,
+# use --set reads=local, and the program gets SPLITBRAIN_SET_READS=local.
+# settings:
+#   reads: [quorum, local]
+
+# Optional: what your store promises, for the command nightly.
+# claims:
+#   - name: Quorum reads
+#     set: { reads: quorum }
+#     evidence: { operations: 20000, time: 10m, faults: { partition: 10 } }
+`;
+}
+
 /** The words of a command, if the shell need not do more than split it. */
-export function wordsOf(command: string): readonly string[] {
+export function splitWords(command: string): readonly string[] {
   const words = command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g);
   return [...words].map(([, double, single, plain]) => double ?? single ?? plain ?? '');
 }
 
 export function isWebAssembly(command: string): boolean {
-  return extname(wordsOf(command)[0] ?? '') === '.wasm';
+  return extname(splitWords(command)[0] ?? '') === '.wasm';
 }
 
 /** The path of the program: the first word that is a file. Null if there is none. */
 export function programFile(command: string, folder: string): string | null {
-  const paths = wordsOf(command).map((word) => resolve(folder, word));
+  const paths = splitWords(command).map((word) => resolve(folder, word));
   return paths.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? null;
 }
 
 /** `my-raft` for `./my-raft`, and `raft` for `python3 raft.py`. */
-export function nameOf(command: string, folder: string): string {
-  const name = basename(programFile(command, folder) ?? wordsOf(command)[0] ?? 'node');
+export function deriveProgramName(command: string, folder: string): string {
+  const name = basename(programFile(command, folder) ?? splitWords(command)[0] ?? 'node');
   return basename(name, extname(name)).replaceAll(/[^\w.-]/g, '-') || 'node';
 }
 
@@ -48,6 +148,6 @@ export function nameOf(command: string, folder: string): string {
  * What programs call nodes 1, 2, and so on. The last one is n0, because Maelstrom counts from there, and in many
  * programs n0 leads. The others keep their number.
  */
-export function nodeNamesOf(nodeCount: number): readonly string[] {
+export function listNodeNames(nodeCount: number): readonly string[] {
   return Array.from({ length: nodeCount }, (_, i) => `n${(i + 1) % nodeCount}`);
 }

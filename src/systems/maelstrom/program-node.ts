@@ -3,9 +3,8 @@ import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
-import type { Body, Message } from './messages.ts';
+import { type Body, type Message, parseMessages } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
-import { parseMessages } from './parse-messages.ts';
 
 /** As long as in Maelstrom, because some languages start slowly. */
 const START_TIMEOUT_MS = 10_000;

@@ -36,7 +36,7 @@ export class ProgramObserver {
       const status: NodeStatus = {
         node: id,
         incarnation: program.starts,
-        ...(this.#tellsLeader && this.#roleOf(leads.get(id) ?? null, terms.get(id))),
+        ...(this.#tellsLeader && this.#describeRole(leads.get(id) ?? null, terms.get(id))),
         ...(clock && { clock }),
         ...(hasTraffic && {
           links: this.#counts.links(id, [...this.#programs.keys()]),
@@ -62,7 +62,10 @@ export class ProgramObserver {
     return typeof reply?.value === 'boolean' ? reply.value : null;
   }
 
-  #roleOf(leads: boolean | null, term: number | undefined): Pick<NodeStatus, 'role' | 'term'> {
+  #describeRole(
+    leads: boolean | null,
+    term: number | undefined,
+  ): Pick<NodeStatus, 'role' | 'term'> {
     if (leads === null) return { role: 'unknown' };
     return leads
       ? { role: 'leader', term: term ?? 0 }

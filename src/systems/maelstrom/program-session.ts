@@ -2,7 +2,7 @@ import type { Completion, Invocation, Session } from '../../../workloads/workloa
 import { UsageError } from '../../base/errors.ts';
 import { type NodeId, nodeName } from '../../base/network.ts';
 import { type Body, ERROR_CODES, isError } from './messages.ts';
-import { completionOf, requestOf, withoutReply } from './operations.ts';
+import { toCompletion, toRequest, withoutReply } from './operations.ts';
 
 /** How a request ended: with a reply, or with the reason why there is none. */
 export type Answer =
@@ -36,7 +36,7 @@ export class ProgramSession implements Session {
     if (workload === 'register' && comparesWithNull(operation)) {
       return { type: 'fail', value: operation.value, error: 'not sent: compares with null', node };
     }
-    const answer = await request(node, requestOf(workload, operation));
+    const answer = await request(node, toRequest(workload, operation));
     const completion = this.#complete(operation, answer, node);
     const isAnswer = completion.type === 'ok' || completion.error === 'mismatch';
     if (!isAnswer && !isPinned) this.#node = (node % names.length) + 1;
@@ -52,7 +52,7 @@ export class ProgramSession implements Session {
             'the key does not exist. Choose the workload register.',
         );
       }
-      return completionOf(workload, operation, answer.reply, nodeName(node, names), answer.text);
+      return toCompletion(workload, operation, answer.reply, nodeName(node, names), answer.text);
     }
     const { error, isSent } = answer;
     return isSent

@@ -1,14 +1,21 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
+import { commitOf } from '../../base/commit.ts';
 import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { chooseSettings } from '../compose/settings.ts';
-import { findOffer, type ProgramOffer } from './find-offer.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
-import { isWebAssembly, nodeNamesOf, type ProgramDefinition } from './program-definition.ts';
+import {
+  isWebAssembly,
+  listNodeNames,
+  type ProgramDefinition,
+  programFile,
+} from './program-definition.ts';
 import { type MakeRuntime, prepareRuntime } from './runtimes.ts';
-import { versionOf } from './version.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
@@ -20,10 +27,120 @@ const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
 const NEED_DISK: readonly Ability[] = ['crash', 'power-cut', 'disk', 'ambush'];
 const SIMULATOR: readonly Ability[] = [...PROCESSES, 'power-cut', 'disk', 'skew-wall', 'skew-rate'];
 
+const NO_TRACES = { events: 0, unread: [], diskFailures: [], starts: {}, findings: [] };
+
+const IN_MEMORY =
+  'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
+
+/** What the nodes of a program can do. */
+interface Capabilities {
+  /** Whether they say who leads. */
+  readonly tellsLeader: boolean;
+  /** Whether they hand leadership to a node that is asked to lead. */
+  readonly transfersLeadership: boolean;
+  /** Whether they send each other messages. */
+  readonly usesLinks: boolean;
+  /** Whether they write to their disks. */
+  readonly hasDisk: boolean;
+}
+
+/**
+ * A program that speaks Maelstrom's protocol, as a system. Starts its nodes once, to find out what
+ * they can do.
+ *
+ * @param workload the only one that its nodes know, unless they are a key-value store
+ * @throws UsageError if they do not start, or do not speak the protocol
+ */
+export async function programSystem(
+  definition: ProgramDefinition,
+  workload: string = 'register',
+): Promise<System> {
+  const { name, command, folder, nodeCount, electionTimeoutMs } = definition;
+  const makeRuntime = await prepareRuntime(definition);
+  const isKeyValue = usesKeys(workload);
+  const capabilities = await probeCapabilities(
+    definition,
+    makeRuntime,
+    isKeyValue ? 'register' : workload,
+  );
+  const isSimulated = isWebAssembly(command);
+  const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
+    makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities.tellsLeader);
+  return {
+    name,
+    cluster: isSimulated ? 'sim' : 'processes',
+    ...listProgramCapabilities(isSimulated, capabilities),
+    ...(capabilities.hasDisk ? {} : { remarks: [IN_MEMORY] }),
+    nodeCount,
+    nodeNames: listNodeNames(nodeCount),
+    workloads: isKeyValue ? ['register'] : [workload],
+    ...(isKeyValue ? { workloadsOnRequest: KEY_WORKLOADS } : {}),
+    ...(hasTransactions(workload) && {
+      consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
+    }),
+    electionTimeoutMs,
+    operationTimeoutMs: OPERATION_TIMEOUT_MS,
+    chooseSettings: (chosen) => chooseSettings(definition, chosen),
+    version: async () => describeVersion(command, folder),
+    makeCluster: (config) => createCluster(config, config.nodesFolder),
+    ...(isSimulated
+      ? {
+          makeClusterInMemory: (config) => ({
+            cluster: createCluster(config, null),
+            checkTraces: () => NO_TRACES,
+          }),
+        }
+      : {}),
+  };
+}
+
+function makeCluster(
+  definition: ProgramDefinition,
+  makeRuntime: MakeRuntime,
+  config: Omit<ClusterConfig, 'nodesFolder'> & { readonly nodesFolder: string | null },
+  tellsLeader: boolean,
+): ProgramCluster {
+  const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
+  const environment = toEnvironment(chooseSettings(definition, settings));
+  const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
+  const { electionTimeoutMs } = definition;
+  const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
+  return new ProgramCluster(shared, runtime);
+}
+
+/**
+ * Starts a cluster and watches its nodes until the first write, to learn what they can do.
+ *
+ * @throws UsageError if they do not start, or do not speak the protocol
+ */
+async function probeCapabilities(
+  definition: ProgramDefinition,
+  makeRuntime: MakeRuntime,
+  workload: string,
+): Promise<Capabilities> {
+  const { electionTimeoutMs } = definition;
+  const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
+  const environment = toEnvironment(chooseSettings(definition, {}));
+  const runtime = makeRuntime({ environment, dataFolder: null });
+  const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
+  const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, runtime);
+  try {
+    await cluster.start();
+    const usesLinks = await cluster.usesLinks();
+    const { hasWritten: hasDisk } = cluster;
+    // This comes last, because some programs end when they get a message that they do not know.
+    const tellsLeader = await cluster.canTellLeader();
+    const transfersLeadership = tellsLeader && (await cluster.canTransferLeadership());
+    return { usesLinks, hasDisk, tellsLeader, transfersLeadership };
+  } finally {
+    await cluster.stop();
+  }
+}
+
 /** What can be done to such nodes, and what they report. */
-export function offerOf(
+export function listProgramCapabilities(
   isSimulated: boolean,
-  { tellsLeader, transfersLeadership, usesLinks, hasDisk }: ProgramOffer,
+  { tellsLeader, transfersLeadership, usesLinks, hasDisk }: Capabilities,
 ): Required<Pick<System, 'abilities' | 'evidence' | 'abilitiesOnRequest'>> {
   const evidence: Evidence[] = [];
   if (tellsLeader) evidence.push('leader');
@@ -41,67 +158,15 @@ export function offerOf(
   };
 }
 
-/**
- * A program that speaks Maelstrom's protocol, as a system. Starts its nodes once, to find out what
- * they can do.
- *
- * @param workload the only one that its nodes know, unless they are a key-value store
- * @throws UsageError if they do not start, or do not speak the protocol
- */
-export async function programSystem(
-  definition: ProgramDefinition,
-  workload: string = 'register',
-): Promise<System> {
-  const { name, command, folder, nodeCount, electionTimeoutMs } = definition;
-  const makeRuntime = await prepareRuntime(definition);
-  const isKeyValue = usesKeys(workload);
-  const offer = await findOffer(definition, makeRuntime, isKeyValue ? 'register' : workload);
-  const isSimulated = isWebAssembly(command);
-  const clusterOf = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
-    makeCluster(definition, makeRuntime, { ...config, nodesFolder }, offer.tellsLeader);
-  return {
-    name,
-    cluster: isSimulated ? 'sim' : 'processes',
-    ...offerOf(isSimulated, offer),
-    ...(offer.hasDisk ? {} : { remarks: [IN_MEMORY] }),
-    nodeCount,
-    nodeNames: nodeNamesOf(nodeCount),
-    workloads: isKeyValue ? ['register'] : [workload],
-    ...(isKeyValue ? { workloadsOnRequest: KEY_WORKLOADS } : {}),
-    ...(hasTransactions(workload) && {
-      consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
-    }),
-    electionTimeoutMs,
-    operationTimeoutMs: OPERATION_TIMEOUT_MS,
-    chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    version: async () => versionOf(command, folder),
-    makeCluster: (config) => clusterOf(config, config.nodesFolder),
-    ...(isSimulated
-      ? {
-          makeClusterInMemory: (config) => ({
-            cluster: clusterOf(config, null),
-            checkTraces: () => NO_TRACES,
-          }),
-        }
-      : {}),
-  };
-}
+const DIGITS = 12;
 
-const NO_TRACES = { events: 0, unread: [], diskFailures: [], starts: {}, findings: [] };
-
-const IN_MEMORY =
-  'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
-
-function makeCluster(
-  definition: ProgramDefinition,
-  makeRuntime: MakeRuntime,
-  config: Omit<ClusterConfig, 'nodesFolder'> & { readonly nodesFolder: string | null },
-  tellsLeader: boolean,
-): ProgramCluster {
-  const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
-  const environment = toEnvironment(chooseSettings(definition, settings));
-  const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
-  const { electionTimeoutMs } = definition;
-  const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
-  return new ProgramCluster(shared, runtime);
+/** The program's file with a hash, and the commit of the folder: a script may consist of several files. */
+function describeVersion(command: string, folder: string): string {
+  const file = programFile(command, folder);
+  const commit = commitOf(folder);
+  const hash = file && createHash('sha256').update(readFileSync(file)).digest('hex');
+  return [
+    ...(file && hash ? [`${basename(file)} (${hash.slice(0, DIGITS)})`] : []),
+    ...(commit === null ? [] : [`commit ${commit}`]),
+  ].join(', ');
 }

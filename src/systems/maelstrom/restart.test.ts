@@ -4,7 +4,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
-import { junitOf } from '../../run/records/junit.ts';
+import { formatRunJunit } from '../../run/records/junit.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import type { Machine, MachineEvents } from '../../simulator/machine.ts';
 import { Timeline } from '../../simulator/timeline.ts';
@@ -155,5 +155,5 @@ test('a failed restart makes the run a violation of its own kind', async () => {
       'Its log ends with:\nbad checksum',
   );
   expect(verdict.check?.verdict).toBe('valid');
-  expect(junitOf(verdict)).toContain('name="recovers from faults"');
+  expect(formatRunJunit(verdict)).toContain('name="recovers from faults"');
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { clientHostOf } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { Timeline } from '../../simulator/timeline.ts';
-import { parseMessages } from './parse-messages.ts';
+import { parseMessages } from './messages.ts';
 import type { ProgramNode } from './program-node.ts';
 import { ProgramSession } from './program-session.ts';
 import { Router } from './router.ts';

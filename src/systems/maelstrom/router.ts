@@ -5,12 +5,11 @@ import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { SimNetwork } from '../../simulator/network.ts';
 import { OpenRequests } from '../../simulator/open-requests.ts';
-import { parseMarked, stringifyMarked } from './long-numbers.ts';
 import { MessageCounts } from './message-counts.ts';
-import type { Body, Message } from './messages.ts';
+import { type Body, type Message, parseMarked, stringifyMarked } from './messages.ts';
 import type { ProgramNode } from './program-node.ts';
 import type { Answer } from './program-session.ts';
-import { isService, Services } from './services/services.ts';
+import { isService, Services } from './services.ts';
 
 /** A message between two nodes. */
 export interface SentMessage extends Pick<Message, 'body' | 'text'> {

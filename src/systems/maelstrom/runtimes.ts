@@ -10,7 +10,7 @@ import { Timeline } from '../../simulator/timeline.ts';
 import { readProgram } from '../../simulator/wasi/read-program.ts';
 import { WasmMachine } from '../../simulator/wasi/wasm-machine.ts';
 import type { ProgramRuntime } from './program-cluster.ts';
-import { isWebAssembly, type ProgramDefinition, wordsOf } from './program-definition.ts';
+import { isWebAssembly, type ProgramDefinition, splitWords } from './program-definition.ts';
 
 /** What differs between the clusters of one program. */
 export interface RuntimeOptions {
@@ -38,7 +38,7 @@ export async function prepareRuntime(definition: ProgramDefinition): Promise<Mak
     );
     return (options) => processes(definition, options);
   }
-  const [file = '', ...args] = wordsOf(command);
+  const [file = '', ...args] = splitWords(command);
   const program = await readProgram(resolve(folder, file));
   return ({ environment: env, seed }) => {
     const clock = new Timeline(seed);

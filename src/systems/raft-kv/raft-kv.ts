@@ -3,13 +3,12 @@ import { IMPOSSIBLE_ERRORS } from './client/impossible-errors.ts';
 import { nodeImageName } from './containers/node-image.ts';
 import { storeCluster } from './containers/store-cluster.ts';
 import { drawMachines, drawSettings, PLAIN_MACHINES, PLAIN_SETTINGS } from './draw-settings.ts';
-import { explainSettings } from './explain-settings.ts';
 import { checkTraces } from './invariants/check-traces.ts';
 import { tracesIn } from './invariants/read-trace.ts';
 import type { StoreClusterConfig } from './server-config.ts';
-import { chooseSettings, type StoreSettings } from './settings.ts';
+import { chooseSettings, explainSettings, type StoreSettings } from './settings.ts';
 import { SimCluster, type SimFlaws } from './sim/sim-cluster.ts';
-import { TraceMemory } from './sim/trace-memory.ts';
+import { TraceMemory } from './sim/traces.ts';
 
 /** Nodes in containers share the machine's cores and may be delayed, so they need longer timeouts. */
 const TIMING = {

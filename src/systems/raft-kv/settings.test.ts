@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
 import type { Settings } from '../../contract/system.ts';
-import { explainSettings } from './explain-settings.ts';
 import { raftKv } from './raft-kv.ts';
-import { chooseSettings, READ_MODES, type StoreSettings } from './settings.ts';
+import { chooseSettings, explainSettings, READ_MODES, type StoreSettings } from './settings.ts';
 
 const choose = (chosen: Settings, cluster: 'sim' | 'docker' = 'sim') =>
   chooseSettings(chosen, { electionTimeoutMs: 200, heartbeatMs: 50 }, cluster);

@@ -1,9 +1,9 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { Settings } from '../../contract/system.ts';
+import type { Settings, SettingsNotes } from '../../contract/system.ts';
 import { type NodeId, READ_MODES, type ReadMode } from '../../node/protocol.ts';
-import { MISTAKE_NAMES } from './mistakes.ts';
+import { MISTAKE_NAMES, MISTAKES } from './mistakes.ts';
 import {
   chooseOtherSettings,
   type InternalSettings,
@@ -128,4 +128,41 @@ function chooseReads(chosen: Settings): Pick<StoreSettings, 'reads' | 'maxClockD
     );
   }
   return { reads, maxClockDriftPpm: checkCount(option, maxClockDriftPpm, 0, 999_999) };
+}
+
+const READS: Readonly<Record<ReadMode, string>> = {
+  log: 'every read is an entry in the log',
+  index: 'the leader answers after a majority has confirmed that it still leads',
+  lease: 'the leader answers alone as long as no other node can have been elected',
+  stale: 'any node answers from its own copy; not linearizable',
+};
+
+/** What the settings of the bundled store mean for the answers that clients get. */
+export function explainSettings(
+  { reads, maxClockDriftPpm = 0, mistake }: StoreSettings,
+  clockDriftPpm: number,
+): SettingsNotes {
+  const meanings = {
+    reads: READS[reads],
+    ...(mistake === undefined ? {} : { mistake: MISTAKES[mistake].what }),
+  };
+  if (reads === 'lease' && clockDriftPpm > maxClockDriftPpm) {
+    return {
+      meanings,
+      expectedViolation: {
+        reason: `A clock of this run was off by ${clockDriftPpm} ppm, so a lease could end too late.`,
+        option: `--max-clock-drift-ppm ${maxClockDriftPpm}`,
+        instead: `--max-clock-drift-ppm ${clockDriftPpm}`,
+      },
+    };
+  }
+  if (reads !== 'stale') return { meanings };
+  return {
+    meanings,
+    expectedViolation: {
+      reason: 'Any node answers reads from its own copy, which may be out of date.',
+      option: '--reads stale',
+      instead: '--reads index',
+    },
+  };
 }

@@ -1,5 +1,5 @@
 import type { Json } from '../../../../checker/history/event.ts';
-import type { Check } from './check.ts';
+import type { Check } from './trial.ts';
 
 const show = (value: Json) => JSON.stringify(value);
 

@@ -1,6 +1,5 @@
 import type { Completion } from '../../../../workloads/workload.ts';
-import type { Check } from './check.ts';
-import type { Trial } from './trial.ts';
+import type { Check, Trial } from './trial.ts';
 import type { WireState } from './wire.ts';
 
 const LET_ERRORS_PASS = 'Let the error pass instead of catching it.';

@@ -1,8 +1,7 @@
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { Step } from '../../../../checker/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
-import type { Check } from './check.ts';
-import type { Trial } from './trial.ts';
+import type { Check, Trial } from './trial.ts';
 
 /** A transaction with one append needs fewer answers than this. */
 const MAX_REPLIES = 12;

@@ -11,6 +11,19 @@ import { Wire, type WireState } from './wire.ts';
 
 const POLL_MS = 20;
 
+/** One check of a user's client. */
+export interface Check {
+  /** What is true of a correct client. */
+  readonly name: string;
+  /** Whether to skip this check if the client has no `cas`. */
+  readonly needsCas?: boolean;
+  /**
+   * @param key a key that nothing else uses
+   * @returns the problem and its fix; null if the check passed
+   */
+  run(trial: Trial, key: string): Promise<string | null>;
+}
+
 /** Uses a client on one node, over a connection that can be disturbed. */
 export class Trial {
   readonly #client: UserClient;

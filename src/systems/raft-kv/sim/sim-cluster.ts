@@ -3,9 +3,17 @@ import { HarnessError } from '../../../base/errors.ts';
 import { clientHostOf, type NodeId } from '../../../base/network.ts';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
 import { Random } from '../../../base/random.ts';
-import type { Cluster, DiskProblem, Session, SessionOptions } from '../../../contract/system.ts';
-import type { AdminOrder, AdminReply } from '../../../node/protocol.ts';
+import type {
+  Cluster,
+  DiskProblem,
+  Observation,
+  Session,
+  SessionOptions,
+} from '../../../contract/system.ts';
+import type { PeerMessage } from '../../../node/peer-messages.ts';
+import type { AdminOrder, AdminReply, Status } from '../../../node/protocol.ts';
 import type { ServerRules } from '../../../node/server.ts';
+import type { TraceRecord } from '../../../node/trace.ts';
 import { Ambush } from '../../../simulator/ambush.ts';
 import { SimNetwork } from '../../../simulator/network.ts';
 import { NetworkedCluster } from '../../../simulator/networked-cluster.ts';
@@ -15,15 +23,12 @@ import { Timeline } from '../../../simulator/timeline.ts';
 import { openSession } from '../client/operations.ts';
 import type { StoreClient } from '../client/store-client.ts';
 import { MISTAKES } from '../mistakes.ts';
-import type { StoreObservation } from '../observation.ts';
 import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 import { deepFreeze } from './freeze.ts';
 import { Promises } from './promises.ts';
-import { rarityOfEvent, rarityOfMessage } from './rare-moments.ts';
 import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
-import { TraceFiles } from './trace-files.ts';
-import type { TraceMemory } from './trace-memory.ts';
+import { TraceFiles, type TraceMemory } from './traces.ts';
 import { Wire } from './wire.ts';
 
 /** Bugs and disk failures to inject. Default: none. */
@@ -37,6 +42,11 @@ export interface SimFlaws {
 export interface SimClusterConfig extends Omit<StoreClusterConfig, 'nodesFolder'> {
   /** Where nodes leave their traces: in a folder, or in memory. */
   readonly nodesFolder: string | TraceMemory;
+}
+
+/** One node of the bundled store, with all that it reports. */
+interface StoreObservation extends Observation {
+  readonly status: Status | null;
 }
 
 /**
@@ -98,13 +108,13 @@ export class SimCluster extends NetworkedCluster implements Cluster {
           this.#promises.sent(from, to, message);
           this.network.sendMessage(from, to, isReply ? 'replies' : 'requests', () => {
             this.#promises.arrived(from, to, message);
-            this.#ambush.noticed(to, rarityOfMessage(message));
+            this.#ambush.noticed(to, rateMessage(message));
             this.#node(to).receive(from, received);
           });
         },
         trace: (from, record) => {
           this.#promises.traced(from, record);
-          this.#ambush.noticed(from, rarityOfEvent(record));
+          this.#ambush.noticed(from, rateEvent(record));
           this.#traces.write(from, this.clock.nowNs(), record);
         },
         died: (from) => this.#open.breakAll(from),
@@ -222,4 +232,17 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     if (node === undefined) throw new RangeError(`there is no node ${id}`);
     return node;
   }
+}
+
+/** How often an ambush hits a node that does this, in percent. 0 if it is nothing rare. */
+const AMBUSH_PERCENT = { election: 15, truncation: 50, part: 10, snapshot: 80 };
+
+function rateEvent(record: TraceRecord): number {
+  if (record.ev === 'role' && record.role === 'leader') return AMBUSH_PERCENT.election;
+  if (record.ev === 'truncate') return AMBUSH_PERCENT.truncation;
+  return record.ev === 'install' || record.ev === 'restore' ? AMBUSH_PERCENT.snapshot : 0;
+}
+
+function rateMessage({ type }: PeerMessage): number {
+  return type === 'snapshotRequest' ? AMBUSH_PERCENT.part : 0;
 }

@@ -15,7 +15,6 @@ import type { TraceRecord } from '../../../node/trace.ts';
 import { SimClock } from '../../../simulator/sim-clock.ts';
 import type { SimDisk } from '../../../simulator/sim-disk.ts';
 import type { Timeline } from '../../../simulator/timeline.ts';
-import { PostponedEvents } from './postponed-events.ts';
 
 /** What a simulated node needs from its environment. */
 export interface SimEnvironment {
@@ -198,5 +197,28 @@ export class SimNode {
         this.#onStarted(new Error(reason));
       },
     };
+  }
+}
+
+/**
+ * Events that a paused process has not seen yet. When it continues, it reads everything that has
+ * arrived on one connection, then on the next, in no certain order. So it may answer a client
+ * before it reads an older message from its successor.
+ */
+export class PostponedEvents {
+  #bySource = new Map<string, (() => void)[]>();
+
+  /** @param source the connection, the disk or the timers: their own events stay in order */
+  add(source: string, event: () => void): void {
+    const events = this.#bySource.get(source);
+    if (events === undefined) this.#bySource.set(source, [event]);
+    else events.push(event);
+  }
+
+  /** Removes and returns all events, those of each source in a list of their own. */
+  takeAll(random: Random): readonly (readonly (() => void)[])[] {
+    const sources = [...this.#bySource.values()];
+    this.#bySource = new Map();
+    return random.shuffle(sources);
   }
 }

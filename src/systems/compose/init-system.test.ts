@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { temporaryFolder } from '../../../cli/testing/command.ts';
-import { loadModuleClient } from '../client/module-client.ts';
-import { readDefinition } from '../read-definition.ts';
+import { temporaryFolder } from '../../cli/testing/command.ts';
+import { loadModuleClient } from './client/module-client.ts';
 import { initSystem } from './init-system.ts';
+import { readDefinition } from './read-definition.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);

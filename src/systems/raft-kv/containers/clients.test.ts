@@ -5,7 +5,7 @@ import { RealClock } from '../../../containers/real-clock.ts';
 import { ClientPort } from '../../../node/host/network/client-port.ts';
 import { listen } from '../../../node/host/network/listen.ts';
 import type { ClientReply, ClientRequest } from '../../../node/protocol.ts';
-import { DockerClient } from './client.ts';
+import { DockerClient } from './clients.ts';
 
 const HOST = '127.0.0.1';
 const GET = { command: { op: 'get', key: 'x' } } as const;

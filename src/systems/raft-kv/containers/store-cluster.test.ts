@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseSettings } from '../../../node/host/settings.ts';
-import { composeFile } from './compose-file.ts';
+import { composeFile } from './store-cluster.ts';
 
 test('each node knows the others by the names of their services, and has its own data', () => {
   const settings = { electionTimeoutMs: 300, heartbeatMs: 60, members: [1, 2] };

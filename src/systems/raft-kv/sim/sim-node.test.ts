@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../../base/random.ts';
-import { PostponedEvents } from './postponed-events.ts';
+import { PostponedEvents } from './sim-node.ts';
 
 /** The order in which a process sees events that arrived as a1, b1, a2. */
 function orderFor(seed: number): string {

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import type { NodeId } from '../../../base/network.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
-import type { BrokenPromise } from '../invariants/finding.ts';
+import type { BrokenPromise, TraceLine } from '../invariants/finding.ts';
+import { type NodeTrace, noEvents } from '../invariants/read-trace.ts';
 
 const MAX_BUFFER_LENGTH = 256 * 1024;
 
@@ -35,5 +36,27 @@ export class TraceFiles {
       throw new HarnessError(`cannot write ${file}: ${messageOf(error)}`);
     }
     this.#buffers.set(node, '');
+  }
+}
+
+/** The nodes' traces, kept in memory instead of files. */
+export class TraceMemory {
+  readonly #lines = new Map<NodeId, TraceLine[]>();
+
+  write(node: NodeId, timeNs: number, record: TraceRecord | BrokenPromise): void {
+    const line = { time: timeNs, node, ...record };
+    const lines = this.#lines.get(node);
+    if (lines === undefined) this.#lines.set(node, [line]);
+    else lines.push(line);
+  }
+
+  close(): void {}
+
+  /** The traces of these nodes, as `tracesIn` reads them from files. */
+  of(nodes: readonly NodeId[]): readonly NodeTrace[] {
+    return nodes.map((node) => {
+      const lines = this.#lines.get(node) ?? [];
+      return { node, lines, unread: lines.length === 0 ? noEvents(`nodes/${node}.jsonl`) : null };
+    });
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseMessages } from './parse-messages.ts';
+import { parseMessages } from './messages.ts';
 
 const message = (type: string) => ({ src: 'n1', dest: 'n2', body: { type, text: '}{ \\" {' } });
 const [first, second] = [message('a'), message('b')];

@@ -1,0 +1,158 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { basename, join, relative, resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { UsageError } from '../../base/errors.ts';
+import { DEFINITION_FILE } from '../definition-file.ts';
+import { type ComposeService, readServices } from './compose-services.ts';
+
+/** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
+const CLIENT_FILE = 'client.mjs';
+
+/** The files that were written, and the guessed nodes and port. */
+export interface NewSystem {
+  readonly definitionFile: string;
+  readonly clientFile: string;
+  readonly nodes: readonly string[];
+  /** Null if the compose file names no port. */
+  readonly port: number | null;
+}
+
+/**
+ * Writes the `splitbrain.yaml` of a new system, and a client module for the user to complete.
+ *
+ * @throws UsageError if one of the files exists, or the compose file cannot be read
+ */
+export function initSystem(folder: string, composeFile: string): NewSystem {
+  const definitionFile = join(folder, DEFINITION_FILE);
+  const clientFile = join(folder, CLIENT_FILE);
+  const existing = [definitionFile, clientFile].find((file) => existsSync(file));
+  if (existing !== undefined) {
+    throw new UsageError(`${existing} already exists. Choose another folder, or remove the file.`);
+  }
+  const guess = guessNodes(composeFile);
+  const name = basename(resolve(folder)).replaceAll(/[^\w.-]/g, '-');
+  const compose = relative(folder, composeFile);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(definitionFile, formatDefinition({ name, compose, client: CLIENT_FILE, ...guess }));
+  writeFileSync(clientFile, formatClientTemplate());
+  return { definitionFile, clientFile, ...guess };
+}
+
+/** Which services are probably the nodes of the store, and where clients connect. */
+interface Guess {
+  readonly nodes: readonly string[];
+  /** Null if the compose file names no port. */
+  readonly port: number | null;
+}
+
+/**
+ * Assumes that the nodes are the largest group of services with the same image.
+ *
+ * @throws UsageError if the compose file cannot be read, or has no services of its own
+ */
+function guessNodes(composeFile: string): Guess {
+  const services = readServices(composeFile);
+  if (services === null) {
+    throw new UsageError(
+      `${composeFile} includes other files. Merge them into one first: docker compose config > all.yaml`,
+    );
+  }
+  const groups = new Map<string, ComposeService[]>();
+  for (const service of services) {
+    groups.set(service.source, [...(groups.get(service.source) ?? []), service]);
+  }
+  const [nodes = []] = [...groups.values()].sort((a, b) => b.length - a.length);
+  const port = nodes.flatMap(({ ports }) => ports)[0] ?? null;
+  return { nodes: nodes.map(({ name }) => name), port };
+}
+
+interface DefinitionParts extends Guess {
+  readonly name: string;
+  readonly compose: string;
+  readonly client: string;
+}
+
+/** A `splitbrain.yaml` with comments. */
+function formatDefinition({ name, compose, client, nodes, port }: DefinitionParts): string {
+  const inline = (value: unknown) => {
+    return stringify(value, {
+      collectionStyle: 'flow',
+      flowCollectionPadding: false,
+      lineWidth: 0,
+    }).trim();
+  };
+  return `name: ${inline(name)}
+# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
+compose: ${inline(compose)}
+
+# The services under test. All other services start too, but faults do not affect them.
+nodes: ${inline(nodes)}
+# The port on which a node serves clients, inside its container.
+port: ${port ?? ''}
+
+# The module that reads and writes values.
+client: ${inline(client)}
+
+# Optional: how long nodes wait before they replace a lost leader. Faults last several times as long.
+# electionTimeout: 1s
+
+# Optional: settings that are passed to the client. The first value is the default. To choose another one, use
+# --set reads=local.
+# settings:
+#   reads: [quorum, local]
+
+# Optional: what your store promises, for the command nightly.
+# claims:
+#   - name: Quorum reads
+#     set: { reads: quorum }
+#     evidence: { operations: 20000, time: 10m, faults: { partition: 10, crash: 5 } }
+#   - name: Local reads
+#     set: { reads: local }
+#     expect: violation
+`;
+}
+
+/** A client module with comments, for the user to complete. */
+function formatClientTemplate(): string {
+  return `/**
+ * Connects to one node of your store. Each of splitbrain's clients has its own connections, and opens a new one after
+ * an error.
+ *
+ * You can trust the verdict only if this client handles errors correctly:
+ * - Do not catch them. An error means that the write may or may not have happened.
+ * - Look for errors in each answer, and throw them. Some stores report them with status 200.
+ * - If the store certainly refused a write, say so: throw Object.assign(new Error('…'), { definite: true })
+ * - Turn off automatic retries. A write that is sent twice can undo a later one.
+ */
+export function connect({ host, port, settings }) {
+  return {
+    /** Returns the value of a key, or null if it has none. */
+    async read(key) {
+      throw new Error('fill in read');
+    },
+
+    /** Writes a value, which is a number. Returns when the store has confirmed it. */
+    async write(key, value) {
+      throw new Error('fill in write');
+    },
+
+    /**
+     * Compare-and-set: writes \`to\` if the value is \`from\`, in one atomic step, and returns whether it did.
+     * \`from\` is null for a key without a value. Remove this method if your store has no such operation.
+     */
+    async cas(key, from, to) {
+      throw new Error('fill in cas');
+    },
+
+    /** Closes the connection. */
+    async close() {},
+  };
+}
+
+/** Optional: creates what the client needs, such as a table. Called before the first \`connect\`. */
+// export async function setup({ host, port, settings }) {}
+
+/** Optional: returns whether a node is the leader, so that faults can be aimed at it. */
+// export async function leads({ host, port }) {}
+`;
+}
