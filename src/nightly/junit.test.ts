@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { junitOf } from './junit.ts';
+import { formatNightJunit } from './junit.ts';
 import { pageOf } from './page.ts';
 import type { FailureLine, Tally } from './records.ts';
 import { BROKEN, lineOf, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from './testing/nights.ts';
 
 /** The first element in each case: of the claims PROMISE and BROKEN, and of the night. */
 function casesOf(tallies: readonly Tally[], ...failures: readonly FailureLine[]) {
-  const xml = junitOf(pageOf([nightOf(1, { tallies }, failures)], [PROMISE, BROKEN]));
+  const xml = formatNightJunit(pageOf([nightOf(1, { tallies }, failures)], [PROMISE, BROKEN]));
   return [...xml.matchAll(/<testcase [^>]*?(?:\/>|>\s*<(\w+))/g)].map(([, element]) => element);
 }
 

@@ -1,14 +1,14 @@
 import { describeInconclusive } from '../report/night/inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
-import { type JunitCase, junitXml } from '../run/records/junit-xml.ts';
+import { type JunitCase, junitXml } from '../run/records/junit.ts';
 
 /**
  * A night as JUnit XML, for CI systems: a case for each claim, and one for the night itself. A
  * claim that lacks evidence is skipped. Outages and failed restarts have a case of their own, and
  * so have inconclusive runs.
  */
-export function junitOf(page: NightPage): string {
+export function formatNightJunit(page: NightPage): string {
   const { system, verdict, sentence, claims } = page;
   const open = page.failures.filter(({ status }) => status !== 'fixed');
   const ofRecovery = open.filter(({ what }) => findRecoveryProblem(what) !== null);
@@ -16,14 +16,14 @@ export function junitOf(page: NightPage): string {
   const className = `splitbrain.${system}`;
   const claimCases = claims.map((claim): JunitCase => {
     const { name, isViolationExpected } = claim;
-    const outcome = outcomeOf(claim, failures);
+    const outcome = judgeClaimCase(claim, failures);
     return {
       className,
       name: isViolationExpected ? `${name}: violated, as expected` : name,
       ...(outcome === undefined ? {} : { outcome }),
     };
   });
-  const recovery = problemOf(ofRecovery);
+  const recovery = toJunitProblem(ofRecovery);
   const doubt = describeInconclusive(page);
   const night: JunitCase = { className, name: 'the night' };
   const error = { kind: 'error', type: 'error', message: sentence, details: sentence } as const;
@@ -35,25 +35,26 @@ export function junitOf(page: NightPage): string {
   ]);
 }
 
-function outcomeOf(
+function judgeClaimCase(
   { name, state, isViolationExpected }: ClaimRow,
   failures: readonly FailureRow[],
 ): JunitCase['outcome'] {
   const isShown = state === (isViolationExpected ? 'refuted' : 'upheld');
   return (
-    problemOf(failures.filter(({ claim }) => claim === name)) ?? (isShown ? undefined : 'skipped')
+    toJunitProblem(failures.filter(({ claim }) => claim === name)) ??
+    (isShown ? undefined : 'skipped')
   );
 }
 
-function problemOf(found: readonly FailureRow[]): JunitCase['outcome'] {
+function toJunitProblem(found: readonly FailureRow[]): JunitCase['outcome'] {
   const [first] = found;
   if (first === undefined) return undefined;
-  const problem = { message: first.sentence, details: found.map(detailsOf).join('\n\n') };
+  const problem = { message: first.sentence, details: found.map(describeFailureRow).join('\n\n') };
   return first.verdict === 'violation'
     ? { kind: 'failure', ...problem }
     : { kind: 'error', type: 'error', ...problem };
 }
 
-function detailsOf({ sentence, failed, runs, command }: FailureRow): string {
+function describeFailureRow({ sentence, failed, runs, command }: FailureRow): string {
   return `${sentence}\nfailed in ${failed} of ${runs} runs; to repeat one, run: ${command}`;
 }

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { renderNight } from '../report/night/render-night.ts';
 import { failuresOf } from './failures.ts';
 import { Journal } from './journal.ts';
-import { junitOf } from './junit.ts';
+import { formatNightJunit } from './junit.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
 import { pageOf, writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
@@ -37,7 +37,7 @@ describe('outages and failed restarts', () => {
       state: 'upheld',
       recoveryProblems: { 'no service': 1 },
     });
-    expect(junitOf(page)).toMatch(
+    expect(formatNightJunit(page)).toMatch(
       /name="promise"[^>]*\/>.*name="recovers from faults"[^>]*>\s*<failure/s,
     );
     expect(pageAfter(NO_RESTART).sentence).toMatch(/^violation: a node could not start again, but/);

@@ -14,7 +14,7 @@ import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import { type Failure, failureKey, failuresOf } from './failures.ts';
-import { junitOf } from './junit.ts';
+import { formatNightJunit } from './junit.ts';
 import { NIGHT_PAGE, pathFrom, type StoredNight } from './night-folder.ts';
 import type { Tally } from './records.ts';
 import { runsIn } from './tally.ts';
@@ -31,7 +31,7 @@ export function writeIndex(
   const index = join(folder, NIGHT_PAGE);
   const page = writeMissingReports(folder, given);
   writeWhole(index, renderNight(page));
-  writeWhole(join(folder, RUN_FILES.junit), junitOf(page));
+  writeWhole(join(folder, RUN_FILES.junit), formatNightJunit(page));
   return { index, page };
 }
 

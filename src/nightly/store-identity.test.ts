@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { listNights } from './list-nights.ts';
-import { makeNightFolder, readNights, saveNight } from './night-folder.ts';
+import { listNights, makeNightFolder, readNights, saveNight } from './night-folder.ts';
 import type { NightRecord } from './records.ts';
 import { mergeShards } from './shards/merge.ts';
 import { recordStore, type StoreIdentity } from './store-identity.ts';

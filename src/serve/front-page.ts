@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { forReader } from '../base/command-line.ts';
-import { type ListedNight, listNights } from '../nightly/list-nights.ts';
-import { NIGHT_PAGE } from '../nightly/night-folder.ts';
+import { type ListedNight, listNights, NIGHT_PAGE } from '../nightly/night-folder.ts';
 import { asset } from '../report/assets.ts';
 import { countNoun, date } from '../report/format.ts';
 import { type Html, h } from '../report/html.ts';

@@ -1,11 +1,12 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { messageOf } from '../base/errors.ts';
-import { findFile } from './find-file.ts';
+import { NIGHT_FILE } from '../nightly/night-folder.ts';
+import { RUN_FILES } from '../run/records/folder.ts';
 import { frontPage } from './front-page.ts';
-import { refuse } from './refuse.ts';
 
 const HTML = 'text/html; charset=utf-8';
 const TEXT = 'text/plain; charset=utf-8';
@@ -73,4 +74,68 @@ async function answer(
     if (response.headersSent) response.destroy();
     else send(500, TEXT, `${messageOf(error)}\n`);
   }
+}
+
+/** A request that gets no page, with the HTTP status and the reason. */
+interface Refusal {
+  readonly status: number;
+  readonly reason: string;
+}
+
+/**
+ * Names by which a browser on this machine reaches the server. The port may be another one, such as that
+ * of an SSH tunnel.
+ */
+const OUR_HOST = /^(127\.0\.0\.1|localhost)(:\d+)?$/i;
+
+const FOREIGN: Refusal = { status: 403, reason: 'other web pages may not read reports' };
+
+/**
+ * Says why a request is refused; null if it is welcome. Any web page that the user has open can send
+ * requests to this server, but must not read reports.
+ */
+function refuse({ method, headers }: IncomingMessage): Refusal | null {
+  const { host = '', origin } = headers;
+  // With DNS rebinding, a foreign name points to 127.0.0.1.
+  if (!OUR_HOST.test(host)) {
+    return { status: 403, reason: 'this server answers only to 127.0.0.1 and localhost' };
+  }
+  if (origin !== undefined && origin !== `http://${host}`) return FOREIGN;
+  // Browsers send no origin with scripts and images. A link on another page may lead here.
+  const from = headers['sec-fetch-site'];
+  const isLink = headers['sec-fetch-dest'] === 'document';
+  if ((from === 'cross-site' || from === 'same-site') && !isLink) return FOREIGN;
+  if (method !== 'GET' && method !== 'HEAD') {
+    return { status: 405, reason: 'this server only shows pages' };
+  }
+  return null;
+}
+
+/**
+ * The file that belongs to the path of a URL; null if there is none. Only files in the folders of runs and
+ * nights are found, even if the results folder has others.
+ *
+ * @param path as the browser sent it, with percent signs
+ */
+function findFile(results: string, path: string): string | null {
+  try {
+    const root = realpathSync(results);
+    const segments = path.slice(1).split('/').map(decodeURIComponent);
+    if (!segments.every(isPlainName) || !isOurs(join(root, segments[0] ?? ''))) return null;
+    const file = join(root, ...segments);
+    // A symbolic link could lead anywhere.
+    return realpathSync(file) === file && statSync(file).isFile() ? file : null;
+  } catch {
+    // A malformed URL, or a file that does not exist.
+    return null;
+  }
+}
+
+/** Whether it names an entry of a folder, and nothing else on any system. */
+function isPlainName(segment: string): boolean {
+  return segment !== '' && !segment.startsWith('.') && !/[\\/:\0]/.test(segment);
+}
+
+function isOurs(folder: string): boolean {
+  return [RUN_FILES.run, NIGHT_FILE].some((file) => existsSync(join(folder, file)));
 }

@@ -1,15 +1,17 @@
+import type { HistoryEvent } from '../../../checker/history/event.ts';
 import { type History, paired } from '../../../checker/history/operations.ts';
 import type { Note } from '../../../checker/history/pairing.ts';
 import { valueText } from '../../../checker/history/text.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { CheckResult } from '../../../checker/index.ts';
+import { adviceFor } from '../../run/findings/advice.ts';
 import { consistencyFacts, promiseOf, summaryOf } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';
 import { pageDataOf } from '../data/collect.ts';
 import { EVENT_NS, type ReportedOperation, reportedOperations } from '../data/operations.ts';
-import { violationOf } from '../data/violation.ts';
-import { count, countNoun, durationOfMs } from '../format.ts';
+import { type Violation, violationOf } from '../data/violation.ts';
+import { count, countNoun, durationOfMs, moment } from '../format.ts';
 import { h } from '../html.ts';
 import { renderPage } from '../page.ts';
 import { anomalyFigure } from '../sections/cycle.ts';
@@ -18,7 +20,6 @@ import { command, facts, section } from '../sections/parts.ts';
 import { historyTimeline } from '../sections/timeline.ts';
 import { advice, badge } from '../sections/verdict.ts';
 import { violationSection } from '../sections/violation.ts';
-import { adviceOn } from './advice.ts';
 
 /** What a page should say about a history beside its result. */
 export interface HistoryReportOptions {
@@ -33,7 +34,7 @@ export interface HistoryReportOptions {
 /** In longer histories, nobody follows the order, and it would make the page much larger. */
 const MAX_ORDERED = 200_000;
 
-const meaningsOf = (promise: string): Record<CheckResult['verdict'], string> => ({
+const listMeanings = (promise: string): Record<CheckResult['verdict'], string> => ({
   valid: 'An order of the operations explains every answer.',
   violation: `Clients got answers that a ${promise} store never gives.`,
   inconclusive: 'This history proves nothing about the store.',
@@ -62,8 +63,8 @@ export function renderReport(
   const data = pageDataOf(
     {
       ...{ nodes: [], concurrency: 0, areEvents },
-      notes: notesOf(all.notes ?? [], areEvents),
-      orders: operations.length > MAX_ORDERED ? [] : ordersIn(result),
+      notes: listNotes(all.notes ?? [], areEvents),
+      orders: operations.length > MAX_ORDERED ? [] : listOrders(result),
     },
     { ...verdict, ...NO_RUN },
     operations,
@@ -84,12 +85,13 @@ export function renderReport(
         h('header', { class: `verdict ${result.verdict}` }, [
           h('p', { class: 'kicker' }, [
             badge(result.verdict),
-            h('span', null, meaningsOf(promiseOf(check))[result.verdict]),
+            h('span', null, listMeanings(promiseOf(check))[result.verdict]),
           ]),
           h('h1', null, pageHeadline(verdict)),
           anomalyFigure(first?.anomaly, operations),
           levels.length > 0 && facts(levels),
-          check.consistency === undefined && advice(adviceOn(operations, violation, areEvents)),
+          check.consistency === undefined &&
+            advice(adviseOnViolation(operations, violation, areEvents)),
           // The verdict rests on these, so they are beside it.
           remarks.map((remark) => h('p', { class: 'note' }, remark)),
           again !== undefined && command('Check it again', again),
@@ -124,7 +126,7 @@ const NO_RUN: Pick<VerdictFile, 'faults' | 'phases' | 'invariants' | 'leaders' |
 };
 
 /** How the operations on each object can be ordered, as far as there is an order. */
-function ordersIn({ results }: CheckResult): readonly (readonly number[])[] {
+function listOrders({ results }: CheckResult): readonly (readonly number[])[] {
   return results.map(
     ({ linearization, counterexample }) => linearization ?? counterexample?.linearizedPrefix ?? [],
   );
@@ -144,9 +146,42 @@ function answerTimes(
   return (operation) => endOf.get(operation) ?? 0;
 }
 
-function notesOf(notes: readonly Note[], areEvents: boolean) {
+function listNotes(notes: readonly Note[], areEvents: boolean) {
   return notes.map(({ at, f, value }) => ({
     name: visible(value === undefined || value === null ? f : `${f} ${valueText(value)}`),
     atNs: areEvents ? at * EVENT_NS : at,
   }));
+}
+
+const READS = ['read', 'get'];
+
+/** What the violation of a history points at. */
+function adviseOnViolation(
+  operations: readonly ReportedOperation[],
+  violation: Violation | null,
+  areEvents: boolean,
+): VerdictFile['advice'] {
+  if (violation === null) return undefined;
+  const { operation: wrong, related } = violation;
+  const others = related.filter(
+    ({ isConflicting, operation }) => isConflicting && operation !== wrong,
+  );
+  const answers = operations
+    .filter(({ key, endNs }) => key === wrong.key && endNs !== null)
+    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0))
+    .map(toAnswerEvent);
+  const answerTo = (one: ReportedOperation) => answers.filter(({ index }) => index === one.index);
+  const contradicting = [...others.map(({ operation }) => operation), wrong].flatMap(answerTo);
+  const at = (ns: number) => moment(ns, areEvents);
+  return adviceFor(answers, contradicting, READS, { momentOf: at }) ?? undefined;
+}
+
+function toAnswerEvent(operation: ReportedOperation): HistoryEvent {
+  const { index, process, f, key, input, output, outcome, endNs } = operation;
+  const value = output ?? input;
+  return {
+    ...{ index, process, type: outcome, f, time: endNs ?? 0 },
+    ...(key !== null && { key }),
+    ...(value !== undefined && { value }),
+  };
 }

@@ -1,15 +1,17 @@
+import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { FAILED_RESTART } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
-import { bugReport } from '../bug-report.ts';
 import type { Violation } from '../data/violation.ts';
+import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
 import { properTest } from './expected-violation.ts';
+import { systemPhrase } from './frame.ts';
+import { headline } from './headline.ts';
 import { command, longText } from './parts.ts';
-import type { SimplestRun } from './simplest.ts';
-import { traceAdvice } from './trace-advice.ts';
+import { needText, type SimplestRun } from './simplest.ts';
 
 /** What the reader can do now, with commands to copy. */
 export function nextSteps(
@@ -18,7 +20,7 @@ export function nextSteps(
   violation: Violation | null,
   simplest: SimplestRun | null,
 ): Html {
-  const advice = adviceFor(verdict, violation);
+  const advice = suggestNextStep(verdict, violation);
   const doctor =
     verdict.verdict === 'violation' && !isFailedRestart(verdict) ? doctorCommand(run) : null;
   return h('div', { class: 'next-steps' }, [
@@ -30,7 +32,7 @@ export function nextSteps(
     rerun(run, verdict),
     recheck(run, verdict),
     verdict.verdict === 'violation' &&
-      longText('Copy a bug report', 'Show it', bugReport(run, verdict, simplest)),
+      longText('Copy a bug report', 'Show it', formatBugReport(run, verdict, simplest)),
     h('p', { class: 'note' }, 'Run these commands in the folder where splitbrain is installed.'),
   ]);
 }
@@ -39,7 +41,7 @@ function isFailedRestart(verdict: VerdictFile): boolean {
   return readFindings(verdict)[0]?.key === FAILED_RESTART;
 }
 
-function adviceFor(verdict: VerdictFile, violation: Violation | null): Html | null {
+function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Html | null {
   switch (verdict.verdict) {
     case 'valid':
       return null;
@@ -47,7 +49,7 @@ function adviceFor(verdict: VerdictFile, violation: Violation | null): Html | nu
       if (isFailedRestart(verdict) && verdict.invariants === null) {
         return 'Read the whole log of the node. It is in the folder nodes, next to this page.';
       }
-      return traceAdvice(verdict, violation);
+      return suggestTraces(verdict, violation);
     case 'inconclusive':
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       return verdict.check?.exhausted
@@ -79,4 +81,58 @@ function recheck(run: RunFile, { check }: VerdictFile): Html | null {
         'Check the recorded history with higher limits',
         `${again}/history.jsonl --time-limit 10m --memory-limit 4096`,
       );
+}
+
+/** Names the traces of the nodes that were involved; nothing if there are no traces. */
+function suggestTraces({ invariants }: VerdictFile, violation: Violation | null): Html | null {
+  const suspects = violation
+    ? [violation.operation.node]
+    : (invariants?.findings[0]?.events.map(({ node }) => node) ?? []);
+  const nodes = [...new Set(suspects)].filter((node) => node !== null).sort((a, b) => a - b);
+  if (invariants === null || nodes.length === 0) return null;
+  const names = nodes.map((node) => `n${node}`).join(' and ');
+  const files = nodes.map((node, i) => [
+    i === 0 ? '' : ' and ',
+    h('a', { href: `nodes/${node}.jsonl` }, h('code', null, `nodes/${node}.jsonl`)),
+  ]);
+  return [`Read what ${names} did in `, files, ' (times in nanoseconds).'];
+}
+
+/** What an issue about a violation needs, as plain text: what went wrong, how it came about, and how to see it again. */
+function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestRun | null): string {
+  const { config, versions } = run;
+  const shown = simplest?.verdict ?? verdict;
+  const faults = shown.faults.filter(({ state }) => state === 'done');
+  const advice = shown.advice ?? verdict.advice;
+  const parts = [
+    [headline(verdict)],
+    simplest === null
+      ? []
+      : [
+          needText(simplest, faults.length),
+          ...faults.map(({ what, startNs }) => `* ${moment(startNs ?? 0)}  ${what}`),
+        ],
+    formatStory(shown, config.system.nodeNames),
+    advice === undefined ? [] : [`The rule: ${advice.rule}`, advice.look],
+    ['To repeat it:', `    ${repeatCommand(simplest ?? run)}`],
+    [
+      `${systemPhrase(run)}, workload ${config.workload}, seed ${config.seed}. splitbrain ${versions.splitbrain}, Node ${versions.node}.`,
+    ],
+  ];
+  return parts
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}
+
+function formatStory(
+  { story = [] }: Pick<VerdictFile, 'story'>,
+  nodeNames: readonly string[] | undefined,
+): readonly string[] {
+  if (story.length === 0) return [];
+  const lines = story.map(({ atNs, node, text, isWrong }) => {
+    const mark = isWrong === true ? '   <- must not happen' : '';
+    return `    ${moment(atNs).padStart(10)}  ${nodeName(node, nodeNames)} ${text}${mark}`;
+  });
+  return ['What happened before:', ...lines];
 }

@@ -1,14 +1,13 @@
 import type { StoryLine, VerdictFile } from '../../run/records/results.ts';
 import { moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { type Deeds, lanesOf } from './story-lanes.ts';
 
 type Fault = VerdictFile['faults'][number];
 
 /** What happened at a moment: nodes did something, or a fault began or ended. */
 interface Row {
   readonly atNs: number;
-  readonly deeds: Deeds | null;
+  readonly group: StoryGroup | null;
   readonly fault: string;
   /** Nodes that the fault stopped, and those that went on after it. */
   readonly stopped: readonly number[];
@@ -19,6 +18,9 @@ interface Row {
 const STOPPING: readonly string[] = ['crash', 'power-cut', 'pause'];
 /** Nodes that do the same within this time share a row. */
 const TOGETHER_NS = 20e6;
+
+/** Nodes that did the same at about the same time, in one row. */
+type StoryGroup = readonly [StoryLine, ...StoryLine[]];
 
 /**
  * What led to the first violation: a lane for each node, from top to bottom. Nothing if that is unknown.
@@ -34,19 +36,19 @@ export function storyTable(
   if (last === undefined) return null;
   const involved = story.flatMap(({ node, from, to }) => [node, from ?? node, to ?? node]);
   const nodes = [...new Set(involved)].sort((a, b) => a - b);
-  const rows = together([
+  const rows = groupSimilarLines([
     ...story.map(
-      (deed): Row => ({ atNs: deed.atNs, deeds: [deed], fault: '', stopped: [], back: [] }),
+      (line): Row => ({ atNs: line.atNs, group: [line], fault: '', stopped: [], back: [] }),
     ),
-    ...faults.flatMap((fault) => momentsOf(fault, last.atNs)),
+    ...faults.flatMap((fault) => listFaultRows(fault, last.atNs)),
   ]);
   const [leading, away] = [new Set<number>(), new Set<number>()];
-  const detailed = rows.filter(({ deeds }) => deeds?.[0].states !== undefined);
-  const opened = detailed.find(({ deeds }) => deeds?.[0].isWrong) ?? detailed.at(-1);
+  const detailed = rows.filter(({ group }) => group?.[0].states !== undefined);
+  const opened = detailed.find(({ group }) => group?.[0].isWrong) ?? detailed.at(-1);
   const body = rows.map((row) => {
     for (const node of row.stopped) away.add(node);
     for (const node of row.back) away.delete(node);
-    for (const { node, leads } of row.deeds ?? []) {
+    for (const { node, leads } of row.group ?? []) {
       // It runs again just before the fault is recorded as over.
       away.delete(node);
       if (leads === true) leading.add(node);
@@ -55,7 +57,7 @@ export function storyTable(
     const step = { tabIndex: 0, ...(isHere && { 'data-ns': row.atNs }) };
     const stateOf = (node: number) =>
       away.has(node) ? 'away' : leading.has(node) ? 'leads' : null;
-    return [rowOf(row, nodes, step, stateOf), statesRow(row, nodes, row === opened)];
+    return [renderRow(row, nodes, step, stateOf), renderStates(row, nodes, row === opened)];
   });
   const head = ['Time', ...nodes.map(nameOf)].map((name) => h('th', { scope: 'col' }, name));
   return h('div', { class: 'story' }, [
@@ -85,78 +87,115 @@ export function storyTable(
 }
 
 /** In the order of time. Nodes that do the same at about the same time share a row. */
-function together(rows: readonly Row[]): readonly Row[] {
+function groupSimilarLines(rows: readonly Row[]): readonly Row[] {
   const joined: Row[] = [];
   for (const row of rows.toSorted((a, b) => a.atNs - b.atNs)) {
     const before = joined.at(-1);
-    if (before?.deeds && row.deeds && isSame(before.deeds, row.deeds[0])) {
-      joined[joined.length - 1] = { ...before, deeds: [...before.deeds, row.deeds[0]] };
+    if (before?.group && row.group && isSame(before.group, row.group[0])) {
+      joined[joined.length - 1] = { ...before, group: [...before.group, row.group[0]] };
     } else joined.push(row);
   }
   return joined;
 }
 
-function isSame(deeds: Deeds, next: StoryLine): boolean {
-  const [first] = deeds;
+function isSame(group: StoryGroup, next: StoryLine): boolean {
+  const [first] = group;
   return (
     next.text === first.text &&
     next.atNs - first.atNs <= TOGETHER_NS &&
-    deeds.every(({ node }) => node !== next.node) &&
-    [...deeds, next].every(({ isWrong, isPremise }) => !isWrong && !isPremise)
+    group.every(({ node }) => node !== next.node) &&
+    [...group, next].every(({ isWrong, isPremise }) => !isWrong && !isPremise)
   );
 }
 
 /** The beginning and the end of a fault. */
-function momentsOf(fault: Fault, untilNs: number): Row[] {
+function listFaultRows(fault: Fault, untilNs: number): Row[] {
   const { what, startNs, endNs, state, kind, nodes } = fault;
   if (state !== 'done') return [];
   const hit = STOPPING.includes(kind) ? nodes : [];
   const begin = { atNs: startNs, fault: `Fault: ${what}`, stopped: hit, back: [] };
   const end = { atNs: endNs, fault: `End of the fault: ${what}`, stopped: [], back: hit };
   return [begin, end].flatMap(({ atNs, ...rest }) =>
-    atNs === null || atNs > untilNs ? [] : [{ atNs, deeds: null, ...rest }],
+    atNs === null || atNs > untilNs ? [] : [{ atNs, group: null, ...rest }],
   );
 }
 
-function rowOf(
-  { atNs, deeds, fault }: Row,
+function renderRow(
+  { atNs, group, fault }: Row,
   nodes: readonly number[],
   step: object,
   stateOf: (node: number) => 'away' | 'leads' | null,
 ): Html {
   const time = h('td', { class: 'number' }, moment(atNs));
-  if (deeds === null) {
+  if (group === null) {
     return h('tr', { ...step, class: 'fault' }, [time, h('td', { colSpan: nodes.length }, fault)]);
   }
-  const cells = lanesOf(deeds, nodes).map((lane, index) => {
+  const cells = renderLanes(group, nodes).map((lane, index) => {
     const node = nodes[index] as number;
-    const deed = deeds.find((each) => each.node === node);
+    const line = group.find((each) => each.node === node);
     const classes = [
       stateOf(node),
-      deed?.isWrong === true && 'wrong',
-      deed?.isPremise === true && 'premise',
+      line?.isWrong === true && 'wrong',
+      line?.isPremise === true && 'premise',
     ];
     return h(
       'td',
-      { class: classes.filter(Boolean).join(' ') || undefined, title: deed?.message },
+      { class: classes.filter(Boolean).join(' ') || undefined, title: line?.message },
       lane,
     );
   });
-  const isSent = deeds.some(({ from, to }) => from !== undefined || to !== undefined);
+  const isSent = group.some(({ from, to }) => from !== undefined || to !== undefined);
   return h('tr', { ...step, class: isSent ? 'sent' : undefined }, [time, ...cells]);
 }
 
 /** What each node had after a row, and the message that it had just received. One such row is open at a time. */
-function statesRow({ deeds }: Row, nodes: readonly number[], isOpen: boolean): Html {
-  const states = deeds?.at(-1)?.states;
+function renderStates({ group }: Row, nodes: readonly number[], isOpen: boolean): Html {
+  const states = group?.at(-1)?.states;
   if (states === undefined) return null;
   const cells = nodes.map((node) => {
-    const message = deeds?.find((deed) => deed.node === node)?.message;
+    const message = group?.find((line) => line.node === node)?.message;
     const lines = (states[node] ?? []).map((line) => h('div', null, line));
     return h('td', null, [lines, message !== undefined && h('em', null, message)]);
   });
   return h('tr', { class: 'states', hidden: !isOpen }, [
     h('td', { class: 'number' }, 'state'),
     cells,
+  ]);
+}
+
+/** What a lane shows of the arrows in its row. */
+interface Wire {
+  /** Whether a line goes on to the lane on this side. */
+  readonly left: boolean;
+  readonly right: boolean;
+  readonly mark: '●' | '▶' | '◀' | '';
+}
+
+/** The contents of a row's lanes: what the nodes did, above arrows for what they sent each other. */
+function renderLanes(group: StoryGroup, nodes: readonly number[]): readonly Html[] {
+  const arrows = group.flatMap(({ node, from, to }) => {
+    const [start, end] = [nodes.indexOf(from ?? node), nodes.indexOf(to ?? node)];
+    return start === end || start < 0 || end < 0 ? [] : [{ start, end }];
+  });
+  const crosses = (edge: number) =>
+    arrows.some(({ start, end }) => Math.min(start, end) < edge && edge <= Math.max(start, end));
+  const chooseMark = (lane: number): Wire['mark'] => {
+    const arriving = arrows.find(({ end }) => end === lane);
+    if (arriving !== undefined) return arriving.start < lane ? '▶' : '◀';
+    return arrows.some(({ start }) => start === lane) ? '●' : '';
+  };
+  return nodes.map((node, lane) => {
+    const text = group.find((line) => line.node === node)?.text ?? '';
+    const wire = { left: crosses(lane), right: crosses(lane + 1), mark: chooseMark(lane) };
+    return wire.left || wire.right ? [text, renderWire(wire)] : text;
+  });
+}
+
+/** The texts name the nodes, so screen readers do not need the arrows. */
+function renderWire({ left, right, mark }: Wire): Html {
+  return h('div', { class: 'wire', 'aria-hidden': 'true' }, [
+    h('span', { class: left ? 'line' : 'gap' }),
+    mark === '' ? null : mark,
+    h('span', { class: right ? 'line' : 'gap' }),
   ]);
 }

@@ -3,7 +3,7 @@ import uPlot from 'uplot';
 import type { PageData } from '../../data/page-data.ts';
 import { element } from '../data.ts';
 import { color } from '../theme.ts';
-import { paintMoments, paintStripes, rowCountOf } from '../timeline/bands.ts';
+import { countRows, paintMoments, paintStripes } from '../timeline/bands.ts';
 
 /** The properties in which the charts differ. */
 export interface ChartPlan {
@@ -40,7 +40,7 @@ function bandsHook(data: PageData): (chart: uPlot) => void {
     const x = (ns: number): number => chart.valToPos(ns / 1e9, 'x', true);
     const box = { left, right: left + width, top, bottom: top + height, x };
     const scale = devicePixelRatio || 1;
-    const stripesTop = top - rowCountOf(data.bands) * STRIPE_PX * scale;
+    const stripesTop = top - countRows(data.bands) * STRIPE_PX * scale;
     paintStripes(chart.ctx, data.bands, { ...box, top: stripesTop }, STRIPE_PX * scale);
     clipped(chart, (ctx) => {
       ctx.font = `${10 * scale}px system-ui, sans-serif`;
@@ -53,7 +53,7 @@ function bandsHook(data: PageData): (chart: uPlot) => void {
 
 /** The rows of faults come on top. */
 function heightOf({ height }: ChartPlan, { bands }: PageData): number {
-  return height + rowCountOf(bands) * STRIPE_PX;
+  return height + countRows(bands) * STRIPE_PX;
 }
 
 function axes(plan: ChartPlan): uPlot.Axis[] {
@@ -79,7 +79,7 @@ function optionsOf(plan: ChartPlan, data: PageData, showAll: () => void): uPlot.
   return {
     width: element(plan.id).clientWidth,
     height: heightOf(plan, data),
-    padding: [8 + rowCountOf(data.bands) * STRIPE_PX, 10, 0, 0],
+    padding: [8 + countRows(data.bands) * STRIPE_PX, 10, 0, 0],
     series: [
       {
         value: (_, s) =>

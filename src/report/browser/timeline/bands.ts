@@ -2,7 +2,6 @@ import type { Band, PageData } from '../../data/page-data.ts';
 import { color } from '../theme.ts';
 import type { View } from '../view.ts';
 import { type Layout, ticksOf, xOf } from './axis.ts';
-import { placeNames } from './moment-names.ts';
 
 /** The rectangle into which bands are painted, with the position of a time in it. */
 export interface BandBox {
@@ -35,7 +34,7 @@ export function paintBandEdges(
 /** Faults that overlap are on different rows. More rows than this do not fit. */
 const MAX_ROWS = 8;
 
-export function rowCountOf(bands: readonly Band[]): number {
+export function countRows(bands: readonly Band[]): number {
   return Math.min(MAX_ROWS, Math.max(0, ...bands.map(({ row }) => row + 1)));
 }
 
@@ -140,11 +139,43 @@ export function paintMoments(
   const lines = moments
     .map(({ name, atNs }) => ({ name, x: box.x(atNs), width: ctx.measureText(name).width }))
     .filter(({ x }) => x >= box.left && x <= box.right);
-  const places = placeNames(lines, box);
+  const places = positionNames(lines, box);
   ctx.fillStyle = color('muted');
   lines.forEach(({ name, x }, i) => {
     for (let y = box.top; y < box.bottom; y += 6 * scale) ctx.fillRect(x, y, scale, 3 * scale);
     const place = places[i] ?? null;
     if (place !== null) ctx.fillText(name, place, nameY);
   });
+}
+
+/** The distance between a name and its line, and the minimum between two names. */
+const GAP_PX = 4;
+
+/** A vertical line and the width of its name. */
+interface NamedLine {
+  /** The position of the line. */
+  readonly x: number;
+  readonly width: number;
+}
+
+/**
+ * Finds a position for each name so that none overlap: right of its line, or left of it if there is no
+ * room, as for the last phase, which is short.
+ *
+ * @param lines from left to right
+ * @returns the left edge of each name; null if there is no room for it
+ */
+export function positionNames(
+  lines: readonly NamedLine[],
+  box: { readonly left: number; readonly right: number },
+): (number | null)[] {
+  const places: (number | null)[] = [];
+  let freeUntil = box.right;
+  for (const { x, width } of lines.toReversed()) {
+    const hasRoomRight = x + GAP_PX + width <= freeUntil;
+    const place = hasRoomRight ? x + GAP_PX : Math.min(x - GAP_PX, freeUntil) - width;
+    places.push(place < box.left ? null : place);
+    if (place >= box.left) freeUntil = place - GAP_PX;
+  }
+  return places.reverse();
 }

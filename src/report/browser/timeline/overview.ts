@@ -2,7 +2,7 @@ import type { PageData } from '../../data/page-data.ts';
 import { color } from '../theme.ts';
 import type { View } from '../view.ts';
 import { prepareCanvas } from './axis.ts';
-import { paintStripes, rowCountOf } from './bands.ts';
+import { countRows, paintStripes } from './bands.ts';
 
 const HEIGHT = 46;
 const STRIPE_PX = 4;
@@ -44,7 +44,7 @@ export function startOverview(
   gutter: () => number,
 ): () => void {
   const draw = (): void => {
-    const stripesPx = rowCountOf(data.bands) * STRIPE_PX + FRAME_PX;
+    const stripesPx = countRows(data.bands) * STRIPE_PX + FRAME_PX;
     const height = HEIGHT + stripesPx;
     const ctx = prepareCanvas(canvas, height);
     if (!ctx) return;

@@ -3,7 +3,7 @@ import { cell, endNsOf } from '../data.ts';
 import { color } from '../theme.ts';
 import type { View } from '../view.ts';
 import { type Layout, nsAt, prepareCanvas, xOf } from './axis.ts';
-import { paintAxis, paintBandEdges, paintBandNames, rowCountOf } from './bands.ts';
+import { countRows, paintAxis, paintBandEdges, paintBandNames } from './bands.ts';
 import { paintLane } from './bars.ts';
 import { ALL_KEYS, violationOf } from './keys.ts';
 import { firstFrom, operationsByLane } from './rows.ts';
@@ -45,7 +45,7 @@ export class TimelinePainter {
     const lanes = this.#data.laneCount;
     const laneHeight = lanes <= 14 ? 25 : lanes <= 30 ? 18 : lanes <= 80 ? 9 : 5;
     const bandsTop = 36;
-    const lanesTop = bandsTop + rowCountOf(this.#data.bands) * BAND_HEIGHT + 6;
+    const lanesTop = bandsTop + countRows(this.#data.bands) * BAND_HEIGHT + 6;
     const height = lanesTop + lanes * laneHeight + 4 + (this.#data.violation ? LABEL_PX : 0);
     const gutter = width < 600 ? 38 : 56;
     return { width, height, gutter, bandsTop, bandHeight: BAND_HEIGHT, lanesTop, laneHeight };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placeNames } from './moment-names.ts';
+import { positionNames } from './bands.ts';
 
 const box = { left: 40, right: 400 };
 
@@ -8,7 +8,7 @@ test('a name is right of its line if there is room', () => {
     { x: 60, width: 30 },
     { x: 300, width: 40 },
   ];
-  expect(placeNames(lines, box)).toEqual([64, 304]);
+  expect(positionNames(lines, box)).toEqual([64, 304]);
 });
 
 test('a name moves left of its line at the right edge, and the name before makes room', () => {
@@ -18,7 +18,7 @@ test('a name moves left of its line at the right edge, and the name before makes
     { x: 392, width: 26 },
   ];
   // `final` at 362 to 388 would overlap with `healed` at 339 to 375.
-  expect(placeNames(lines, box)).toEqual([64, 295, 362]);
+  expect(positionNames(lines, box)).toEqual([64, 295, 362]);
 });
 
 test('names of neighbouring lines keep their order and do not overlap', () => {
@@ -27,7 +27,7 @@ test('names of neighbouring lines keep their order and do not overlap', () => {
     { x: 385, width: 36 },
     { x: 390, width: 26 },
   ];
-  const places = placeNames(lines, box);
+  const places = positionNames(lines, box);
   expect(places).toEqual([286, 320, 360]);
 });
 
@@ -37,9 +37,9 @@ test('a name without room is left out and does not displace others', () => {
     { x: 45, width: 30 },
     { x: 70, width: 26 },
   ];
-  expect(placeNames(lines, narrow)).toEqual([null, 40]);
+  expect(positionNames(lines, narrow)).toEqual([null, 40]);
   expect(
-    placeNames(
+    positionNames(
       [
         { x: 45, width: 100 },
         { x: 48, width: 20 },
@@ -48,7 +48,7 @@ test('a name without room is left out and does not displace others', () => {
     ),
   ).toEqual([null, 52]);
   expect(
-    placeNames(
+    positionNames(
       [
         { x: 45, width: 10 },
         { x: 75, width: 100 },
