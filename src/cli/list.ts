@@ -27,7 +27,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
     ),
   handler: ({ results, json }) => {
     const runs = listRuns(results);
-    if (json) return printJson(runs.map(summaryOf));
+    if (json) return printJson(runs.map(summarizeScenario));
     if (runs.length === 0)
       return print(
         `There are no runs in '${results}'. To make one, run: ${forReader.command('run')}`,
@@ -36,7 +36,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
   },
 };
 
-function summaryOf({ folder, run, verdict, problem }: ListedRun): object {
+function summarizeScenario({ folder, run, verdict, problem }: ListedRun): object {
   const { runId, startedAt, config } = run ?? { runId: null, startedAt: null, config: null };
   return { runId, folder, startedAt, config, verdict: verdict?.verdict ?? null, problem };
 }

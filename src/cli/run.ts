@@ -18,8 +18,13 @@ import {
 } from './options.ts';
 import { EXIT_CODES, worstOf } from './process/exit-codes.ts';
 import { Interrupt } from './process/interrupt.ts';
-import { printSeed, type SeedResult, summaryOf, totalsOf } from './run/many-seeds.ts';
-import { planLines } from './run/plan-lines.ts';
+import {
+  describePlan,
+  formatSeedTotals,
+  printSeed,
+  type SeedResult,
+  summarizeScenario,
+} from './run/output.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
 import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
@@ -89,7 +94,8 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
     }
     if (done.isInterrupted) break;
   }
-  if (!args.json) print(args.scenario === undefined ? totalsOf(results) : summaryOf(results));
+  if (!args.json)
+    print(args.scenario === undefined ? formatSeedTotals(results) : summarizeScenario(results));
   const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
   process.exitCode = EXIT_CODES[worstOf(verdicts)];
 }
@@ -125,7 +131,7 @@ async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Pro
   const isBundled = args.system === undefined && args.node === undefined;
   const store = isBundled ? 'the bundled store' : system.name;
   if (!isSilent) {
-    for (const line of planLines(planned.config, store)) print(line);
+    for (const line of describePlan(planned.config, store)) print(line);
     const isDrawn = args.faults === undefined && args.scenario === undefined;
     for (const remark of (isDrawn && system.remarks) || []) print(`  remark      ${remark}`);
   }

@@ -1,18 +1,21 @@
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import type { CheckedHistory, HistorySource } from '../../../checker/formats/files/result.ts';
+import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
+import { type Counterexample, namedModels } from '../../../checker/index.ts';
+import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
 import { plural } from '../../base/plural.ts';
 import { consistencyFacts } from '../../run/findings/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './check-files.ts';
-import { suggestFlags } from './hints.ts';
 import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
 
 type CheckedFile = HistorySource & CheckedHistory;
 
 const MAX_LISTED_KEYS = 10;
 const MAX_LISTED_FILES = 2;
+
 export const TRUNCATED = 'its last line was incomplete and is ignored';
 const CLOCK_WARNING = 'this may be a false alarm if the clocks of the clients differ';
 const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
@@ -160,4 +163,54 @@ function describeCaveats(entry: CheckedFile): string[] {
     if ('violation' in result && file !== STANDARD_INPUT) lines.push(STREAM_HINT);
   }
   return [...lines, ...describeWeakness(entry), ...describeReading(entry)];
+}
+
+type Violation = Pick<Counterexample, 'key' | 'violatingOperation'>;
+
+/** A longer initial value is not suggested, because nobody would type it. */
+const MAX_VALUE_LENGTH = 80;
+
+/** Suggests flags for a violation that may be caused by the wrong model or initial value. */
+function suggestFlags(checked: CheckedHistory, violation: Violation): string[] {
+  return [
+    ...(checked.details.readsAppendedStrings
+      ? ['kv appends to lists; for strings use --model porcupine-kv']
+      : []),
+    ...suggestKnossosModel(checked, violation),
+    ...suggestInitialValue(checked, violation),
+  ];
+}
+
+/** Explains why a Jepsen history that passes in Knossos is a violation here. */
+function suggestKnossosModel(
+  { format, history, result }: CheckedHistory,
+  { violatingOperation }: Violation,
+): string[] {
+  if (!isJepsenFormat(format) || !history || !result.model.endsWith('register')) return [];
+  const { f, output } = history.table.at(history.table.ids.indexOf(violatingOperation));
+  if (f !== 'read' || output !== null) return [];
+  const why = 'Knossos lets a read of nil fit every state, and would accept this one';
+  return [`${why}; for its rules, pass --model knossos-cas-register`];
+}
+
+/** Suggests `--initial-value` if data from before the test would explain the wrong answer. */
+export function suggestInitialValue(
+  { history, result }: Pick<CheckedHistory, 'history' | 'result'>,
+  violation: Violation,
+): string[] {
+  const any = 'if the store was not empty when the test began, pass --initial-value any';
+  if (history === null) {
+    // Without the history, we only know that some initial value can explain a key's first answer.
+    const isFirst = result.results.find(({ key }) => key === violation.key)?.explained === 0;
+    const model = namedModels.find(({ name }) => name === result.model);
+    const helps = isFirst && model?.possibleInitialValues !== undefined;
+    return helps ? [`${any}, without --stream`] : [];
+  }
+  const value = findExplainingValue(history, result.model, violation);
+  if (value === undefined) return [];
+  const text = JSON.stringify(value);
+  if (result.partitions > 1) return [`${any}, or the value that every key held`];
+  if (text.length > MAX_VALUE_LENGTH || text.includes("'")) return [any];
+  const word = /^[\w.-]+$/.test(text) ? text : `'${text}'`;
+  return [any, `if keys start with ${text} in this test, pass --initial-value ${word}`];
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pageOf } from '../../nightly/page.ts';
 import { lineOf, nightOf, PROMISE, tallyOf, VIOLATION } from '../../nightly/testing/nights.ts';
-import { annotationsOf, summaryOf } from './github.ts';
+import { annotationsOf, summarizeScenario } from './github.ts';
 
 const sentence = 'violation: not linearizable: 100% <b>of\nit</b>';
 const tallies = [tallyOf(PROMISE, VIOLATION)];
@@ -29,7 +29,7 @@ it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
 });
 
 it('GitHub shows the claims and failures of a night, and no markup from the store', () => {
-  const summary = summaryOf(page);
+  const summary = summarizeScenario(page);
   expect(summary).toContain('| promise | refuted |');
   expect(summary).toContain('* **new failure**: violation: not linearizable: 100% \\<b\\>of it');
   expect(summary).not.toContain('<b>');

@@ -10,7 +10,7 @@ export function tellGitHub(page: NightPage): void {
   if (process.env.GITHUB_ACTIONS !== 'true') return;
   for (const line of annotationsOf(page)) tellLine(line);
   const summary = process.env.GITHUB_STEP_SUMMARY;
-  if (summary !== undefined) appendFileSync(summary, summaryOf(page));
+  if (summary !== undefined) appendFileSync(summary, summarizeScenario(page));
 }
 
 /** Workflow commands that make annotations: an error for each failure, and a warning about inconclusive runs. */
@@ -45,7 +45,7 @@ function annotation(level: 'error' | 'warning', title: string, text: string): st
 }
 
 /** Markdown for the page of the workflow run. */
-export function summaryOf(page: NightPage): string {
+export function summarizeScenario(page: NightPage): string {
   const { system, sentence, claims, failures } = page;
   const doubts = inconclusiveLines(page).map(
     (line, i) => `${i === 0 ? '' : '* '}${plainText(line.trim())}`,

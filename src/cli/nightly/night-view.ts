@@ -8,8 +8,7 @@ import { refutesClaim, runsIn } from '../../nightly/tally.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
-import { clearLiveLine, showLiveLine } from '../terminal/live-line.ts';
-import { print, printLine } from '../terminal/print.ts';
+import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { columnsOf, quoteLines } from '../terminal/text.ts';
 import { claimLines } from './claims-table.ts';
 

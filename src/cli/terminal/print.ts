@@ -1,6 +1,6 @@
+import { styleText } from 'node:util';
 import { visible, visibleLines } from '../../../checker/history/visible.ts';
-import { colorStatus } from './colors.ts';
-import { columnsOf, wrap } from './text.ts';
+import { columnsOf, truncate, wrap } from './text.ts';
 
 /**
  * Prints the result of a command, or a sentence of it, on standard output. A terminal shows it in lines that
@@ -53,4 +53,38 @@ export class ReaderGone extends Error {
 export function printWhileRead(line: string): void {
   if (process.stdout.errored) throw new ReaderGone('the reader of standard output has gone');
   printLine(line);
+}
+
+/** The colours of the report page, for verdicts and for the states of claims. */
+const COLORS = {
+  valid: 'green',
+  violation: 'red',
+  inconclusive: 'yellow',
+  error: 'magenta',
+  upheld: 'green',
+  'refuted, as expected': 'green',
+  refuted: 'red',
+  'not shown': 'yellow',
+} as const;
+
+/** A status that begins the text or a column of a table. */
+const STATUS = new RegExp(`(?<=^ *| {2})(?:${Object.keys(COLORS).join('|')})(?=:| {2}|\\n|$)`);
+
+/**
+ * Colours the first status in a text. The text stays as it is if standard output is not a terminal; the environment
+ * variables NO_COLOR and FORCE_COLOR overrule that.
+ */
+function colorStatus(text: string): string {
+  return text.replace(STATUS, (status) => styleText(COLORS[status as keyof typeof COLORS], status));
+}
+
+const CLEAR = '\r\u001B[K';
+
+/** Shows a line on the terminal that the next call replaces. */
+export function showLiveLine(line: string): void {
+  process.stdout.write(CLEAR + truncate(visible(line), columnsOf(process.stdout) - 1));
+}
+
+export function clearLiveLine(): void {
+  process.stdout.write(CLEAR);
 }

@@ -10,7 +10,7 @@ import type { RunConfig } from '../plan/config.ts';
 import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
-import { junitOf } from './junit.ts';
+import { formatRunJunit } from './junit.ts';
 import type { RunObservation, RunRecords } from './records.ts';
 import type { VerdictFile } from './results.ts';
 
@@ -79,6 +79,6 @@ export async function concludeFolder(
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
   const verdict = conclude(records);
   writeJson(join(folder, RUN_FILES.verdict), verdict);
-  writeWhole(join(folder, RUN_FILES.junit), junitOf(verdict));
+  writeWhole(join(folder, RUN_FILES.junit), formatRunJunit(verdict));
   return verdict;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { planLines } from './plan-lines.ts';
+import { describePlan } from './output.ts';
 
 const system = bundledSystem('sim');
 const options = {
@@ -17,7 +17,7 @@ const options = {
 it('a run begins with what it does, and leaves out settings that only authors know', () => {
   const { config } = planRun({ ...options, system, settings: { reads: 'log' } });
   expect(config.settings).toHaveProperty('electionTimeoutMs');
-  expect(planLines(config, 'the bundled store')).toEqual([
+  expect(describePlan(config, 'the bundled store')).toEqual([
     'seed 1: the bundled store on 3 nodes in the simulator',
     '  workload    kv: 1 client, up to 90 operations per second on 2 keys',
     '  reads       log: every read is an entry in the log',
@@ -29,5 +29,5 @@ it('a run of a store that explains no settings begins with all of them', () => {
   const { config } = planRun({ ...options, system });
   const { settingsNotes: _, ...record } = config.system;
   const own = { ...config, system: record, settings: { version: '3.6', reads: 'fast' } };
-  expect(planLines(own, 'etcd')).toContain('  settings    version=3.6, reads=fast');
+  expect(describePlan(own, 'etcd')).toContain('  settings    version=3.6, reads=fast');
 });

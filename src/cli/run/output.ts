@@ -1,11 +1,14 @@
 import { workloadByName } from '../../../workloads/index.ts';
+import { forReader } from '../../base/command-line.ts';
 import { plural } from '../../base/plural.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
+import type { RunOutcome } from '../../run/run.ts';
+import { print, printLine } from '../terminal/print.ts';
 
 /** @param store how to call the store, as in `the bundled store` */
-export function planLines(config: RunConfig, store: string): readonly string[] {
+export function describePlan(config: RunConfig, store: string): readonly string[] {
   const {
     seed,
     cluster,
@@ -23,13 +26,18 @@ export function planLines(config: RunConfig, store: string): readonly string[] {
     `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${RUNTIME_PHRASES[cluster]}`,
     line('workload', `${workload}: ${load}`),
     ...(config.consistency === undefined ? [] : [line('consistency', config.consistency)]),
-    ...settingLines(config),
+    ...describeSettingLines(config),
     line('faults', faults.join(', ') || 'none'),
-    ...shortFaultLines(config),
+    ...describeShortFaults(config),
   ];
 }
 
-function shortFaultLines({ drawn, faults, durationMs, electionTimeoutMs }: RunConfig): string[] {
+function describeShortFaults({
+  drawn,
+  faults,
+  durationMs,
+  electionTimeoutMs,
+}: RunConfig): string[] {
   if (drawn?.includes('faults') !== true || faults.length === 0) return [];
   if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, faults) === electionTimeoutMs) return [];
   const neededS = neededDurationMs(electionTimeoutMs, faults) / 1000;
@@ -41,7 +49,7 @@ function shortFaultLines({ drawn, faults, durationMs, electionTimeoutMs }: RunCo
  * A store can explain the settings that decide what clients see. Then the others are only in the report, because most
  * were drawn from the seed, and only the authors of the store know what they do.
  */
-function settingLines({ settings, system }: RunConfig): readonly string[] {
+function describeSettingLines({ settings, system }: RunConfig): readonly string[] {
   const { meanings } = system.settingsNotes ?? {};
   if (meanings !== undefined) {
     return Object.entries(meanings).map(([name, text]) => line(name, `${settings[name]}: ${text}`));
@@ -52,4 +60,36 @@ function settingLines({ settings, system }: RunConfig): readonly string[] {
 
 function line(name: string, text: string): string {
   return `  ${name.padEnd(11)} ${text}`;
+}
+
+/** One of several runs that differ only in their seed. */
+export interface SeedResult {
+  readonly seed: number;
+  readonly outcome: RunOutcome;
+  readonly report: string;
+}
+
+export function printSeed({ seed, outcome, report }: SeedResult): void {
+  const { verdict, rounds } = outcome.verdict;
+  // Faults at given times make one round, which always happens.
+  const happened =
+    rounds.total > 1 ? `scenario happened in ${rounds.happened} of ${rounds.total} rounds  ` : '';
+  printLine(`seed ${seed}  ${verdict.padEnd(12)}  ${happened}${forReader.path(report)}`);
+  if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
+}
+
+/** How the runs ended: `3 runs: 2 valid, 1 violation`. */
+export function formatSeedTotals(results: readonly Pick<SeedResult, 'outcome'>[]): string {
+  const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
+  const parts = [...new Set(verdicts)].map(
+    (verdict) => `${verdicts.filter((one) => one === verdict).length} ${verdict}`,
+  );
+  return `${plural(results.length, 'run')}: ${parts.join(', ')}`;
+}
+
+/** In how many runs the scenario happened, and in how many it found something. */
+export function summarizeScenario(results: readonly SeedResult[]): string {
+  const happened = results.filter(({ outcome }) => outcome.verdict.rounds.happened > 0);
+  const found = results.filter(({ outcome }) => outcome.verdict.verdict === 'violation');
+  return `The scenario happened in ${happened.length} of ${results.length} runs, and ${found.length} found a violation.`;
 }
