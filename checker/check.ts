@@ -10,11 +10,11 @@ import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from 
 
 /** If the time or memory runs out, the verdict is `inconclusive`. */
 export interface CheckOptions {
-  /** For the whole check. Default: {@link DEFAULT_TIME_LIMIT_MS}. */
+  /** The time limit of the whole check. Default: {@link DEFAULT_TIME_LIMIT_MS}. */
   readonly timeLimitMs?: number;
   /**
-   * For all searches together, without the history itself. Default: {@link
-   * DEFAULT_MEMORY_LIMIT_BYTES}.
+   * The memory limit of all searches together. The history itself does not count. Default:
+   * {@link DEFAULT_MEMORY_LIMIT_BYTES}.
    */
   readonly memoryLimitBytes?: number;
   /**
@@ -28,16 +28,16 @@ export interface CheckOptions {
    */
   readonly stopAtViolation?: boolean;
   /**
-   * The time for minimizing counterexamples, within the time limit. Default: 2 seconds. With 0 they
-   * are not minimized and mostly have far more operations than necessary. It has no influence on
-   * the violating operation.
+   * How long to spend on minimizing counterexamples, as part of the time limit. Default: 2 seconds.
+   * With 0, they usually have far more operations than necessary. This does not affect which
+   * operation is reported as the violating one.
    */
   readonly minimizingMs?: number;
   /** The clock for the time limit. Default: `performance.now`. */
   readonly nowMs?: () => number;
 }
 
-/** The options of `check`, and how to let other code run. */
+/** The options of `check`, plus a way to yield to the event loop. */
 export interface CheckAsyncOptions extends CheckOptions {
   /** Called every few milliseconds, to let other code run. Default: a timer of 0 ms. */
   readonly pause?: () => Promise<void>;
@@ -49,13 +49,13 @@ export const DEFAULT_TIME_LIMIT_MS = 60_000;
 export const DEFAULT_MEMORY_LIMIT_BYTES: number = 1024 ** 3;
 export const DEFAULT_MINIMIZING_MS = 2_000;
 
-/** The event loop runs after this much work. */
+/** `checkAsync` yields to the event loop at this interval. */
 const TURN_MS = 10;
 
 /**
- * Checks whether a history is linearizable. Each object is decided alone, by the first engine that
- * can, or else by the search. The objects take turns, so a violation of one is found even if
- * another is hard.
+ * Checks whether a history is linearizable. Each object is decided separately, by the first engine
+ * that can decide it, or else by the search. The objects take turns, so one hard object does not
+ * hide a violation in another.
  *
  * Every linearization is verified by `replay`. Every violation that an engine finds is verified by
  * the search.
@@ -100,8 +100,8 @@ export async function checkAsync(
 }
 
 /**
- * Divides a history into objects. Whoever calls this runs the steps, and then takes the result from
- * `resultOf`. The errors are those of `check`.
+ * Divides a history into objects. The caller then runs `steps()` and calls `combineResults`. Throws
+ * the same errors as `check`.
  */
 export function beginCheck(
   history: History,
@@ -123,13 +123,13 @@ export function beginCheck(
   });
 }
 
-/** Any order explains a history without answers, but that must not count as a pass. */
+/** A history without answers is trivially linearizable, but that must not count as a pass. */
 export const NOTHING_ANSWERED = 'no operation was answered, so the history proves nothing';
 
 /**
  * Combines the results of the objects.
  *
- * @param elsewhere results of objects that were decided elsewhere
+ * @param elsewhere the results of objects that worker threads decided
  */
 export function resultOf(objects: ObjectChecks, elsewhere?: Elsewhere): CheckResult {
   const results = objects.results(elsewhere);
@@ -149,7 +149,7 @@ export function resultOf(objects: ObjectChecks, elsewhere?: Elsewhere): CheckRes
   };
 }
 
-/** The violation whose violating operation was called first. */
+/** Returns the counterexample whose violating operation was called first. */
 function findEarliest(results: readonly PartitionResult[]): Counterexample | null {
   let earliest: Counterexample | null = null;
   for (const { counterexample: one } of results) {
@@ -168,7 +168,7 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
   return worst;
 }
 
-/** `zones`, or `zones 30, search 2` if different engines decided the objects. */
+/** Returns `zones`, or `zones 30, search 2` if different engines decided the objects. */
 export function enginesOf(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';
   if (results.every(({ engine }) => engine === first)) return first;

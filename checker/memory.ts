@@ -1,6 +1,6 @@
 /**
- * The memory budget that all searches of a check share. It counts estimates of what grows with the search,
- * not the history.
+ * The memory budget that all searches of a check share. It tracks estimates of the searches' own
+ * data. The history does not count.
  */
 export class Memory {
   readonly limitBytes: number;
@@ -10,7 +10,7 @@ export class Memory {
     this.limitBytes = limitBytes;
   }
 
-  /** Reserves memory. @returns false if the budget does not allow it */
+  /** Reserves memory. Returns false if that would exceed the budget. */
   take(bytes: number): boolean {
     if (this.#usedBytes + bytes > this.limitBytes) return false;
     this.#usedBytes += bytes;

@@ -19,7 +19,7 @@ export type MustContain = (rows: Rows, position: number) => boolean;
  *
  * @param operations all operations on the object
  * @param order ids of operations
- * @param mustContain defaults to all operations with an answer, as in a linearization
+ * @param mustContain selects the operations that the order must contain. Default: all answered
  * @returns what is wrong, or null
  */
 export function replay(
@@ -52,7 +52,7 @@ export function replay(
   return outOfSequence ?? orderProblem(rows, positions, isInOrder);
 }
 
-/** Whether every linearization contains the operation. */
+/** True if the operation has an answer, so that every linearization must contain it. */
 export function hasAnswer({ outcome }: Operation): boolean {
   return outcome === 'ok' || outcome === 'mismatch';
 }
@@ -85,8 +85,8 @@ function sequenceProblem(ordered: Iterable<Operation>): string | null {
 }
 
 /**
- * Says how the order contradicts real time, or returns null. Operations that are not in it come
- * later.
+ * Returns a message if the order contradicts real time, or null. Operations that are missing from
+ * the order count as coming after it.
  */
 function orderProblem(rows: Rows, positions: Int32Array, isInOrder: Uint8Array): string | null {
   const { callsAt, returnsAt } = rows;
@@ -112,7 +112,7 @@ function precedes(rows: Rows, a: number, b: number): string {
   return `operation ${one} returned before operation ${other} was called, but comes after it in the order`;
 }
 
-/** `Array.isArray` does not narrow to a readonly one. */
+/** Like `Array.isArray`, but narrows to a readonly array. */
 function isList(operations: Rows | readonly Operation[]): operations is readonly Operation[] {
   return Array.isArray(operations);
 }

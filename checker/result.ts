@@ -1,45 +1,43 @@
-/** The verdict over several objects is the worst of theirs: violation, then inconclusive, then valid. */
+/**
+ * The verdict of a check. With several objects the worst one wins: violation, then inconclusive.
+ */
 export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
 
 /**
  * Why an object has no linearization. Ids are indices of `invoke` events.
  *
- * If an engine found the violation, `linearizedPrefix` and `violatingOperation` are about the operations that
- * it refuted, not about the whole history.
+ * If an engine found the violation, `linearizedPrefix` and `violatingOperation` are about the
+ * operations that it refuted, not about the whole history.
  */
 export interface Counterexample {
   /** The object; null if the events have no keys. */
   readonly key: string | null;
   /**
-   * One or more sentences. The text is made when it is first read or copied. Until then it keeps the object's
-   * operations in memory.
+   * One or more sentences. The text is generated when it is first read or copied. Until then, the
+   * counterexample keeps the object's operations in memory.
    */
   readonly explanation: string;
-  /**
-   * Ids in the order of a linearization of everything that had returned before the violating operation did.
-   */
+  /** A linearization (as ids) of the history before the violating operation returned. */
   readonly linearizedPrefix: readonly number[];
-  /**
-   * The first operation, by time of return, until whose return there is no linearization.
-   */
+  /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: number;
   /**
-   * False if the search for that operation stopped early, at its budget of steps or at the time limit. Then the object's
-   * first wrong answer may be another one, and the explanation says so.
+   * False if the search for `violatingOperation` ran out of steps or time. The object's first wrong
+   * answer may then be a different one, and the explanation says so.
    */
   readonly earliest?: boolean;
   /**
-   * Ids of a few operations, in the order of their calls, that are a violation by themselves: no order
-   * explains their answers, whichever of the other operations took effect.
+   * Ids of a few operations, in the order of their calls, that are a violation by themselves: no
+   * order explains their answers, whichever of the other operations took effect.
    */
   readonly culprits: readonly number[];
   /**
-   * Whether every culprit is known to be necessary. Without any one read, or any one value with all
-   * operations on it, the culprits would have an order until the violating operation's return. False if the
-   * time ran out.
+   * True if every culprit is known to be necessary. Removing any one read, or all operations on any
+   * one value, would make the culprits linearizable up to the violating operation's return. False
+   * if the time ran out.
    */
   readonly minimal: boolean;
-  /** What refuted the culprits a second time: `search`, `brute force` or an engine. */
+  /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
   readonly refutedBy: string;
 }
 
@@ -53,13 +51,13 @@ export interface PartitionResult {
   readonly operations: number;
   /** For `valid`: ids in an order that explains every answer. */
   readonly linearization: readonly number[] | null;
-  /** For `violation`. */
+  /** For `violation`: the operations that have no linearization, and why. */
   readonly counterexample: Counterexample | null;
-  /** For `inconclusive`: what ran out. */
+  /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
   /**
-   * How many answers, in the order of their returns, some order explains. For a violation that an engine
-   * found, only its culprits count.
+   * The number of answers in the longest prefix of the history that was linearized. For a violation
+   * that an engine found, only its culprits count.
    */
   readonly explained: number;
   /** The number of operations with an answer. */
@@ -78,8 +76,8 @@ export interface CheckResult {
   /** The number of operations, without failed ones. */
   readonly operations: number;
   /**
-   * For `inconclusive`: what ran out, and how far the search of that object came; or that no operation was
-   * answered. An empty history is never `valid`.
+   * For `inconclusive`: which limit was reached and how far the search got, or that no operation
+   * was answered. An empty history is never `valid`.
    */
   readonly exhausted: string | null;
   /** The earliest violation. `results` has those of all objects. */

@@ -4,16 +4,16 @@ import type { Culprits } from './minimize.ts';
 import { type RefuteContext, runSearch } from './refute.ts';
 import { hasNoOrder, MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
 
-/** Culprits that were refuted a second time. */
+/** The operations of a counterexample, after a second check confirmed that they are a violation. */
 export interface Confirmed extends Culprits {
-  /** What refuted them the second time. */
+  /** The method of the second check. */
   readonly refutedBy: string;
 }
 
 /**
- * Refutes the culprits a second time, if possible by a different method than the one that found the
- * violation: brute force for a few operations, else the search if an engine found it, or an engine if the
- * search did. If the time runs out, all operations that were refuted the first time become the culprits.
+ * Checks again that the culprits have no linearization, by a different method if possible. Brute
+ * force checks a few operations. Otherwise the search confirms an engine's violation, and an engine
+ * confirms the search's. If time runs out, all of `among` become the culprits.
  *
  * @param among the operations that `foundBy` refuted
  * @throws Error if the culprits have an order, which is a bug in this checker
@@ -30,7 +30,7 @@ export function confirm(
     if (hasNoOrder(operations, context.model)) return by('brute force');
     throw contradiction(operations, 'brute force');
   }
-  // Without time nothing was reduced, and the search that found the violation is the only proof.
+  // There was no time to minimize, so the search that found the violation is the only proof.
   if (operations.length === among.length && !context.goOn()) return by('search');
   const decided = askEngines({ ...context.subject, operations }, context.model, context.engines);
   if (decided?.decision.verdict === 'valid') throw contradiction(operations, decided.engine);

@@ -18,25 +18,24 @@ import { findRefutation } from './refutation.ts';
 import type { RefuteContext } from './refute.ts';
 import { StepBudget } from './step-budget.ts';
 
-/** Operations that need more memory to refute make a poor counterexample. */
+/** The memory limit of a search while minimizing. Larger searches make poor counterexamples. */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/**
- * The share of the time after which minimizing ends. The rest is for refuting the culprits again.
- */
+/** Minimizing gets this share of its time budget. The rest is for confirming the result. */
 const MINIMIZING_SHARE = 0.7;
 
 /** The limits of a check, as far as they apply to a counterexample. */
 export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
-  /** Whether the time limit has not been reached. */
+  /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
-  /** Whether less than this share (0 to 1) of the time for minimizing has passed. */
+  /** True until this share (0 to 1) of the time for minimizing has passed. */
   readonly goOn: (share: number) => boolean;
 }
 
 /**
- * Builds the counterexample of an object that has no linearization: finds the first wrong answer,
- * reduces the operations to as few culprits as time allows, and refutes these again.
+ * Builds the counterexample of an object that has no linearization. It finds the first wrong
+ * answer, minimizes the operations as far as time allows, and confirms that the remaining ones (the
+ * culprits) are still a violation.
  *
  * @param phase the partition's phase, whose search ended `refuted`
  * @throws Error if the order before the violation is wrong, or the culprits have an order; both are
@@ -51,24 +50,24 @@ export function buildCounterexample(
   const { engines } = partition.context;
   const memoryLimitBytes = Math.min(MAX_MEMORY_BYTES, limits.memoryLimitBytes);
   const isSearched = phase.kind !== 'verifying';
-  // Not by spreading, which is slow for many small histories.
+  // Avoids object spread, which is slow when many small histories are checked.
   const createContext = (model: Model, share: number, cache?: StepCache): RefuteContext => {
     const goOn = () => limits.goOn(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, goOn };
   };
-  // Asked at the start, so that it does not depend on how long minimizing takes.
+  // Read the clock now, so that the result does not depend on how long minimizing takes.
   const hasTime = limits.goOn(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
   const objectModel = keepingAnswers(partition.context.model);
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
-  // A window starts in a state of its own.
+  // A window (a short run of operations) has its own model, with a different initial state.
   const model = window === undefined ? objectModel : keepingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
-  // Simplifying loses detail, so the first violation is looked for in the recorded operations.
+  // Simplified operations lose detail, so look for the first violation in the recorded ones.
   const recorded = window?.isSimplified === true ? recordedUntil(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
   const first =
@@ -99,7 +98,7 @@ export function buildCounterexample(
   return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);
 }
 
-/** Everything until the last answer that the culprits need. */
+/** Returns the history up to the last return of a culprit. */
 function recordedUntil(
   { subject, context }: Partition,
   culprits: readonly Operation[],
@@ -112,7 +111,7 @@ function recordedUntil(
   );
 }
 
-/** @throws Error if the order of what had returned before the violation is wrong */
+/** @throws Error if `prefix` is not a linearization of the history before the violation */
 function expectOrder(
   { prefix, violatingOperation }: FirstViolation,
   rows: Rows | readonly Operation[],

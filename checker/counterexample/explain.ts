@@ -21,9 +21,9 @@ import { type RefuteContext, runSearch } from './refute.ts';
 import { unlessFailed } from './unless-failed.ts';
 import { valuesUsedFor } from './values-used.ts';
 
-/** More operations would make the sentence too long. */
+/** An explanation lists at most this many operations. */
 const MAX_LISTED = 8;
-/** The budget of a search for an explanation. It takes far less than a second. */
+/** The step limit of a search that runs for an explanation. It takes far less than a second. */
 const MAX_STEPS = 200_000;
 
 /** What is known about a violation. */
@@ -33,23 +33,23 @@ export interface Findings {
   readonly decision: ViolationDecision | undefined;
   readonly culprits: Culprits;
   readonly first: FirstViolation;
-  /** Whether no earlier answer can be wrong. */
+  /** True if it is certain that no earlier answer is wrong. */
   readonly isEarliest: boolean;
-  /** Whether there was time left to look for failed operations that would explain the violation. */
+  /** True if there is time to test whether a failed operation would explain the violation. */
   readonly hasTime: boolean;
 }
 
 /** Why the culprits have no order. */
 interface Reason {
-  /** A sentence without its end. */
+  /** The explanation, without its final punctuation. */
   readonly text: string;
-  /** Default: a period. */
+  /** The final punctuation. Default: a period. */
   readonly end?: string;
-  /** Whether the text says only that one of several answers is wrong. */
+  /** True if the text names a range of answers instead of a single wrong one. */
   readonly isRange?: boolean;
 }
 
-/** Explains why the culprits have no linearization: the reason, and what may put it in doubt. */
+/** Explains why the culprits have no linearization, and adds any caveats. */
 export function explainViolation(findings: Findings, context: RefuteContext): string {
   const { history, culprits, isEarliest, hasTime } = findings;
   const { text, end = '.', isRange = false } = findReason(findings, context);
@@ -62,17 +62,18 @@ export function explainViolation(findings: Findings, context: RefuteContext): st
 }
 
 /**
- * Takes the first of: what an engine found, a proof by the model, a list, how far the search came.
+ * Returns the best available reason. In order of preference: an engine's explanation, the model's
+ * proof, a list of the culprits, or how far the search got.
  */
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
   if (typeof found === 'function') return { text: found(history) };
-  // A user's own engine has finished its sentence.
+  // A custom engine supplies its own punctuation.
   if (found !== null)
     return found.endsWith('.') ? { text: found.slice(0, -1) } : { text: found, end: '' };
   const { operations, clock } = history;
-  // The search may have had simpler values than those that were recorded.
+  // The search may have used simplified values, so look up the recorded operation.
   const recorded = (operation: Operation) =>
     operations.find(({ id }) => id === operation.id) ?? operation;
   const violatingOperation = recorded(findViolatingAmong(culprits, first, context));
@@ -89,8 +90,9 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 }
 
 /**
- * The engines are asked about the minimized culprits only if these contain all operations on each
- * of their values. Otherwise one might claim that something never happened which was only removed.
+ * Returns an engine's explanation of the minimized culprits, or else of the whole history. The
+ * culprits are used only if they include every operation on their values. Otherwise the engine
+ * might claim that an operation never happened, when minimizing merely removed it.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -106,7 +108,7 @@ function chooseEngineExplanation(
   return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }
 
-/** The violating operation if the culprits are the whole history. */
+/** Returns the operation that would be the violating one if the history had only the culprits. */
 function findViolatingAmong(
   culprits: Culprits,
   first: FirstViolation,
@@ -125,7 +127,7 @@ function findViolatingAmong(
 }
 
 /**
- * `no order explains the answers of these 3 operations on x: write(1) by process 0 (…); …`.
+ * Returns `no order explains the answers of these 3 operations on x: write(1) by process 0 …`.
  *
  * @param relevant the values that matter in long answers
  */
@@ -158,15 +160,13 @@ function describeCulprit(operation: Operation, say: Wording, relevant: readonly 
   return `${describeCall(operation)} ${say.when(operation, answer)}`;
 }
 
-/** `600 values without 7`, if an answer is too long to show. */
+/** Formats an output. A long list is summarized, as in `600 values without 7`. */
 function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
   if (relevant.length === 0 || !isList(output) || !isLongValue(output)) return valueText(output);
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
-/**
- * Says between which moments the first wrong answer is, if the budget did not suffice to find it.
- */
+/** Names the interval of the first wrong answer, when the budget ran out before it was found. */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
   const possible = history.operations.filter((one) => {
@@ -177,15 +177,15 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
 }
 
 /**
- * Says how far the search came.
+ * Explains a violation by how far the search got.
  *
- * @param prefix ids of a linearization of what had returned before the violating operation
+ * @param prefix a linearization (as ids) of the history before the violating operation returned
  */
 export function explainSearch(violation: Violation, prefix: readonly number[]): string {
   const { operations, violatingOperation } = violation;
   const hadReturned = (one: Operation) =>
     hasAnswer(one) && one.returnAt < violatingOperation.returnAt;
-  // An operation that was not answered by then may come last in an order without any reason.
+  // Skip pending operations: their position at the end of the order is arbitrary.
   const answered = new Map(operations.filter(hadReturned).map((one) => [one.id, one]));
   const last = answered.get(prefix.findLast((id) => answered.has(id)) ?? Number.NaN);
   const say = wordViolation(violation, 'the object', (last ?? violatingOperation).callAt);
@@ -196,7 +196,7 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
   return `${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
 }
 
-/** `no order explains process 1's read on x, answered 'ok 7' (…)`. */
+/** Returns `no order explains process 1's read on x, answered 'ok 7' (…)`. */
 export function describeUnexplained(operation: Operation, say: Wording): string {
   const { process, outcome, output, error } = operation;
   const value = output === undefined ? '' : ` ${valueText(output)}`;

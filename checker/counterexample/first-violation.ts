@@ -8,26 +8,24 @@ import type { StepBudget } from './step-budget.ts';
 
 /** Where a history stops being linearizable. */
 export interface FirstViolation {
-  /**
-   * The first operation, by time of return, until whose return the history has no linearization.
-   */
+  /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: Operation;
-  /** Ids of the operations in a linearization of what had returned before. */
+  /** A linearization (as ids) of the history before that return. */
   readonly prefix: readonly number[];
   /**
-   * Set if the budget ran out. Then `violatingOperation` may be too early: the first violation is
-   * between its return and this moment.
+   * Set if the budget ran out. The first violation then lies somewhere between the return of
+   * `violatingOperation` and this time.
    */
   readonly latestAt?: number;
 }
 
 /**
- * Finds the first violation by binary search. This is needed because a search that looks ahead may
- * stop before it.
+ * Finds the first violation by binary search over prefixes of the history. A search that prunes by
+ * looking ahead can get stuck before the first violation, so its position is not enough.
  *
  * @param operations in the order of their calls, known to have no linearization
- * @param found where the search stopped; null if only the end is known, and the violation is probably near it
- * @returns as much as is known when the budget runs out
+ * @param found where the search got stuck. If null, the violation is assumed to be near the end.
+ * @returns the violation, or an interval that contains it if the budget runs out
  */
 export function findFirstViolation(
   operations: readonly Operation[],
@@ -39,7 +37,7 @@ export function findFirstViolation(
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.returnAt - b.returnAt || compareRecorded(a, b));
   let prefix = found?.prefix ?? [];
-  // The first `valid` returns have an order, the first `invalid` returns have none.
+  // The prefix with `valid` returns is linearizable; the one with `invalid` returns is not.
   let valid = found === null ? 0 : returned.indexOf(found.violatingOperation);
   let invalid = returned.length;
   let stride = found === null ? 1 : Number.POSITIVE_INFINITY;
@@ -56,7 +54,11 @@ export function findFirstViolation(
   return { violatingOperation, prefix, latestAt: (returned[invalid - 1] as Operation).returnAt };
 }
 
-/** An order of the history until the last of these returns. @returns null if the budget runs out */
+/**
+ * Linearizes the history up to the last return in `returned`.
+ *
+ * @returns the order; 'none' if there is no order; null if the budget runs out
+ */
 function orderUntil(
   operations: readonly Operation[],
   returned: readonly Operation[],

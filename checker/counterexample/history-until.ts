@@ -3,11 +3,11 @@ import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
 /**
- * Returns the operations as they were at a moment. Operations that were called later are absent. An operation
- * that had not returned yet becomes `info`, but keeps its answer: it may have taken effect by then, and if it
- * did, it got that answer. So if a history is linearizable, it is linearizable until every moment.
+ * Returns the prefix of the history up to `moment`. Later calls are dropped. A pending operation
+ * becomes `info` but keeps its answer: it may have taken effect already, and if so, with that
+ * answer. So every prefix of a linearizable history is linearizable.
  *
- * @param hasReturned applies to operations that were called by then
+ * @param hasReturned says whether an operation that was called by `moment` has also returned
  */
 export function historyUntil(
   operations: readonly Operation[],
@@ -19,20 +19,20 @@ export function historyUntil(
   for (const one of operations) {
     if (one.callAt > moment) continue;
     if (one.outcome === 'info' || hasReturned(one)) history.push(one);
-    // No other operation depends on a pure one.
+    // Pending read-only operations are dropped, because no other operation depends on them.
     else if (one.outcome === 'ok' && !model.isPure(one)) history.push(unfinished(one));
   }
   return history;
 }
 
-/** The operation as it was before its answer came. */
+/** Returns a copy of the operation that is still pending: `info`, with no return. */
 export function unfinished(operation: Operation): Operation {
   return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
 }
 
 /**
- * Returns a model for the operations of `historyUntil`. Built-in models check the answer of an `info`
- * operation if it has one. Custom models do not know such operations, and get them as `ok`.
+ * Adapts a model to `historyUntil`, whose `info` operations can have an answer. Built-in models
+ * check that answer. Custom models do not expect one, so they see such an operation as `ok`.
  */
 export function keepingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;

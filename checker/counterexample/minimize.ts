@@ -5,14 +5,14 @@ import { type Unit, unitsOf, without } from './units.ts';
 /** A few operations that have no linearization by themselves. */
 export interface Culprits {
   readonly operations: readonly Operation[];
-  /** Whether every unit is known to be necessary. */
+  /** True if it is known that removing any one `Unit` makes the operations linearizable. */
   readonly minimal: boolean;
 }
 
 /**
- * Removes units as long as the remaining operations have no linearization: many at a time at first, then
- * fewer, and in the end one by one (delta debugging, Zeller and Hildebrandt 2002). If the time runs out, it
- * returns the smallest result so far.
+ * Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). It removes groups of
+ * operations (see `Unit`) as long as the rest has no linearization: many at a time at first, and
+ * finally one by one. If time runs out, it returns the smallest result so far.
  *
  * @param operations in the order of their calls, known to have no linearization
  */
@@ -33,7 +33,7 @@ export function minimize(operations: readonly Operation[], context: RefuteContex
 
 interface Pass {
   readonly operations: readonly Operation[];
-  /** Whether some step ran out of its budget. */
+  /** True if some attempt ran out of time or memory, so the result may not be minimal. */
   readonly isUnsure: boolean;
 }
 

@@ -8,12 +8,12 @@ const FIRST_SIZE = 8;
 const GROWTH = 4;
 
 /**
- * Looks for a violation among the last operations before the violating operation's return, together with all
- * operations on the same values. A few are mostly enough, and much faster to refute than all. The window
- * grows until they are.
+ * Looks for a violation in a window: the last operations before the violating operation's return,
+ * plus all operations on the same values. A small window is usually enough, and is much faster to
+ * refute than the whole history. The window grows until it contains a violation.
  *
  * @param operations in the order of their calls, known to have no linearization
- * @returns fewer operations without a linearization, or the same if none were found
+ * @returns a subset that has no linearization, or `operations` if none was found
  */
 export function reduceToWindow(
   operations: readonly Operation[],
@@ -47,7 +47,7 @@ function keepOnly(
   return without(operations, unitsOf(operations, model).filter(isFar), model);
 }
 
-/** The values of the window's operations, and those that a cas replaced by one of them. */
+/** Returns the values that the window uses, plus their predecessors in any chain of cas. */
 function valuesIn(
   operations: readonly Operation[],
   window: ReadonlySet<Operation>,

@@ -11,26 +11,30 @@ import { historyUntil } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
-/** Only this many operations of a history are examined again, because each needs an object. */
+/** Only this many operations are searched for an earlier violation, to limit allocations. */
 const MAX_OPERATIONS = 1_000_000;
-/** Each beginning that is tried is this many times as long as the last one that had an order. */
+/** After a linearizable prefix, the next prefix to try is at most this many times as long. */
 const GROWTH = 4;
 
-/** Operations that have no order. */
+/** A set of operations that has no linearization, and how that was found. */
 interface Refutation {
-  /** In the order of their calls. May have only the values that the violation is about. */
+  /** In call order. Their outputs may be reduced to the values that the violation is about. */
   readonly operations: readonly Operation[];
-  /** The search that refuted them. */
+  /** The search that proved that the operations have no linearization. */
   readonly search: Search;
-  /** Set if an engine found them. */
+  /** Set if an engine found the violation. */
   readonly violation?: EngineViolation;
-  /** Set if they are a window. */
+  /** Set if the window shortcut found the violation. */
   readonly window?: RefutedWindow;
-  /** Whether the object may have an earlier violation than any among these operations. */
+  /** True if the full history may have an earlier violation than these operations show. */
   readonly mayBeLate?: boolean;
 }
 
-/** Finds the earliest violation that the budget allows. @param phase its search ended `refuted` */
+/**
+ * Finds the earliest violation that the budget allows.
+ *
+ * @param phase a phase whose search ended `refuted`
+ */
 export function findRefutation(
   partition: Partition,
   phase: SearchPhase,
@@ -48,15 +52,15 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // A window may come after answers that the search had not reached.
+  // The window may lie beyond the point that the search had reached, and skip a violation.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * An engine or a window finds some violation, not always the first. So this looks for the shortest
- * prefix of the history that has one. The violation that was found often is the first, so that is
- * tested first. Then it continues from the front, where attempts are cheap.
+ * Looks for the shortest non-linearizable prefix of the history, because engines and windows find
+ * some violation, not always the first. It often is the first, so that case is tested first. Then
+ * prefixes are tried from the front, where they are short and cheap.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -77,12 +81,12 @@ function findEarliest(
   const answers = all.map(({ returnAt }) => returnAt).filter((at) => at < endAt);
   const moments = Float64Array.from(answers).sort();
   let earliest = found;
-  // There is a violation until `moments[wrong]`, and none until `moments[right]`.
+  // The prefix up to `moments[wrong]` has a violation; the one up to `moments[right]` has none.
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {
     const next = mayTryLast ? wrong - 1 : Math.min((right + wrong) >> 1, (right + 1) * GROWTH);
-    // An undecided try must leave steps for the short ones.
+    // The long first attempt gets half the budget, to leave steps for the short prefixes.
     const share = mayTryLast ? budget.half() : budget;
     const refuted = refuteUntil(moments[next] as number, all, context, share);
     if (refuted === null && !mayTryLast) return { ...earliest, mayBeLate: true };
@@ -96,7 +100,11 @@ function findEarliest(
   return { ...earliest, mayBeLate: earliest === found && endAt < refutedAt };
 }
 
-/** Refutes the history until a moment. @returns null if the budget runs out before it is decided */
+/**
+ * Checks the prefix of the history up to `moment`.
+ *
+ * @returns its violation; 'none' if it is linearizable; null if it could not be decided
+ */
 function refuteUntil(
   moment: number,
   all: readonly Operation[],

@@ -7,29 +7,29 @@ import { beginSearch } from '../search/begin-search.ts';
 import type { Search } from '../search/search.ts';
 import type { StepCache } from '../search/step-cache.ts';
 
-/** What is needed to check some of an object's operations. */
+/** The context for checking a subset of an object's operations. */
 export interface RefuteContext {
   readonly model: Model;
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
-  /** Whether no engine could decide the object. Then the search comes first for a few operations. */
+  /** True if no engine could decide the object. Small subsets then go straight to the search. */
   readonly isSearched?: boolean;
   readonly cache?: StepCache | undefined;
-  /** Whether there is time left. */
+  /** Returns true while there is time left. */
   readonly goOn: () => boolean;
 }
 
-/** Up to this many operations are searched before the engines are asked. */
+/** If no engine could decide the object, subsets up to this size skip the engines. */
 const FEW = 48;
 /** The time is checked after this many steps of a search. */
 const STEPS_PER_SLICE = 2_000;
-/** Operations that are harder to refute make a poor counterexample. */
+/** The default step limit of a search. Harder subsets make poor counterexamples. */
 const MAX_STEPS = 10_000_000;
 
 /**
- * Whether the operations have no linearization by themselves. If an engine refutes them, the search must
- * refute its culprits too.
+ * True if the operations have no linearization by themselves. The search confirms any violation
+ * that an engine reports.
  *
  * @returns null if the time or memory runs out
  */

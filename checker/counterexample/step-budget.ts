@@ -1,12 +1,15 @@
 import type { Search } from '../search/search.ts';
 
-/** Steps for any object, and for each of its operations. With built-in models, a million take well under a second. */
+/**
+ * The budget of an object: a base amount, an amount per operation, and a cap. With built-in models,
+ * a million steps take well under a second.
+ */
 const STEPS = { each: 1_000_000, perOperation: 30, max: 6_000_000 };
 const STEPS_PER_SLICE = 2_000;
 
 /**
- * The work that may go into finding an object's first wrong answer. It is counted in steps, so that a busy machine finds
- * the same answer. Only the time limit of the whole check ends it earlier.
+ * The budget for finding an object's first wrong answer. It counts steps instead of time, so that a
+ * busy machine reports the same answer. The time limit of the whole check still applies.
  */
 export class StepBudget {
   #left: number;
@@ -18,13 +21,13 @@ export class StepBudget {
     this.#hasTime = hasTime;
   }
 
-  /** Looking at an operation counts as a step. @returns false if the budget is used up */
+  /** Spends steps; reading one operation counts as one. Returns false if the budget is used up. */
   take(steps: number): boolean {
     this.#left -= steps;
     return this.#left >= 0 && (this.#whole?.take(steps) ?? this.#hasTime());
   }
 
-  /** A budget that takes its steps from this one, and at most half of those that are left. */
+  /** Returns a sub-budget that can spend at most half of the remaining steps of this one. */
   half(): StepBudget {
     const part = new StepBudget(0, () => true);
     part.#left = this.#left / 2;
@@ -34,7 +37,7 @@ export class StepBudget {
 
   /** Runs the search until it ends or the budget is used up. */
   run(search: Search): Search {
-    // The last slice is seldom used up, and free.
+    // The last slice is not charged, because the search rarely uses all of it.
     while (search.run(STEPS_PER_SLICE) === 'running' && this.take(STEPS_PER_SLICE));
     search.abandon();
     return search;

@@ -3,12 +3,13 @@ import { partIndex, recordedId } from '../history/sub-operations.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 
-/** More operations have too many orders. */
+/** The maximum number of operations for brute force. */
 export const MAX_FOR_ALL_ORDERS = 8;
 
 /**
- * Whether no order of the operations explains every answer. It tries all orders, with and without
- * each crashed operation, and shares no code with the search and the engines.
+ * True if no order of the operations explains every answer. This is brute force: it tries all
+ * orders, with and without each crashed operation, and shares no code with the search or the
+ * engines.
  */
 export function hasNoOrder(operations: readonly Operation[], model: Model): boolean {
   const starts = possibleStarts(model, operations, Number.POSITIVE_INFINITY) ?? [];
@@ -30,7 +31,7 @@ function canOrder(
   });
 }
 
-/** `a` returned before `b` was called, or is an earlier sub-operation of the same operation. */
+/** True if `a` returned before `b` was called, or is an earlier part of the same operation. */
 function isBefore(a: Operation, b: Operation): boolean {
   return a.returnAt < b.callAt || (recordedId(a) === recordedId(b) && partIndex(a) < partIndex(b));
 }

@@ -5,14 +5,15 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { type ValuesUsed, valuesUsedFor } from './values-used.ts';
 
 /**
- * A part of a history that can be removed without making a linearizable history a violation: an operation
- * that changes nothing, a write that nobody read, or a value with all operations on it.
+ * The unit of minimizing: a group of operations whose removal cannot turn a linearizable history
+ * into a violation. It is a read-only operation, a write that nobody read, or all operations on one
+ * value.
  */
 export type Unit =
   | { readonly kind: 'operation'; readonly operation: Operation }
   | { readonly kind: 'value'; readonly value: JsonKey };
 
-/** Returns the units of the operations. Values come first, because they remove the most operations. */
+/** Lists the removable units. Values come first, because they remove the most operations. */
 export function unitsOf(operations: readonly Operation[], model: Model): Unit[] {
   const valuesUsed = valuesUsedFor(model, operations);
   const required = new Set<JsonKey>();
@@ -53,7 +54,7 @@ export function without(
   return operations.filter((operation) => !dropped.has(operation));
 }
 
-/** If a cas replaced one of the values, this also removes the cas and the value that it wrote. */
+/** Drops all operations on the values. After `cas(1→2)`, dropping 1 also drops 2. */
 function dropOnValues(
   operations: readonly Operation[],
   values: Set<JsonKey>,
@@ -76,10 +77,7 @@ function dropOnValues(
   }
 }
 
-/**
- * A cas that failed its comparison might succeed without the removed changes. If that is possible, this
- * removes the cas too.
- */
+/** Drops each failed cas whose comparison might succeed now that some writes are removed. */
 function dropMismatches(
   operations: readonly Operation[],
   since: number,

@@ -7,23 +7,23 @@ import { describeCall } from '../models/wording.ts';
 import { historyUntil, unfinished } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
-/** More would make the sentence too long. */
+/** The explanation names at most this many failed operations. */
 const MAX_NAMED = 3;
-/** How many operations that were answered with a mismatch are tried. */
+/** The maximum number of failed cas operations that are tested as possible client retries. */
 const MAX_REPEATED = 16;
-/** In a longer history only the culprits count, and repeated operations are not looked for. */
+/** Above this length, only the culprits are rechecked, and client retries are not considered. */
 const MAX_OPERATIONS = 20_000;
-/** The budget of one attempt, in calls of `goOn`. It takes far less than a second. */
+/** The budget of one attempt, in slices of the search. It takes far less than a second. */
 const MAX_SLICES = 25;
 
 /**
- * Recorders often write `fail` after a timeout, though the operation may have happened. The same
- * goes for a cas that a client repeated: the first attempt succeeds, and the second one finds
- * another value. This names the failed operations with which the whole history until the violation
- * has an order. If several do, it names the last ones.
+ * Looks for operations that were recorded as `fail` but would explain the violation if they had
+ * taken effect. Recorders often write `fail` after a timeout. A retried cas is similar: the first
+ * attempt succeeds, and the retry reports a mismatch. If there are several candidates, the latest
+ * ones are named.
  *
- * @param operations all on the object, in the order of their calls
- * @returns the end of a sentence that says why there is no order; null if no failed operation explains it
+ * @param operations all operations on the object, in call order
+ * @returns a clause that starts with "unless"; null if no failed operation explains the violation
  */
 export function unlessFailed(
   operations: readonly Operation[],
@@ -35,7 +35,7 @@ export function unlessFailed(
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
   const lost = called.filter((one) => isLost(one) && canChange(model, unfinished(one)));
-  // A culprit's own answer is what is to be explained.
+  // Skip the culprits: their answers are the ones that need an explanation.
   const accused = new Set(culprits.map(({ id }) => id));
   const repeated = called
     .filter(
@@ -59,8 +59,8 @@ export function unlessFailed(
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
 /**
- * The last operation whose first attempt explains the violation, with those of `lost` that this
- * needs.
+ * Finds the latest retried operation whose first attempt explains the violation. Returns it
+ * together with the operations of `lost` that the explanation also needs.
  */
 function attemptAmong(
   repeated: readonly Operation[],
@@ -74,9 +74,9 @@ function attemptAmong(
 }
 
 /**
- * As few of the lost operations as explain the violation, and the last ones that do.
+ * Returns a minimal subset of `lost` that explains the violation, preferring later operations.
  *
- * @param lost the last one first
+ * @param lost failed operations that may have taken effect, latest first
  * @returns null if there are too many to name
  */
 function fewest(
@@ -96,15 +96,12 @@ function fewest(
   return needed;
 }
 
-/** Whether the operation may have happened at any time after its call. */
+/** True if the failure may really be a timeout, so the operation may still have taken effect. */
 function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
-/**
- * Whether the operation found something else than it needed, perhaps because of its own first
- * attempt.
- */
+/** True for a failed comparison, which the client's own earlier attempt may have caused. */
 function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }
@@ -113,7 +110,7 @@ function firstAttempt(operation: Operation): Operation {
   return { ...operation, outcome: 'ok' };
 }
 
-/** Adds a successful first attempt. The recorded answer then belongs to a second one. */
+/** Adds a successful first attempt. The recorded answer then belongs to the retry. */
 function withAttempt(operations: readonly Operation[], attempt?: Operation): readonly Operation[] {
   if (attempt === undefined) return operations;
   const others = operations.map((one) =>

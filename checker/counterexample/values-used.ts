@@ -16,9 +16,9 @@ export type ValuesUsed = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
- * Returns which values each operation uses, if the values of the model are independent. Then an
- * order stays correct if all operations on some values are removed, together with those on values
- * that a cas put in their place.
+ * Returns a function that gives the values an operation uses, if the model's values are
+ * independent. Independent means that an order stays correct when all operations on a value are
+ * removed, along with those on any value that a cas replaced it with.
  *
  * @returns null if the values of the model, or of these operations, depend on each other
  */

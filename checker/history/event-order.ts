@@ -2,23 +2,24 @@ import type { HistoryEvent } from './event.ts';
 import { shapeProblem, validIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** In nanoseconds. */
+/** The smallest increment of `justAfter`, in nanoseconds. It applies at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
- * Checks that the events of a history fit together: either all events have a time, a recorder or a key, or
- * none has. Indices rise and times never fall, unless the caller can sort the operations by time.
+ * Checks that the events of a history are consistent. Either all events have a time or none does,
+ * and likewise for recorders and keys. Indices must increase and times must not decrease, unless
+ * the caller can sort the operations by time.
  */
 export class EventOrder {
-  /** Whether an index or a time has fallen. Then only the times say what happened first. */
+  /** True once an index or a time has decreased. From then on, only times order the events. */
   isUnsorted = false;
   /** Whether events have a time; null before the first event. */
   hasTimes: boolean | null = null;
   /** The line of the last event, from 1. */
   line = 0;
   /**
-   * The last event's position on the history's clock: its time, or its index in an untimed history. With a
-   * single recorder, an invoke that follows a return of equal time is placed just after it.
+   * The timestamp of the last event: its time, or its index in an untimed history. With a single
+   * recorder, a call that follows a return with the same time is moved just after it.
    */
   at = 0;
   #lastReturnAt = -1;
@@ -30,8 +31,8 @@ export class EventOrder {
   readonly #canSort: boolean;
 
   /**
-   * @param openCallAt when the open operation of a process was called, if it has one
-   * @param canSort whether times may fall, because the caller sorts the operations at the end
+   * @param openCallAt returns the call time of a process's pending operation, if it has one
+   * @param canSort true if times may decrease, because the caller sorts the operations at the end
    */
   constructor(openCallAt: (process: number | string) => number | undefined, canSort: boolean) {
     this.#openCallAt = openCallAt;
@@ -54,7 +55,7 @@ export class EventOrder {
     if (event.process !== 'nemesis') this.#checkKey(event);
   }
 
-  /** @throws HistoryError always, about the event that was checked last */
+  /** Throws a `HistoryError` about the event that was checked last. */
   refuse(event: HistoryEvent, problem: string): never {
     throw new HistoryError(this.line, event.index, problem);
   }
@@ -78,7 +79,7 @@ export class EventOrder {
     this.refuse(event, `has ${has}, earlier events had ${had}; expected all events or none`);
   }
 
-  /** @returns the event's position on the clock; null if the history has no times */
+  /** Returns the event's timestamp, or null if the history has no times. */
   #checkTime(event: HistoryEvent): number | null {
     const [last, time] = [this.#lastTime, event.time];
     const hasTime = time !== undefined;
@@ -97,7 +98,7 @@ export class EventOrder {
     return at;
   }
 
-  /** Where only times order operations, a rounded time could hide a violation. */
+  /** Rejects times above 2^53: when only times order operations, rounding can hide a violation. */
   #requireExact(event: HistoryEvent, time: number): number {
     if (time <= Number.MAX_SAFE_INTEGER) return time;
     const problem = `time ${time} is above 2^53 and has lost its last digits`;
@@ -130,7 +131,7 @@ export class EventOrder {
   }
 }
 
-/** One of the next two larger floating-point numbers. */
+/** Returns a floating-point number that is barely larger than `at`. */
 function justAfter(at: number): number {
   return Math.max(at * (1 + Number.EPSILON), STEP_AFTER_ZERO);
 }

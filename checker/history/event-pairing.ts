@@ -4,7 +4,7 @@ import type { ClockKind, Operation } from './operation.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, MISMATCH, OK } from './table/outcomes.ts';
 
-/** Larger process numbers are kept in a `Map`. */
+/** Process numbers below this limit index an array. Larger ones are kept in a `Map`. */
 const MAX_TABLE_SIZE = 1 << 20;
 const FIRST_SIZE = 64;
 const RETIRED = -1;
@@ -16,24 +16,22 @@ const RETIRED = -1;
 export abstract class EventPairing {
   readonly #order: EventOrder;
   readonly #processes: Processes = new Processes();
-  /** The index of each process's `info`. After that, the process must not be used again. */
+  /** The event index of each process's `info`. A process must not be used after its `info`. */
   readonly #infos = new Map<number, number>();
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
-  /**
-   * @param canSort whether the subclass puts the operations in the order of their calls at the end
-   */
+  /** @param canSort true if the subclass sorts the operations by call time at the end */
   constructor(canSort: boolean) {
     this.#order = new EventOrder((process) => this.#openCallAt(process), canSort);
   }
 
-  /** Stores an operation that may never complete. Returns its row. */
+  /** Stores a newly invoked operation, and returns its row. */
   protected abstract invoke(event: HistoryEvent, process: number): number;
 
-  /** @param outcome its number in `OUTCOMES` */
+  /** Stores the completion of the operation in `row`. `outcome` is an index into `OUTCOMES`. */
   protected abstract complete(row: number, event: HistoryEvent, outcome: number): void;
 
-  /** An event of the nemesis. */
+  /** Called for each event of the nemesis. */
   protected note(_event: HistoryEvent): void {}
 
   protected abstract operationAt(row: number): Operation;
@@ -42,12 +40,12 @@ export abstract class EventPairing {
     return this.#order.hasTimes === true ? 'time' : 'index';
   }
 
-  /** When the last event happened, on that clock. */
+  /** The timestamp of the last event: a time or an index, depending on `clock`. */
   get at(): number {
     return this.#order.at;
   }
 
-  /** Whether the events did not come in the order of their times. */
+  /** True if the events arrived out of time order. */
   get isUnsorted(): boolean {
     return this.#order.isUnsorted;
   }
@@ -57,7 +55,7 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
-  /** The names of processes. Process number `~i` has the name at `i`. */
+  /** The names of the named processes. The name at index `i` has the process number `~i`. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }
@@ -124,7 +122,7 @@ export abstract class EventPairing {
   }
 }
 
-/** The number of the event's outcome in `OUTCOMES`. */
+/** Returns the event's outcome as an index into `OUTCOMES`. */
 function readOutcome({ type, f, error }: HistoryEvent): number {
   if (type === 'ok') return OK;
   if (type === 'info') return INFO;
@@ -136,17 +134,17 @@ function describeTarget(f: string, key: string | null): string {
 }
 
 /**
- * The open operation of each process, and which processes are retired. This is looked up for every
- * event, so it is a table of integers.
+ * Tracks the pending operation of each process, and which processes are retired (after an `info`).
+ * Every event looks this up, so it is a typed array.
  */
 export class Processes {
-  /** The process is free: it has no open operation and is not retired. */
+  /** The result of `getRow` for a process that has no pending operation and is not retired. */
   static readonly FREE = -1;
-  /** 0 for a free process, the row of the open operation + 1, or RETIRED. */
+  /** By process: 0 if it is free, RETIRED, or the row of its pending operation plus 1. */
   #table: Int32Array = new Int32Array(FIRST_SIZE);
   readonly #others = new Map<number, number>();
 
-  /** The row of its open operation, FREE, or another negative number if the process is retired. */
+  /** Returns the row of the pending operation, FREE, or a lower number for a retired process. */
   rowOf(process: number): number {
     return this.#get(process) - 1;
   }

@@ -1,13 +1,13 @@
 import type { HistoryEvent } from './event.ts';
 import { isPlainObject } from './json.ts';
 
-/** Deeper values are refused, because they could overflow the stack. */
+/** The maximum nesting depth of a value. Deeper values could overflow the stack. */
 export const MAX_DEPTH = 500;
 export const TOO_DEEP: string = `expected value to be nested ${MAX_DEPTH} deep at most`;
 
 /**
- * Says what is wrong with the shape of an event and what was expected, or returns null. `EventOrder` checks
- * whether events fit together.
+ * Returns a message if the event is malformed, or null. `EventOrder` checks whether events are
+ * consistent with each other.
  */
 export function shapeProblem(event: unknown): string | null {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
@@ -30,7 +30,7 @@ export function shapeProblem(event: unknown): string | null {
   return value === undefined || isSmall(value) ? null : valueProblem(value);
 }
 
-/** A fast check that is true for nearly all indices and processes. */
+/** The fast path: true for a non-negative 32-bit integer. */
 function isSmallIndex(value: unknown): boolean {
   return typeof value === 'number' && (value | 0) === value && value >= 0;
 }
@@ -42,8 +42,8 @@ export function validIndex(event: unknown): number | null {
 }
 
 /**
- * Integers from 2^53 on are refused: JavaScript may read two different ones as the same number, which would
- * make the verdict worthless.
+ * Returns a message if the value is not valid JSON, or null. Integers from 2^53 on are refused,
+ * because JavaScript may round two different ones to the same number.
  */
 function valueProblem(value: unknown, depth = 0): string | null {
   if (typeof value === 'number') {
@@ -58,7 +58,7 @@ function valueProblem(value: unknown, depth = 0): string | null {
   if (isPairOfSmall(value)) return null;
   const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
   if (parts.length === 0 && !Array.isArray(value) && !isPlainObject(value)) {
-    // All of them would be equal to `{}`.
+    // A `Map`, `Set` or `Date` has no enumerable properties, so it would compare equal to `{}`.
     return `expected value to be JSON, such as a list or a plain object, got an instance of ${value.constructor.name}`;
   }
   for (const part of parts) {
@@ -73,7 +73,7 @@ function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }
 
-/** A fast check that is true for nearly every cas. */
+/** The fast path for cas values: true for a pair of 32-bit integers or nulls. */
 function isPairOfSmall(value: object): boolean {
   if (!Array.isArray(value) || value.length !== 2) return false;
   const [a, b] = [value[0] as unknown, value[1] as unknown];

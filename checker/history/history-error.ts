@@ -1,6 +1,6 @@
 /**
- * The history contradicts itself or the format, so there is no verdict. The message says what is wrong and
- * what was expected.
+ * The history contradicts itself or the format, so there is no verdict. The message says what is
+ * wrong and what was expected.
  */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError';

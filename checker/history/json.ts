@@ -18,12 +18,12 @@ export function fromJsonKey(key: JsonKey): Json {
   return key.startsWith('"') ? key.slice(1) : (JSON.parse(key) as Json);
 }
 
-/** The value as a name: a string as it is, everything else as JSON. */
+/** Returns a string unchanged, and any other value as JSON text. */
 export function nameOf(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** Whether two JSON values are equal. The order of an object's members does not matter. */
+/** True if two JSON values are equal. The order of an object's properties does not matter. */
 export function sameJson(a: Json, b: Json): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -32,7 +32,7 @@ export function sameJson(a: Json, b: Json): boolean {
   return jsonKey(a) === jsonKey(b);
 }
 
-/** Whether `start` is a list too, and the list begins with its elements. */
+/** True if `start` is a list and a prefix of `list`. */
 export function beginsWith(list: readonly Json[], start: Json): boolean {
   if (!isList(start) || start.length > list.length) return false;
   for (let at = 0; at < start.length; at++) {
@@ -46,7 +46,7 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** Whether it is a plain object, possibly of another realm, and not an instance of a class. */
+/** True for a plain object, even from another realm. False for an instance of a class. */
 export function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
@@ -61,7 +61,7 @@ function canonical(value: Json): string {
   return `{${members.map(([k, v]) => `${JSON.stringify(k)}:${canonical(v)}`).join(',')}}`;
 }
 
-/** Whether the list contains an object, in itself or in another list. */
+/** True if the list contains an object, directly or in a nested list. */
 function hasMembers(list: readonly Json[]): boolean {
   return list.some((value) => {
     return typeof value === 'object' && value !== null && (!isList(value) || hasMembers(value));

@@ -6,31 +6,33 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** How far a call at 0 is placed after a return at 0, at most. */
+/** The amount by which `EventOrder` moves a call at time 0 past a return at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
-/** Every decimal of so many digits is another floating-point number, far from the next. */
+/** A double represents every decimal number with this many significant digits distinctly. */
 const EXACT_DIGITS = 15;
 
 /** A history of some of the clients, such as one file of several. */
 export interface Part {
   readonly history: Paired;
-  /** When its clock was at 0, in nanoseconds on the clock of the whole history. Default: 0. */
+  /**
+   * The offset of this part's clock from the merged history's clock, in nanoseconds. Default: 0.
+   */
   readonly startsAt?: number;
-  /** How many events the parts before it have. Default: 0. */
+  /** The number of events in all earlier parts. Default: 0. */
   readonly eventsBefore?: number;
   /**
-   * Makes its processes other clients than those of earlier parts: one with a name that is already
-   * used is called `0 of NAME`.
+   * If set, this part's processes are distinct from those of earlier parts. On a clash, process 0
+   * is renamed to `0 of NAME`.
    */
   readonly name?: string;
 }
 
 /**
- * Makes one history of parts that were recorded by the same clock, or of one whose events were not
- * in the order of their times. Only times count, so operations that meet in the same nanosecond are
- * concurrent. An operation's id is the position of its invocation in the parts, one after another.
+ * Merges parts that share a clock into one history, or sorts a single unsorted part. Only times
+ * order the operations, so a return and a call in the same nanosecond are concurrent. An
+ * operation's id is the position of its invocation in the concatenated parts.
  *
- * @throws HistoryError if a process has two operations at a time, or if its times fall
+ * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
 export function merged(parts: readonly Part[]): Paired {
   const length = parts.reduce((sum, { history }) => sum + history.table.length, 0);
@@ -69,9 +71,8 @@ export function merged(parts: readonly Part[]): Paired {
 }
 
 /**
- * The time as it was recorded. Where one recorder saw a return and a call at the same time, the
- * call was placed just after it. Few times have a fraction: those of `performance.now()`, for
- * example.
+ * Restores the recorded time of an event. `EventOrder` moves a call slightly past a return with the
+ * same time; this undoes that, but keeps real fractions such as those of `performance.now()`.
  */
 function recorded(at: number): number {
   const whole = Math.floor(at);
@@ -93,12 +94,12 @@ function copyAnswer(operation: Operation, columns: Columns, row: number): void {
   setLogPosition(columns, row, operation);
 }
 
-/** The processes of all parts. */
+/** Assigns numbers to the processes of all parts, and checks the times of each process. */
 class Clients {
   readonly #names = new NameNumbers<string>();
   /** The processes of earlier parts. */
   readonly #taken = new Set<number | string>();
-  /** The number in the columns for each process of this part. */
+  /** Maps each process of the current part to its number in the columns. */
   #numbers = new Map<number | string, number>();
   #part: string | undefined;
   /** When the last operation of each process returned. */
@@ -142,9 +143,10 @@ class Clients {
 }
 
 /**
- * Times are negative if the first event of a file is not the earliest one.
+ * Shifts all times so that none is negative. Negative times occur if the first event of a file is
+ * not its earliest.
  *
- * @returns what was subtracted
+ * @returns the amount that was subtracted
  */
 function startFrom0({ callsAt, returnsAt }: Columns): number {
   const first = callsAt.reduce((least, at) => Math.min(least, at), 0);
@@ -156,9 +158,9 @@ function startFrom0({ callsAt, returnsAt }: Columns): number {
   return first;
 }
 
-/** The rows in the order of their times. */
+/** Returns the row numbers, sorted by time. */
 function orderOf(times: Float64Array): Int32Array {
-  // A list is sorted faster than a typed array, because it consists of parts that are already in order.
+  // A plain array sorts faster than a typed array here, because its sort exploits sorted runs.
   const rows = Array.from(times, (_, row) => row);
   return Int32Array.from(rows.sort((a, b) => (times[a] as number) - (times[b] as number)));
 }

@@ -14,17 +14,17 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  *
  *     a: write 1 [10, 20]     b: read [20, 30] saw null     c: read [21, 30] saw null
  *
- * The answer of b is possible: a and b meet at 20, so b may have happened first. The answer of c is
- * not, because a had returned before c was called. The same rule holds within one process, and for
- * operations that take no time.
+ * The answer of b is possible: a and b touch at 20, so b may have happened first. The answer of c
+ * is not, because a had returned before c was called. The same rule holds within one process, and
+ * for operations that take no time.
  *
- * If a single recorder saw a return before a call of equal time, the call's `callAt` is the next
- * larger number, so its clock may be coarse. In a history merged from several recorders
- * (`HistoryEvent.recorder`) a coarse clock can hide a violation, but never adds one: if a returned
- * at 1.2 ms and c was called at 1.7 ms, both are at 1 in whole milliseconds, and c's null is valid.
+ * With a single recorder, the clock may be coarse: a call that follows a return with the same time
+ * gets a slightly larger `callAt`. With several recorders (`HistoryEvent.recorder`), a coarse clock
+ * can hide a violation, but never adds one. If a returned at 1.2 ms and c was called at 1.7 ms,
+ * both are at 1 in whole milliseconds, and c's null is valid.
  */
 export interface Operation {
-  /** The index of its `invoke` event, unless `partOf` is set. Unique on its object. */
+  /** The index of the `invoke` event, unless `partOf` is set. Ids are unique within an object. */
   readonly id: number;
   /**
    * Set only during a check, for a sub-operation that a model's `expand` made: the id of the
@@ -45,7 +45,8 @@ export interface Operation {
   /** Like `callAt`; Infinity for `info` and for an operation that was still open at the end. */
   readonly returnAt: number;
   /**
-   * Why it failed, only for `fail`. It may say something about the object: see `Model.interpret`.
+   * The error of a `fail`. It may reveal the object's state, as `empty` does: see
+   * `Model.interpret`.
    */
   readonly error?: string | undefined;
   /**
@@ -58,8 +59,8 @@ export interface Operation {
 }
 
 /**
- * The outcome and output of an operation as a model interprets them. If it was another operation
- * than its name says, also that one's name and argument.
+ * The outcome and output of an operation as a model interprets them. `f` and `input` are set if the
+ * model treats it as a different operation, such as a failed cas as a read.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;

@@ -16,7 +16,7 @@ export function toOperations(history: History): OperationList {
   return { operations: table.list, lines, clock };
 }
 
-/** What can be checked: events, operations with their times, or the result of `paired`. */
+/** The input of a check: events, timed operations, or the result of `paired`. */
 export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Paired;
 
 /**
@@ -24,7 +24,7 @@ export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Pair
  * paired is returned as it is.
  *
  * @throws HistoryError at the first event that contradicts the format or an earlier event
- * @throws TypeError if this is no history
+ * @throws TypeError if the argument is not a history
  */
 export function paired(history: History): Paired {
   const problem = whyNoHistory(history);
@@ -38,10 +38,7 @@ export function paired(history: History): Paired {
   return pairing.paired;
 }
 
-/**
- * What a caller without types has passed instead of a history, and how to fix it. Null if it is
- * one.
- */
+/** Returns null for a history. For any other value, describes it and says how to fix the call. */
 function whyNoHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";

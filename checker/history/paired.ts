@@ -9,7 +9,7 @@ import type { OperationTable } from './table/table.ts';
 export interface Paired {
   readonly table: OperationTable;
   readonly clock: ClockKind;
-  /** What happened beside the operations. The check ignores it. */
+  /** The events of the nemesis, for reports. The check ignores them. */
   readonly notes?: readonly Note[];
   /** When the client gave up on each `info` operation, by its id. The check ignores it. */
   readonly givenUpAt?: ReadonlyMap<number, number>;
@@ -17,7 +17,7 @@ export interface Paired {
 
 /** An event of the process `nemesis`: a fault, a deploy, or whatever else a report should show. */
 export interface Note {
-  /** On the clock of the operations. */
+  /** The time of the event, on the same clock as the operations. */
   readonly at: number;
   readonly f: string;
   readonly value: Json | undefined;

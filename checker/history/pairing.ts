@@ -20,7 +20,7 @@ export type { Note, Paired };
 
 const MIN_ROWS = 16;
 
-/** Pairs events to operations in a table, and does not keep the events. */
+/** Pairs events into a table of operations, without keeping the events. */
 export class Pairing extends EventPairing {
   readonly #fs: NameNumbers<string> = new NameNumbers();
   readonly #keys: NameNumbers<string | null> = new NameNumbers();
@@ -30,7 +30,7 @@ export class Pairing extends EventPairing {
   readonly #notes: Note[] = [];
   readonly #givenUpAt = new Map<number, number>();
 
-  /** @param expected about how many operations there will be. The table grows if there are more. */
+  /** @param expected an estimate of the number of operations. The table grows as needed. */
   constructor(expected = 0) {
     super(true);
     this.#columns = columnsFor(Math.max(MIN_ROWS, expected));
@@ -39,7 +39,7 @@ export class Pairing extends EventPairing {
   /**
    * The operations so far. Do not add events after this.
    *
-   * @throws HistoryError if the events were not in the order of their times, and a process contradicts itself
+   * @throws HistoryError if the events were unsorted, and the times of a process are inconsistent
    */
   get paired(): Paired {
     const paired = {

@@ -18,7 +18,10 @@ const KINDS: ReadonlyMap<unknown, number> = new Map(
   ),
 );
 
-/** `READ`, `APPEND` or `WRITE`; undefined if this is no step. A read that has no answer yet may lack its value. */
+/**
+ * Returns `READ`, `APPEND` or `WRITE`, or undefined if the value is not a step. A read that has no
+ * answer yet may omit its value.
+ */
 export function kindOf(step: unknown): number | undefined {
   if (!Array.isArray(step)) return undefined;
   const f: unknown = step[0];
@@ -26,26 +29,34 @@ export function kindOf(step: unknown): number | undefined {
   return step.length === 3 || (step.length === 2 && kind === READ) ? kind : undefined;
 }
 
-/** Whether this is the value of a transaction with at least one step. */
+/** True if the value is a non-empty list of transaction steps. */
 export function areSteps(value: unknown): value is readonly Step[] {
   return (
     Array.isArray(value) && value.length > 0 && value.every((step) => kindOf(step) !== undefined)
   );
 }
 
-/** Whether a step of an `ok` is the one that its `invoke` asked for. A read may choose its key while it runs. */
+/**
+ * True if a step of an `ok` matches the step `asked` of its `invoke`. A read that was invoked with
+ * a null key matches any key.
+ */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
   if (!isList(asked) || (asked[0] !== step[0] && kindOf(asked) !== READ)) return false;
   return asked[1] === null || sameJson(asked[1] as Json, step[1]);
 }
 
-/** The value of the `invoke` that belongs to these steps of an `ok`: the same steps, but reads have no answers. */
+/**
+ * Reconstructs the steps of an `invoke` from those of its `ok`, by setting read results to null.
+ */
 export function withoutAnswers(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
 }
 
-/** True only if `asked` is exactly `withoutAnswers(steps)`. Objects and lists in a step are compared by identity. */
+/**
+ * True only if `asked` is exactly `withoutAnswers(steps)`. Objects and lists in a step are compared
+ * by identity.
+ */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;
   for (let at = 0; at < steps.length; at++) {
@@ -60,18 +71,18 @@ export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefine
   return true;
 }
 
-/** The string of a number, or the number of a string. Database drivers often return one for the other. */
+/** Converts 7 to "7" and "7" to 7. Database drivers often return one in place of the other. */
 export function twinOf(value: Json): string | number | undefined {
   if (typeof value === 'number') return String(value);
   return typeof value === 'string' && String(Number(value)) === value ? Number(value) : undefined;
 }
 
-/** Whether an operation is a transaction by its name. */
+/** True if `f` is one of the usual names for a transaction. */
 export function isTransaction(f: string): boolean {
   return /^(?:txn|tx|transact|transaction)$/i.test(f);
 }
 
-/** Whether this is the value of a transaction that changes nothing. */
+/** True if the value is a read-only transaction. */
 export function onlyReads(value: Json | undefined): boolean {
   return isList(value) && value.every((step) => kindOf(step) === READ);
 }

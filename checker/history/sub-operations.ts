@@ -6,14 +6,14 @@
  */
 import type { Operation } from './operation.ts';
 
-/** -1 is the id of operations that only set up a state: see `models/state-operations.ts`. */
+/** Extra ids count down from -2, because `models/state-operations.ts` reserves -1. */
 const FIRST_EXTRA_ID = -2;
 
 /** Gives ids to the sub-operations on one object. */
 export class SubOperationIds {
   #nextId = FIRST_EXTRA_ID;
 
-  /** @param parts what `recorded` stands for, in the order in which they take effect */
+  /** @param parts the sub-operations of `recorded`, in the order in which they take effect */
   assign(recorded: Operation, parts: readonly Operation[]): Operation[] {
     return parts.map((part, index) => ({
       ...part,
@@ -23,7 +23,7 @@ export class SubOperationIds {
   }
 }
 
-/** Copies an operation as a sub-operation that follows it, with an id that `others` do not use. */
+/** Returns a copy of the operation as its next sub-operation, with an id not used in `others`. */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
   return {
@@ -33,17 +33,17 @@ export function createSuccessor(operation: Operation, others: readonly Operation
   };
 }
 
-/** Whether an event has this id. False for every sub-operation after the first. */
+/** True if the id is the index of an event. False for every sub-operation after the first. */
 export function isRecordedId(id: number): boolean {
   return id >= 0;
 }
 
-/** The id that users know the operation by. */
+/** Returns the id of the recorded operation, which is the one that users see. */
 export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
 
-/** How many sub-operations of the same recorded operation take effect before this one. */
+/** Returns the index of a sub-operation within its recorded operation; 0 for other operations. */
 export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }
@@ -54,9 +54,9 @@ export function compareRecorded(a: Operation, b: Operation): number {
 }
 
 /**
- * Translates ids into those that users know, each once.
+ * Maps ids of sub-operations to the ids of their recorded operations, and removes duplicates.
  *
- * @param operations include those with these ids
+ * @param operations must include every operation that `ids` refers to
  */
 export function toRecordedIds(
   ids: readonly number[],

@@ -5,31 +5,33 @@ import { partOf, visible } from './visible.ts';
 
 const NS_PER_SECOND = 1e9;
 const MAX_LENGTH = 80;
-/** How much of a long name is shown at each end. Names often differ only at the end. */
+/**
+ * The number of characters shown from each end of a long key. Keys often differ only at the end.
+ */
 const KEY_END = 16;
 
-/** A value for a sentence. Long values are cut. */
+/** Formats a value for a message, and truncates it if it is long. */
 export function valueText(value: Json | undefined): string {
   const text = JSON.stringify(value ?? null);
   return text.length > MAX_LENGTH ? `${partOf(text, 0, MAX_LENGTH)}…` : text;
 }
 
-/** Whether `valueText` cuts the value. */
+/** True if `valueText` truncates the value. */
 export function isLongValue(value: Json | undefined): boolean {
   return JSON.stringify(value ?? null).length > MAX_LENGTH;
 }
 
-/** `1 add`, `2 adds`. */
+/** Formats a count with its noun: `1 add`, `2 adds`. */
 export function plural(count: number, one: string, many: string = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
 
-/** `once`, `2 times`. */
+/** Returns `once`, `2 times`, and so on. */
 export function timesText(count: number): string {
   return count === 1 ? 'once' : `${count} times`;
 }
 
-/** The name of an object for a sentence. @param withoutKey its name if the history has no keys */
+/** Formats a key for a message. Returns `withoutKey` if the history has no keys. */
 export function keyText(key: string | null, withoutKey = 'the register'): string {
   if (key === null) return withoutKey;
   const isLong = key.length > 3 * KEY_END;
@@ -44,10 +46,10 @@ export function callText({ f, input }: Operation): string {
 }
 
 /**
- * What a read saw: `read 7`. An operation that failed because there was no value counts as a read
- * of null, whatever it wanted to do: `got the error "not-found"`.
+ * Describes what a read saw: `read 7`. An operation that failed because there was no value counts
+ * as a read of null, and is described as `got the error "not-found"`.
  *
- * @param value what it saw, if that is shown in another way
+ * @param value the text to show instead of the output
  */
 export function readText({ output, error }: Operation, value: string = valueText(output)): string {
   return error === undefined ? `read ${value}` : `got the error ${errorText(error)}`;
@@ -66,7 +68,7 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${seconds(at, digits)} s`;
 }
 
-/** An error that is a list or an object is JSON already. */
+/** Formats an error. One that is already a JSON list or object is not quoted again. */
 function errorText(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);

@@ -21,14 +21,17 @@ export interface TimedOperation {
   readonly input?: Json | undefined;
   /** The answer: what a read saw. */
   readonly output?: Json | undefined;
+  /** When the operation was called, in nanoseconds. */
   readonly callAt: number;
-  /** Leave it out if nobody knows whether the operation happened, for example after a timeout. */
+  /** When the operation returned. Leave it out if the outcome is unknown, as after a timeout. */
   readonly returnAt?: number | undefined;
-  /** Default: `info` without a `returnAt`, what the `error` says if there is one, else `ok`. */
+  /**
+   * Default: `info` without a `returnAt`; otherwise derived from `error`, or `ok` if there is none.
+   */
   readonly outcome?: Outcome | undefined;
   /**
-   * Why it failed: `empty`, `not-found` and the like say something about the object. After others
-   * it is in doubt.
+   * Why the operation failed. Errors such as `empty` and `not-found` reveal the object's state.
+   * After an unrecognized error, the outcome is unknown.
    */
   readonly error?: string | undefined;
   /** The client, which does one operation at a time. Default: each operation has its own. */
@@ -43,12 +46,12 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** Whether the operation was called at this very time. */
+  /** True if the operation was called at time `at`: for a call, or an instantaneous return. */
   readonly isNew: boolean;
 }
 
-/** What is wrong with the error or the times of an operation; null if nothing is. */
-export function operationProblem(operation: TimedOperation): string | null {
+/** Returns a message if the operation's error or times are invalid, or null. */
+function operationProblem(operation: TimedOperation): string | null {
   const { callAt, returnAt, outcome } = operation;
   const error: unknown = operation.error ?? '';
   if (typeof error !== 'string') {
@@ -56,7 +59,7 @@ export function operationProblem(operation: TimedOperation): string | null {
     return `expected error to be a string, got ${error}${fix}`;
   }
   if (!isTime(callAt)) {
-    // `process.hrtime.bigint()` returns one.
+    // `process.hrtime.bigint()` is a common source of BigInt times.
     const fix = typeof callAt === 'bigint' ? 'n, a BigInt; pass Number(callAt)' : '';
     return `expected callAt to be a number of nanoseconds, from 0, got ${callAt}${fix}`;
   }
@@ -69,30 +72,30 @@ export function operationProblem(operation: TimedOperation): string | null {
   return `expected returnAt to be callAt, ${callAt}, or later, got ${returnAt}`;
 }
 
-/** Operations that change nothing, so one without an answer does not matter. */
+/** Read-only operations. After an error they count as `fail`, because they had no effect. */
 const READS: readonly string[] = ['read', 'get', 'contains'];
 
-/** The outcome of an operation that has returned, if only its error says what happened. */
+/** Derives the outcome of a returned operation from its error. */
 export function outcomeAfter(f: string, error: string | undefined): Outcome {
   if (error === undefined || error === '') return 'ok';
   const finding = findingIn(error);
   if (finding === 'other value') return f === 'cas' ? 'mismatch' : 'fail';
   if (finding === 'maybe') return 'info';
-  // A status of HTTP may come from a proxy, whatever the server did.
+  // An HTTP status may come from a proxy, so it does not prove what the server did.
   const isCertain = finding !== null && !/^\d+$/.test(error);
   return isCertain || READS.includes(f) ? 'fail' : 'info';
 }
 
 type Fields = { -readonly [K in keyof RecordedEvent]: RecordedEvent[K] };
 
-/** The two events of an operation. */
+/** Converts an operation to its invocation and its completion. */
 export function eventsOf(operation: TimedOperation, place: number): [RecordedEvent, RecordedEvent] {
   const { f, key, input, output, callAt, returnAt, process = place } = operation;
-  // Programs write null if there was no error.
+  // Programs often record null for "no error".
   const error = operation.error ?? undefined;
   const hasReturned = returnAt !== undefined && returnAt !== Number.POSITIVE_INFINITY;
   const outcome = operation.outcome ?? (hasReturned ? outcomeAfter(f, error) : 'info');
-  // With a recorder, equal times are concurrent.
+  // Setting `recorder` makes a return and a call with the same time concurrent.
   const call: Fields = { process, f, recorder: 0, type: 'invoke', time: callAt };
   const type = outcome === 'mismatch' ? 'fail' : outcome;
   const end: Fields = { process, f, recorder: 0, type, time: hasReturned ? returnAt : callAt };
@@ -112,7 +115,7 @@ function isTime(time: unknown): time is number {
 }
 
 /**
- * Makes a history of operations in any order. The id of each is its position in the list, from 0.
+ * Builds a history from timed operations, which may be unsorted. Ids are indices into the list.
  *
  * @throws HistoryError if an operation does not have the right shape, or contradicts another
  */
@@ -146,8 +149,8 @@ function momentsOf(operation: TimedOperation, place: number): Moment[] {
 }
 
 /**
- * By time. At equal times returns come before the calls of other operations: a process may go on in
- * the moment in which it got its answer.
+ * Sorts events by time. At equal times, returns come before the calls of other operations, because
+ * a process may make its next call at the instant it gets an answer.
  */
 function inOrder(moments: Moment[]): Moment[] {
   return moments.sort(

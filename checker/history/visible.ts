@@ -1,14 +1,14 @@
 /**
- * Characters that a terminal, an editor or a browser obeys instead of showing them: control characters, line
- * separators, changes of the writing direction, and halves of characters.
+ * Characters that a terminal, an editor or a browser interprets instead of showing: control
+ * characters, line separators, bidirectional controls, and lone surrogates.
  */
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\p{Noncharacter_Code_Point}]/gu;
 
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /**
- * Shows the hidden characters of a text as JSON writes them, such as `\n` and `\u001b`, so that it stays on
- * one line. JSON keeps its meaning.
+ * Escapes unprintable characters as JSON does (`\n`, `\u001b`), so that the text stays on one line.
+ * JSON text keeps its meaning.
  */
 export function visible(text: string): string {
   return text.replace(HIDDEN, (character) => SHORT[character] ?? escaped(character));
@@ -19,7 +19,7 @@ export function visibleLines(text: string): string {
   return text.replace(/[^\n\t]+/g, visible);
 }
 
-/** A part of a text, like `slice`, without halves of characters at its ends. */
+/** Like `slice`, but drops half of a surrogate pair at either end. */
 export function partOf(text: string, from: number, to?: number): string {
   return text.slice(from, to).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
 }

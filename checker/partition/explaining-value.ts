@@ -8,15 +8,15 @@ import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
 import { objectsOf } from './objects.ts';
 
-/** These take far less than a second. */
+/** The step limit of the search, which then takes far less than a second. */
 const MAX_STEPS = 200_000;
 const MEMORY_BYTES = 64 * 1024 ** 2;
 
 /**
- * An initial value with which the object of a violation has an order up to the violating answer.
+ * Finds an initial value that would make the object linearizable up to the violating answer.
  *
- * @param name of the model with which the violation was found
- * @returns undefined if there is none, or none was found in few steps
+ * @param name the name of the model that found the violation
+ * @returns undefined if there is no such value, or if the search runs out of steps
  */
 export function findExplainingValue(
   history: Paired,

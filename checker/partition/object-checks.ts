@@ -15,10 +15,10 @@ interface CheckLimits {
   readonly stopAtViolation: boolean;
 }
 
-/** Results of objects that were decided elsewhere. */
+/** The results of objects that worker threads decided. */
 export type Elsewhere = ReadonlyMap<Partition, PartitionResult>;
 
-/** Decides the objects of a history in steps: all of them, or only until the caller stops. */
+/** Decides the objects of a history incrementally, so that the caller can pause or stop. */
 export class ObjectChecks {
   readonly model: Model;
   readonly limits: CheckLimits;
@@ -35,23 +35,25 @@ export class ObjectChecks {
     this.#rounds = new RoundRobin(partitions, { nowMs, endMs: startMs + timeLimitMs, atViolation });
   }
 
-  /** The objects that are still undecided after each had a turn, and could be decided elsewhere. */
+  /** The objects that are still undecided after their first turn: candidates for worker threads. */
   get hard(): readonly Partition[] {
     return this.#rounds.hard;
   }
 
-  /** Decides the objects. @yields every few milliseconds */
+  /** Decides the objects, and yields every few milliseconds. */
   *steps(): Generator<void> {
     yield* this.#rounds.run();
     this.stopIf(this.#rounds.hasRefuted);
   }
 
-  /** Must be called if a violation may have been found elsewhere. */
+  /**
+   * Stops the check after a violation if `stopAtViolation` is set, even one from another thread.
+   */
   stopIf(hasViolation: boolean): void {
     this.isStopped ||= this.limits.stopAtViolation && hasViolation;
   }
 
-  /** The result of every object. Verifies orders, and minimizes counterexamples. */
+  /** Returns the result of every object. This verifies orders and minimizes counterexamples. */
   results(elsewhere: Elsewhere = new Map()): PartitionResult[] {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;

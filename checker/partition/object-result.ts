@@ -17,7 +17,7 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * The `goOn` of {@link CounterexampleLimits}. The time for minimizing begins now.
+ * Starts the timer for minimizing. Returns the `goOn` function of {@link CounterexampleLimits}.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */
@@ -59,7 +59,7 @@ export function resultOfObject(partition: Partition, limits: ResultLimits): Part
   }
   const isValid = linearization !== null;
   const isRefuted = hasSearch(phase) && partition.isRefuted;
-  // Not built by spreading, which is slow for many objects.
+  // Avoids object spread, which is slow when there are many objects.
   return {
     key: subject.key,
     verdict: isValid ? 'valid' : isRefuted ? 'violation' : 'inconclusive',
@@ -87,12 +87,12 @@ function findLinearization({ subject, phase }: Partition): readonly number[] | n
   throw new Error(`internal error: ${what} that have the order ${phase.search.order.join(', ')}`);
 }
 
-/** How many answers the search has explained. */
+/** Returns the number of returns that the search's best order got past. */
 function countOrdered(phase: Phase): number {
   return hasSearch(phase) ? phase.search.furthest.event : 0;
 }
 
-/** What ran out, and how far the check of this object had come. */
+/** Says which limit was reached, and how far the check of this object had got. */
 function explainExhausted(
   { subject, phase }: Partition,
   limits: ResultLimits,

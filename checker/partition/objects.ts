@@ -22,9 +22,9 @@ interface ObjectRows {
 interface Classified {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];
-  /** The number of each operation's key; null if there is only one. */
+  /** For each operation, the index of its key in `keys`. Null if there is only one key. */
   readonly objects: Int32Array | null;
-  /** Per operation 1 for a candidate, else 0; null if all are candidates. */
+  /** For each operation, 1 if it is a candidate and else 0. Null if all are candidates. */
   readonly isCandidate: Uint8Array | null;
   /** The operations after the model's `interpret`. */
   readonly rows: Rows;
@@ -40,7 +40,7 @@ export function objectsOf(history: Paired, model: Model): ObjectRows[] {
   return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
 }
 
-/** Replaces operations by their sub-operations. Makes no list of a history that has none. */
+/** Replaces operations by their sub-operations. Returns `object` itself if there are none. */
 function expandAll(object: ObjectRows, model: Model): ObjectRows {
   const expand = (operation: Operation) => model.expand?.(operation) ?? null;
   let isSame = true;
@@ -115,7 +115,8 @@ function classify(table: OperationTable, model: Model): Classified {
 }
 
 /**
- * Custom models get plain objects, which they may keep or copy. This package's models do neither.
+ * Applies the model's `interpret` to every operation. Custom models get plain objects, because they
+ * may keep or copy them. Built-in models get cheaper views of the table.
  */
 function interpretAll(model: Model, table: OperationTable): Rows {
   if (!isBuiltIn(model)) {
@@ -125,7 +126,7 @@ function interpretAll(model: Model, table: OperationTable): Rows {
   return table.interpret(model.interpret, model.interpretsOnlyErrors);
 }
 
-/** The positions that are marked with 1. */
+/** Returns the indices at which `marks` is 1. */
 function positionsOf(marks: Uint8Array): Int32Array {
   let count = 0;
   for (let position = 0; position < marks.length; position++) count += marks[position] as number;
@@ -136,7 +137,7 @@ function positionsOf(marks: Uint8Array): Int32Array {
   return positions;
 }
 
-/** The positions that are marked with 1; the same array if all are. */
+/** Keeps the positions at which `marks` is 1. Returns the same array if it keeps all. */
 function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   let count = 0;
   for (const position of positions) count += marks[position] as number;

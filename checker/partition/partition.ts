@@ -20,9 +20,8 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, objectsOf } from './objects.ts';
 
 /**
- * The search verifies an engine's culprits in slices of at least this many steps, so usually in a
- * single one. With shorter slices the speed of the machine would decide which of several violations
- * is reported.
+ * The minimum number of steps per turn when the search confirms an engine's violation. One turn is
+ * then usually enough, so machine speed does not decide which of several violations is reported.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -35,7 +34,7 @@ interface CheckContext {
 }
 
 /**
- * How far the decision about an object has come.
+ * The state of the check of one object.
  *
  *     waiting ──an engine decides──▶ ordered or verifying
  *        │
@@ -48,7 +47,7 @@ export type Phase =
   | { readonly kind: 'ordered'; readonly engine: string; readonly order: readonly number[] }
   | SearchPhase;
 
-/** A phase in which a search has the last word. Its status says whether it has ended, and how. */
+/** A phase that a search decides. The search's status says whether it has ended, and how. */
 export type SearchPhase = Searching | Verifying | InWindow;
 
 /** No engine could decide, so the search orders the whole object. */
@@ -58,21 +57,21 @@ interface Searching {
   readonly shortcuts: Shortcuts;
 }
 
-/** An engine found a violation, and the search must refute its culprits. */
+/** An engine found a violation, and the search must confirm it on the operations involved. */
 interface Verifying {
   readonly kind: 'verifying';
   readonly search: Search;
   readonly violation: EngineViolation;
-  /** The operations of the search. */
+  /** The operations that the engine blamed, and that the search checks. */
   readonly culprits: readonly Operation[];
 }
 
-/** A few consecutive operations have no order. The search of only these has already ended. */
+/** A short run of operations (a window) has no linearization. Its search has already ended. */
 interface InWindow {
   readonly kind: 'window';
   readonly search: Search;
   readonly window: RefutedWindow;
-  /** Everything that returned before this moment has an order. */
+  /** The history before this time is known to be linearizable. */
   readonly orderedUntil: number;
 }
 
@@ -107,7 +106,7 @@ export class Partition {
     return hasSearch(this.#phase) && this.#phase.search.status === 'refuted';
   }
 
-  /** Continues for about this many steps of the search. @returns whether there is more to do */
+  /** Runs about this many steps of the search. Returns true if there is more to do. */
   advance(steps: number): boolean {
     const phase = this.#phase;
     switch (phase.kind) {
@@ -151,11 +150,11 @@ export class Partition {
     return true;
   }
 
-  /** Replaces the refutation of the whole object by a shortcut, if a search confirms that. */
+  /** Switches to the shortcut's smaller proof of the violation, if a search confirms it. */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
     const phase = this.#followShortcut(shortcut);
-    // The shortcut refuted the same operations in few steps.
+    // No step limit is needed: the shortcut already refuted these operations in a few steps.
     if (hasSearch(phase) && phase.search.run(Number.POSITIVE_INFINITY) === 'refuted') {
       this.#phase = phase;
     }
@@ -165,7 +164,7 @@ export class Partition {
     if (shortcut.kind === 'values') return this.#followDecision('one value', shortcut.decision);
     const { window, orderedUntil } = shortcut;
     const search = new Search(window.model, window.operations, this.context.memory);
-    // This takes few steps. If the time ran out before a later turn, the violation would be lost.
+    // Run this short search now. If time ran out before the next turn, the violation would be lost.
     search.run(Number.POSITIVE_INFINITY);
     return { kind: 'window', search, window, orderedUntil };
   }

@@ -1,39 +1,39 @@
 import type { Partition } from './partition.ts';
 
 /**
- * How long a slice should take: long enough to be worth a look at the clock, short against any time
- * limit.
+ * The target duration of a slice: long enough that reading the clock is cheap in comparison, and
+ * much shorter than any time limit.
  */
 const SLICE_MS = { least: 1, most: 4 };
-/** In steps of the search. */
+/** The initial and the maximum number of search steps per slice. */
 const FIRST_WORK = 50;
 const MAX_WORK = 1_000_000;
 
-/** When to stop. */
+/** The conditions on which the rounds stop. */
 export interface End {
   readonly nowMs: () => number;
-  /** On the clock of `nowMs`. */
+  /** The deadline, on the clock of `nowMs`. */
   readonly endMs: number;
   /** Whether to stop after the round in which a violation was found. */
   readonly atViolation: boolean;
 }
 
 /**
- * Gives every partition a slice of work in turn, until all are decided or the end is reached. So a
- * hard object does not delay an easy one. The work per slice adapts to the measured time, because a
- * step of one model may take a thousand times as long as a step of another.
+ * Gives every partition a slice of work in turn, until all are decided or time runs out. So a hard
+ * object does not delay an easy one. The steps per slice adapt to the measured time, because a step
+ * of one model may take a thousand times as long as a step of another.
  *
- * A slice never looks at the other partitions, so the time grows linearly with their number.
+ * A slice touches only its own partition, so the total time is linear in their number.
  */
 export class RoundRobin {
-  /** Whether a partition was refuted. */
+  /** True once a partition is known to have a violation. */
   hasRefuted = false;
   readonly #partitions: readonly Partition[];
   readonly #end: End;
   /** The partitions of this round, and how many of them had their slice. */
   #round: readonly Partition[];
   #served = 0;
-  /** Those that had their slice and are still undecided. */
+  /** The partitions for the next round: they had their slice and are still undecided. */
   #next: Partition[] = [];
 
   constructor(partitions: readonly Partition[], end: End) {
@@ -43,8 +43,8 @@ export class RoundRobin {
   }
 
   /**
-   * The partitions that are still undecided after each had a slice. None if the rounds are about to
-   * stop at a violation.
+   * The partitions that are still undecided. Empty during the first round, and when the rounds are
+   * about to stop at a violation.
    */
   get hard(): readonly Partition[] {
     const isFirstRound = this.#round === this.#partitions;
@@ -52,7 +52,7 @@ export class RoundRobin {
     return [...this.#next, ...this.#round.slice(this.#served)];
   }
 
-  /** @yields after every slice, so that the caller can do other things or end the rounds */
+  /** Runs the rounds. Yields after every slice, so that the caller can do other work or stop. */
   *run(): Generator<void> {
     try {
       yield* this.#runSlices();

@@ -2,13 +2,13 @@ import type { Json, RecordedEvent } from '../history/event.ts';
 import { isPlainObject, jsonKey } from '../history/json.ts';
 import { areSteps, TXN } from '../history/steps.ts';
 
-/** What a method of a client means. */
+/** Describes how calls of a client's method are recorded. */
 export interface Method {
-  /** How many arguments after the key belong to the operation; later ones are options of the client. */
+  /** The number of arguments after the key that form the input. Later arguments are ignored. */
   readonly values: number;
-  /** What it returns: nothing about the object, what it saw, or whether it swapped the value. */
+  /** The meaning of the return value: none, the value that was read, or whether a cas succeeded. */
   readonly returns: 'nothing' | 'value' | 'swapped';
-  /** Whether it only looks: then it had no effect if it failed. */
+  /** True if the method is read-only, so that a failed call certainly had no effect. */
   readonly isPure: boolean;
 }
 
@@ -35,24 +35,24 @@ export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Metho
   ['transact', transact],
 ]);
 
-/** An operation of a user's own model, which may mean anything, whatever its name. */
+/** A method of a custom model. Its name implies nothing, so all arguments and results are kept. */
 export const ownMethod: Method = {
   values: Number.POSITIVE_INFINITY,
   returns: 'value',
   isPure: false,
 };
 
-/** What invocation and completion of a call have in common. */
+/** The fields that the invocation and the completion of a call share. */
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 
 /** How a call ended. */
 export type End = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
- * Describes the call of a method with these arguments: the key, then the values. The key is missing if there are only
- * enough arguments for the values, as in `enqueue(5)`.
+ * Converts the arguments of a call (the key, then the values) to event fields. There is no key if
+ * the arguments only cover the values, as in `enqueue(5)`.
  *
- * @returns null if the method only has a known name, like a `transact` that takes a function
+ * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */
 export function callOf(f: string, method: Method, args: readonly unknown[]): Call | null {
   if (method === transact) return areSteps(args[0]) ? { f: TXN, value: jsonOf(args[0]) } : null;
@@ -68,9 +68,9 @@ export function callOf(f: string, method: Method, args: readonly unknown[]): Cal
 }
 
 /**
- * How a call ended that was answered.
+ * Returns the completion of a call that returned `answer`.
  *
- * @throws TypeError if the answer is no JSON value, or that of a cas is not a boolean
+ * @throws TypeError if the answer is not JSON, or if a cas did not return a boolean
  */
 export function endOf({ returns }: Method, answer: unknown): End {
   if (returns === 'nothing') return { type: 'ok' };
@@ -82,7 +82,10 @@ export function endOf({ returns }: Method, answer: unknown): End {
   return answer ? { type: 'ok' } : { type: 'fail', error: 'mismatch' };
 }
 
-/** How a call ended that threw. Nobody knows whether a change happened, unless the error says that it did not. */
+/**
+ * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
+ * is read-only or the error has `definite: true`.
+ */
 export function failureOf({ isPure }: Method, error: unknown): End {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
@@ -90,14 +93,14 @@ export function failureOf({ isPure }: Method, error: unknown): End {
   return { type: isDefinite || isPure ? 'fail' : 'info', error: text };
 }
 
-/** The text of a key. Different lists and objects have different texts. */
+/** Converts a key to a string. Different lists and objects give different strings. */
 function keyOf(key: unknown): string {
   const hasParts = typeof key === 'object' && key !== null;
   const isJson = hasParts && (Array.isArray(key) || isPlainObject(key));
   return isJson ? String(jsonKey(jsonOf(key))) : String(key);
 }
 
-/** A copy, because the client or the store may change an object later. */
+/** Copies a value as JSON, because the client or the store may mutate it later. */
 function jsonOf(value: unknown): Json {
   if (value === undefined || value === null) return null;
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
@@ -105,7 +108,10 @@ function jsonOf(value: unknown): Json {
   return JSON.parse(JSON.stringify(value, asJson)) as Json;
 }
 
-/** JSON has no large integers, and would turn every `Map` and `Set` into `{}`. Their order has no meaning. */
+/**
+ * A replacer for `JSON.stringify`. Converts a BigInt to a number or a string, and a `Map` or `Set`
+ * to a sorted list.
+ */
 function asJson(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') {
     const number = Number(value);

@@ -13,12 +13,12 @@ import {
 const NS_PER_MS = 1e6;
 
 /**
- * Records what clients of your store do, as a history that every check takes.
+ * Records the calls of your store's clients as a history that you can pass to any check.
  *
- * A client is any object with methods such as `read(key)`, `write(key, value)` and `cas(key, from, to)`, which
- * returns whether it swapped the value. If a method throws, nobody knows whether the operation happened, and the
- * history says so. Two exceptions: a failed read is ignored, and an error with `definite: true` says that the
- * operation certainly did not happen.
+ * A client is any object with methods such as `read(key)`, `write(key, value)` and
+ * `cas(key, from, to)`, which returns whether it swapped the value. If a method throws, nobody
+ * knows whether the operation happened, and the history says so. Two exceptions: a failed read is
+ * ignored, and an error with `definite: true` says that the operation certainly did not happen.
  *
  * @example
  * ```ts
@@ -47,16 +47,17 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Wraps a client. Use the result in its place: it has the same methods.
+   * Returns a proxy of the client that records its calls. Use it instead of the client.
    *
-   * @param methods the methods to record. Default: those that the built-in models know. Name methods only for a
-   *   model of your own: the first argument is the key, the others are the input, and the result is the output.
+   * @param methods the methods to record. Default: those that the built-in models know. Name
+   *   methods only for a model of your own: the first argument is the key, the others are the
+   *   input, and the result is the output.
    */
   wrap<Client extends object>(client: Client, methods?: readonly string[]): Client {
     const known =
       methods === undefined ? builtInMethods : new Map(methods.map((name) => [name, ownMethod]));
     const idle: number[] = [];
-    // The proxy does not stand for the client itself, because a frozen object would not allow it.
+    // The proxy's target is an empty object, because a proxy cannot replace a frozen one's methods.
     return new Proxy<Client>(Object.create(Object.getPrototypeOf(client)), {
       get: (_, name) => {
         const member: unknown = Reflect.get(client, name);
@@ -81,8 +82,8 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * A process has one operation at a time, and none after an unknown outcome. So each call takes an idle process of
-   * its client, or a new one.
+   * Runs and records one call. The call takes an idle process of its client, or a new one, because
+   * a process has one operation at a time and cannot be reused after an unknown outcome.
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;
@@ -92,7 +93,7 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // A read whose answer cannot be recorded has not failed. Without a value, the check refuses it.
+      // If a read's answer is not JSON, record `ok` without a value. The check then rejects it.
       end(isAnswered && method.isPure ? { type: 'ok' } : failureOf(method, error));
       throw error;
     };

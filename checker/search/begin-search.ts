@@ -3,10 +3,10 @@ import type { Memory } from '../memory.ts';
 import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
-/** So few operations are searched faster than they are simplified, unless the search is known to be hard. */
+/** Below this many operations, simplifying costs more than it saves, unless the search is hard. */
 const FEW = 100;
 
-/** Begins a search of only those operations that may count, in the form that is easiest for the model. */
+/** Creates a search, after the model has simplified the operations or dropped irrelevant ones. */
 export function beginSearch(
   operations: readonly Operation[],
   model: Model,

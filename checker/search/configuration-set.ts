@@ -4,11 +4,9 @@ const WORD_BYTES = 4;
 const FIRST_CAPACITY = 16;
 const NO_ROWS: Int32Array = new Int32Array(0);
 
-/**
- * The size of a table that short searches reuse, because most searches are short and a new table takes time.
- */
+/** The size of the spare table, which searches reuse. Most are short, and allocation is slow. */
 const SPARE_WORDS = 2048;
-/** Null while a search uses it. */
+/** The spare table, or null while a search uses it. */
 let spare: Int32Array | null = new Int32Array(SPARE_WORDS);
 
 /** Returns a table of zeros. @throws RangeError if the machine does not have enough memory */
@@ -19,7 +17,7 @@ function allocate(words: number): Int32Array {
   return rows;
 }
 
-/** @param words how many words were used */
+/** Zeroes the first `words` words of the table and keeps it as the spare, if it has that size. */
 function release(rows: Int32Array, words: number): void {
   if (spare !== null || rows.length !== SPARE_WORDS) return;
   rows.fill(0, 0, words);
@@ -27,20 +25,19 @@ function release(rows: Int32Array, words: number): void {
 }
 
 /**
- * The configurations that the search has visited. Each is a row of 32-bit words (event, state, mask) in one
- * hash table with open addressing.
+ * The configurations that the search has visited. Each is a row of 32-bit words (event, state,
+ * mask) in one hash table with open addressing.
  *
- * A configuration dominates another that differs only in more linearized crashed operations: every order that
- * continues from the other also continues from it. Only configurations that no other dominates are kept.
+ * Configuration A dominates B if they are equal except that A has linearized only a subset of B's
+ * crashed operations. Every order that continues from B also continues from A, so a dominated
+ * configuration is not added.
  *
- * If there is no memory for a larger table, new configurations replace old ones. The search may then visit a
- * configuration again, but it never misses one.
+ * If there is no memory for a larger table, new configurations replace old ones. The search may
+ * then visit a configuration again, but it never misses one.
  */
 export class ConfigurationSet {
   readonly #memory: Memory;
-  /**
-   * The words of event, state and slots, which identify a row. The words of the crashed operations follow.
-   */
+  /** The number of words in a row's key: event, state and slots. The crashed operations follow. */
   readonly #keyWords: number;
   readonly #width: number;
   readonly #firstCapacity: number;
@@ -57,7 +54,7 @@ export class ConfigurationSet {
     this.#memory = memory;
   }
 
-  /** Adds a configuration. @returns false if it or one that dominates it was there already */
+  /** Adds a configuration. Returns false if the set has it already, or one that dominates it. */
   add(event: number, state: number, mask: ArrayLike<number>): boolean {
     const isFull = this.#size * 2 >= this.#capacity && !this.#grow();
     if (this.#capacity === 0) return true;

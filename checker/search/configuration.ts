@@ -1,6 +1,6 @@
 import { NONE, type Timeline } from './timeline.ts';
 
-/** Follows the steps of a search. */
+/** Is notified of each step of a search. */
 interface StepObserver {
   /** Called when an operation is linearized (1), and when that is undone (-1). */
   count(position: number, change: 1 | -1): void;
@@ -8,10 +8,10 @@ interface StepObserver {
 
 /**
  * The search's current configuration, without the state: the next return, and which pending
- * operations are linearized. It changes in place, and `undoTo` takes steps back.
+ * operations are linearized. It is mutated in place, and `undoTo` backtracks.
  */
 export class Configuration {
-  /** The number of the next return. */
+  /** The index of the next return in `Timeline.returnOrder`. */
   event = 0;
   /** One bit per slot and crashed operation, set if it is linearized. */
   readonly mask: number[];
@@ -24,7 +24,8 @@ export class Configuration {
   readonly #timeline: Timeline;
   readonly #pending: number[];
   /**
-   * One bit per slot, set if it is open: its operation is pending, not linearized, and may be next.
+   * One bit per slot, set if the slot is open: its operation is pending, is not yet linearized, and
+   * is not waiting for an earlier sub-operation.
    */
   readonly #open: number[];
   /** How many operations of each crashed class are linearized. */
@@ -43,25 +44,25 @@ export class Configuration {
     return this.event === this.#timeline.returnOrder.length;
   }
 
-  /** The operation whose return comes next. It must be linearized first. */
+  /**
+   * The operation that returns next. It must be linearized before the search can pass its return.
+   */
   get required(): number {
     return this.#timeline.returnOrder[this.event] ?? NONE;
   }
 
-  /** Whether an answered operation that is pending and not linearized may be next. */
+  /** True if this pending, answered operation can be linearized next. */
   isOpen(position: number): boolean {
     const slot = this.#slot(position);
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
   }
 
-  /** The operation in a slot that is open. */
+  /** Returns the position of the operation in an open slot. */
   openIn(slot: number): number {
     return this.#pending[slot] ?? NONE;
   }
 
-  /**
-   * The first open slot from the given one on, or the number of slots if there is none.
-   */
+  /** Returns the first open slot at or after `from`, or the number of slots if there is none. */
   nextOpen(from: number): number {
     const { slots, slotWords } = this.#timeline;
     if (from >= slots) return slots;
@@ -76,17 +77,18 @@ export class Configuration {
   }
 
   /**
-   * Whether an operation of the crashed class has been called. If not, neither has one of any later
-   * class.
+   * True if an operation of this class of crashed operations has been called. Classes are sorted by
+   * their first call, so false also holds for all later classes.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * The next operation of the crashed class if it has been called, else NONE.
+   * Returns the first unused operation of a class of crashed operations, or NONE if it has not been
+   * called yet.
    *
-   * @param skipped how many to skip
+   * @param skipped the number of unused operations to skip
    */
   crashedCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;
@@ -104,7 +106,7 @@ export class Configuration {
     this.trail.push(position);
   }
 
-  /** Passes the next return. Its operation must be linearized. This frees the slot. */
+  /** Moves past the next return and frees its slot. Its operation must be linearized already. */
   passReturn(): void {
     const { calledBefore } = this.#timeline;
     const slot = this.#slot(this.required);
@@ -147,10 +149,10 @@ export class Configuration {
     }
   }
 
-  /** @param pending the operation to put into its free slot, or NONE to remove it */
+  /** @param pending the new content of the operation's slot: its position, or NONE to clear it */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
-    // One that must follow another is open as soon as that is linearized.
+    // A later sub-operation opens only when its predecessor is linearized.
     if (this.#timeline.sequences?.follows(position) !== true) this.#toggleOpen(position);
   }
 

@@ -6,13 +6,15 @@ const NOBODY: readonly number[] = [];
 const UNKNOWN = -2;
 const VARIOUS = -3;
 
-/** What is known about the classes of crashed operations, whichever of them have been called. */
+/** Caches the effects of crashed operations. A class is a group of identical crashed operations. */
 export class CrashedClasses {
   readonly states: States;
   readonly #kinds: readonly number[];
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
-  /** The state after each class, or VARIOUS if it depends on the state before. */
+  /**
+   * For each class, the state that it leads to, or VARIOUS if that depends on the previous state.
+   */
   readonly #results: number[];
   /** The classes whose effect depends on the state. */
   readonly #dependent: number[] = [];
@@ -30,7 +32,10 @@ export class CrashedClasses {
     return this.#kinds.length;
   }
 
-  /** The classes that an operation of this kind needs right before it in this state. */
+  /**
+   * Returns the classes that matter when they run right before an operation of this kind: they make
+   * its answer legal in `state`, or change the resulting state.
+   */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
     let known = this.#neededBy.get(key);
@@ -43,8 +48,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Whether two crashed operations may have an effect together that neither has alone. If each leads to one
-   * state, whichever was before, then only the last of them counts.
+   * True if two crashed operations may have a combined effect that neither has alone. This is false
+   * if all of them overwrite the state, as writes do: then only the last one counts.
    */
   mayCombine(state: number): boolean {
     if (this.#dependent.length > 0 || this.#combined.has(state)) return this.#dependent.length > 0;
@@ -57,14 +62,14 @@ export class CrashedClasses {
     return this.#dependent.length > 0;
   }
 
-  /** The classes whose effect may not be the same in both states. */
+  /** Returns the classes whose result may differ between the two states. */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
     this.#compare(after);
     return this.#dependent;
   }
 
-  /** Compares the effects in this state with those in the states before. */
+  /** Marks each class as dependent whose result in this state differs from its earlier results. */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;
     this.#compared.add(state);

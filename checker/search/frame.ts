@@ -5,14 +5,14 @@ import { NONE, type Timeline } from './timeline.ts';
 /** The first candidate: the operation whose return comes next. */
 const REQUIRED = -1;
 
-/** A configuration that the search has entered, and what it has tried there. */
+/** A stack frame of the search: a configuration, and which candidates have been tried from it. */
 export class Frame {
   readonly state: number;
   /** The length of the trail at this configuration. */
   readonly trail: number;
-  /** The answer that the state must be able to reach, or NONE. */
+  /** The position of an upcoming read that the state must be a prefix of, or NONE. */
   readonly answer: number;
-  /** In a hard search: where crashed operations are needed. */
+  /** In a hard search, enumerates the crashed operations that are worth trying here. */
   insertions: Insertions | null = null;
   /** The next candidate: REQUIRED, then the slots, then the classes of crashed operations. */
   #next = REQUIRED;

@@ -2,13 +2,11 @@ import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
 import { idsOf, NONE, type Timeline } from './timeline.ts';
 
-/**
- * The order that passed the most returns. Among equals it is the one with the most operations.
- */
+/** The best partial order so far: it passed the most returns, with ties going to the longer one. */
 export class FurthestOrder {
-  /** How many returns it passed. */
+  /** The number of returns that the order passed. */
   event = 0;
-  /** The place of the state that it began from, among those that the search may begin from. */
+  /** The index of the order's initial state among the search's possible initial states. */
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
@@ -19,24 +17,24 @@ export class FurthestOrder {
     this.#timeline = timeline;
   }
 
-  /** Ids of its operations. */
+  /** The ids of the operations in the order. */
   get order(): readonly number[] {
     return idsOf(this.#trail, this.#timeline);
   }
 
-  /** The operation whose return it could not pass; undefined if there are no more. */
+  /** The operation whose return the order could not pass; undefined if it passed all returns. */
   get violatingOperation(): Operation | undefined {
     const { operations, returnOrder } = this.#timeline;
     return operations[returnOrder[this.event] ?? NONE];
   }
 
   /**
-   * Copies the configuration's order if it went further. Only what differs is copied, so a search that gets a
-   * little further a hundred thousand times still takes linear time.
+   * Saves the configuration's order if it got further. Only the changed suffix is copied, so many
+   * small improvements still take linear time in total.
    */
   update({ event, trail }: Configuration, start: number): void {
     if (event < this.event) return;
-    // Equal events have passed equally many returns, so the longer trail has more operations.
+    // Both orders passed the same number of returns, so the longer trail has more operations.
     if (event === this.event && trail.length <= this.#trail.length) return;
     this.event = event;
     this.start = start;

@@ -2,31 +2,32 @@ import type { Configuration } from './configuration.ts';
 import type { CrashedClasses } from './crashed-classes.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** A generator of insertions pauses after this many steps. */
+/** The generator yields a pause after this many steps, so that the search can check its budget. */
 const STEPS_PER_PAUSE = 500;
 
 /**
- * Finds where crashed operations may have taken effect: it yields crashed operations in their order, followed
- * by an answered operation that needs all of them, unless that one is pure.
+ * Enumerates the crashed operations worth trying in a configuration. An insertion is a chain of
+ * crashed operations, followed by an answered operation that needs all of them. A read-only one is
+ * left out of the list, because the search takes it automatically.
  *
- * A crashed operation never returns, so it can always happen later, or never. In an order in which it happens
- * as late as possible, the next answered operation needs it: that operation would be refused without it, or
- * the state would differ if the two were swapped. So the search never inserts a crashed operation alone.
+ * A crashed operation never returns, so it can always be postponed or dropped. If it is as late as
+ * possible, the next answered operation needs it: that operation would be refused without it, or
+ * swapping the two would change the state. So the search never inserts a crashed operation alone.
  */
 export class Insertions {
-  /** Whether there may be insertions with several crashed operations, which were not asked for. */
+  /** True if chains of several crashed operations may exist but were skipped. */
   isCut = false;
   readonly #at: Configuration;
   readonly #timeline: Timeline;
   readonly #classes: CrashedClasses;
-  /** The pending operations that were answered: the pure ones, and the others. */
+  /** The pending answered operations, split into read-only ones and the rest. */
   readonly #pure: number[] = [];
   readonly #other: number[] = [];
-  /** The crashed operations of the current chain, their classes, and the states before and after each. */
+  /** The current chain of crashed operations. `#taken` has their classes, `#along` the states. */
   readonly #chain: number[] = [];
   readonly #taken: number[] = [];
   readonly #along: number[];
-  /** The most crashed operations in a chain so far. */
+  /** The length of the longest chain so far. */
   #longest = 1;
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
@@ -43,10 +44,10 @@ export class Insertions {
   }
 
   /**
-   * The next insertion. Those with the fewest crashed operations come first. Call it only in the same
-   * configuration.
+   * Returns the next insertion, shortest chains first. The search must be in the same configuration
+   * at every call.
    *
-   * @param several whether an insertion may have several crashed operations, the same in each call
+   * @param several true to allow chains of several crashed operations; the same in every call
    * @returns null for a pause, undefined if there are no more
    */
   next(several: boolean): readonly number[] | null | undefined {
@@ -65,7 +66,7 @@ export class Insertions {
     }
   }
 
-  /** A single crashed operation, and one that needs it. */
+  /** Yields each single crashed operation that a pending operation needs. */
   *#single(): Generator<readonly number[], void> {
     for (const reader of this.#pure) {
       for (const number of this.#classes.neededBy(this.#kindOf(reader), this.#last)) {
@@ -81,7 +82,7 @@ export class Insertions {
     }
   }
 
-  /** Adds this many crashed operations to the chain, in every possible way. */
+  /** Extends the chain by `missing` crashed operations, in every possible way. */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
     const before = this.#along.at(-2);
     const among = before === undefined ? null : this.#classes.dependentOn(before, this.#last);
@@ -94,7 +95,7 @@ export class Insertions {
       const position = this.#at.crashedCandidate(number, taken);
       if (position === NONE) continue;
       const next = this.#after(this.#last, position);
-      // If the state was the same before, everything since then can be left out.
+      // A chain that returns to an earlier state contains a useless loop.
       if (next === NONE || this.#along.includes(next)) continue;
       if (this.#isRedundant(number, position, next)) continue;
       this.#chain.push(position);
@@ -111,7 +112,7 @@ export class Insertions {
     }
   }
 
-  /** The chain, with each of the pending operations that need all of it. */
+  /** Yields the chain followed by each pending operation that needs the whole chain. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -121,8 +122,8 @@ export class Insertions {
   }
 
   /**
-   * Whether the chain without its last operation leads to the same state, or the last two can be swapped. Of
-   * two that can be swapped, the one of the lower class goes first.
+   * True if appending this operation makes the previous one in the chain useless, or if the two
+   * commute and are out of order. Of two that commute, the one with the lower class goes first.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);
@@ -133,7 +134,7 @@ export class Insertions {
     return number < (this.#taken.at(-1) as number) && this.#after(without, last) === next;
   }
 
-  /** Whether the operation needs every one of the chain. @param end the state after it */
+  /** True if the operation needs every operation in the chain to reach the state `end`. */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, place) => {
       let state = this.#along[place] as number;

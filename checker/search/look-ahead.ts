@@ -5,9 +5,9 @@ import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /**
- * For states that grow by appending: finds the next answer before which no operation can replace
- * the state by one that leads to the answer. The state must be a prefix of that answer, or the
- * order is a dead end.
+ * Prunes the search for states that grow by appending, such as lists. The current state must be a
+ * prefix of what the next read returns, or the order is a dead end. The exception is when another
+ * operation can overwrite the state before that read.
  */
 export class LookAhead {
   readonly #growth: Growth;
@@ -17,9 +17,9 @@ export class LookAhead {
   readonly #replaces: readonly boolean[];
   /** How many operations before each position can replace the state. */
   readonly #replacingBefore: Int32Array;
-  /** The latest return among the answers because of which orders were dropped. */
+  /** The latest return time of any answer that was used to prune an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** For each state, an answer that it can reach. */
+  /** For each state, the last read that it was found to be a prefix of. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
@@ -36,7 +36,7 @@ export class LookAhead {
     }
   }
 
-  /** The answer that the state must be able to reach, or NONE. */
+  /** Returns the position of the next read that the state must be a prefix of, or NONE. */
   nextAnswer(at: Configuration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
     const calledNow = calledBefore[at.event] ?? 0;
@@ -51,7 +51,7 @@ export class LookAhead {
     return NONE;
   }
 
-  /** Whether the state can grow into the one that the answer read. */
+  /** True if appends can turn the state into the one that the read at position `answer` saw. */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
     const read = this.#operation(answer);
@@ -60,7 +60,7 @@ export class LookAhead {
     return true;
   }
 
-  /** Whether the state after the operation can. */
+  /** Like `canReach`, for the state after the operation at `position`. */
   canReachAfter(state: number, position: number, answer: number): boolean {
     if (answer === NONE) return true;
     const [operation, read] = [this.#operation(position), this.#operation(answer)];
@@ -75,7 +75,7 @@ export class LookAhead {
     return false;
   }
 
-  /** Whether a pending operation can replace the state by one that can grow into what was read. */
+  /** True if a pending operation can overwrite the state with a prefix of what `read` saw. */
   #canReplace(at: Configuration, read: Operation): boolean {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&

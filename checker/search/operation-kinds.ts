@@ -4,14 +4,12 @@ import type { Operation } from '../history/operation.ts';
 import { OUTCOMES, outcomeNumber } from '../history/table/outcomes.ts';
 import { CODES, NONE, shortCode } from './short-code.ts';
 
-/**
- * Numbers the kinds of operations. Two operations are of the same kind if the model cannot tell them apart.
- */
+/** Groups operations into numbered kinds. Operations of one kind look identical to the model. */
 export class Kinds {
   /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;
-  /** By a short code if the operation has one, else by a text. */
+  /** Maps an operation's short code, or its text if it has no code, to the number of its kind. */
   readonly #numbers = new Map<number | string, number>();
   readonly #fs: string[] = [];
   #cached: ReadonlyMap<Operation, number> | null = null;
@@ -45,7 +43,7 @@ export class Kinds {
     if (code !== NONE) return what * CODES + code;
     const texts = [textOf(input), textOf(output)];
     if (this.#byProcess) texts.push(textOf(process), textOf(key));
-    // The lengths separate the texts.
+    // The lengths are included so that the concatenation is unambiguous.
     return `${what} ${texts.map(({ length }) => length).join()} ${texts.join('')}`;
   }
 

@@ -21,13 +21,11 @@ type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandon
 export interface SearchOptions {
   /** Shared with other searches of the same operations. */
   readonly cache?: StepCache | undefined;
-  /** After how many configurations the search counts as hard. */
+  /** The search counts as hard, and restarts with pruning, after this many configurations. */
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /**
-   * When the last answer was given that the operations' form depends on: see `ModelHints.simplify`.
-   */
+  /** The time of the last answer that `ModelHints.simplify` used to rewrite the operations. */
   readonly knownAt?: number;
 }
 
@@ -38,37 +36,39 @@ interface Entry {
   readonly trail: number;
 }
 
-/** This limits the work of one step. */
+/** One step passes at most this many returns, which bounds its duration. */
 const MAX_RETURNS_PER_STEP = 16;
 
-/** In configurations. */
+/** The cap on the initial size estimate of the visited set, in configurations. */
 const MAX_INITIAL_CAPACITY = 256;
 
-/** After this many configurations a search counts as hard, and starts again in another way. */
+/** A search restarts with pruning after this many configurations, plus two per operation. */
 const HARD_AFTER = 500;
 
-/** Finding a place for crashed operations takes about as long as so many other steps. */
+/** The cost of finding one insertion of crashed operations, in ordinary steps. */
 const STEPS_PER_INSERTION = 100;
 
-/** An estimate of what the search needs before its first step. */
+/** The estimated memory per operation that the search needs before its first step. */
 const BYTES_PER_OPERATION = 140;
 const BYTES_PER_START = 1_000;
-/** A `Set` holds only 2^24 values, and their number can double in one step. */
+/**
+ * The maximum number of initial states. A `Set` holds 2^24 values, and one step can double them.
+ */
 const MAX_STARTS = 2 ** 22;
 
 /**
- * Searches a linearization of the operations on one object (Wing and Gong 1993, Lowe 2017).
+ * Searches for a linearization of one object's operations (Wing and Gong 1993, Lowe 2017).
  *
  * The search goes from return to return. To pass a return, it must linearize the operation that
  * returns, and before that it may linearize any other pending operation. Crashed operations never
  * return: they stay pending and may be left out.
  *
  * A configuration is the next return, the linearized pending operations and the state. The search
- * enters each one only once. It also skips a configuration that differs from an earlier one only in
- * more crashed operations.
+ * enters each one only once. It also skips a configuration that equals an earlier one except that
+ * it has used up more crashed operations.
  *
- * A hard search starts again with pruning. It then takes crashed operations only where an answered
- * one needs them, and first looks for orders that never need several at once.
+ * A search that takes long counts as hard, and restarts with pruning. It then linearizes crashed
+ * operations only where an answered one needs them: first one at a time, then in chains.
  */
 export class Search {
   status: SearchStatus = 'running';
@@ -90,12 +90,12 @@ export class Search {
   readonly #stack: Frame[] = [];
   #entry: Entry | null;
   readonly #starts: readonly number[];
-  /** The place of the state from which the current order begins. */
+  /** The index in `#starts` of the current order's initial state. */
   #start = 0;
   #spent = 0;
-  /** Whether several crashed operations are inserted at once. */
+  /** True in the last pass, which also tries chains of several crashed operations. */
   #insertsMany = false;
-  /** Whether an order may exist that needs this. */
+  /** True if this pass skipped a chain of crashed operations, so it cannot prove a violation. */
   #isCut = false;
 
   /**
@@ -137,7 +137,7 @@ export class Search {
   /**
    * Continues for about this many steps, or until the status is no longer `running`.
    *
-   * @param maxEntered it also pauses when it has entered exactly so many configurations
+   * @param maxEntered also pause as soon as `entered` reaches this number
    */
   run(maxSteps: number, maxEntered: number = Number.POSITIVE_INFINITY): SearchStatus {
     for (this.#spent = 0; this.#spent < maxSteps && this.status === 'running'; ) {
@@ -171,8 +171,8 @@ export class Search {
   }
 
   /**
-   * Whether the search dropped orders because of an answer that came later than the violating
-   * operation. Then some order may get past the violating operation.
+   * True if the search pruned orders because of an answer at or after the violating operation's
+   * return. The first violation may then be later than `violatingOperation`.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -207,7 +207,7 @@ export class Search {
     this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
   }
 
-  /** Tries the frame's next insertions in a hard search. @returns false if there are no more */
+  /** Tries the frame's next insertions of crashed operations. Returns false if none are left. */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#at.hasCrashed(0)) return false;
     if (this.#steps.isHopeless) return false;
@@ -252,7 +252,7 @@ export class Search {
     return next;
   }
 
-  /** Starts again in the way of a hard search. */
+  /** Restarts the search with pruning. */
   #startHard(): void {
     const bytes = this.#timeline.operations.length * PRUNING_BYTES_PER_OPERATION;
     this.#crashed = new CrashedClasses(this.#timeline, this.#states);
@@ -262,7 +262,7 @@ export class Search {
     this.#steps.prune();
   }
 
-  /** Begins from the next state, if there is one. */
+  /** Moves on to the next possible initial state. Returns false if there is none. */
   #startNext(): boolean {
     this.#start += 1;
     const state = this.#starts[this.#start];
@@ -271,7 +271,9 @@ export class Search {
     return true;
   }
 
-  /** All orders have been tried. */
+  /**
+   * Called when a pass has tried all orders. Ends the search, or restarts it with longer chains.
+   */
   #finish(): void {
     if (!this.#isCut) return this.#end('refuted');
     this.#insertsMany = true;
@@ -306,7 +308,7 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#at.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // More orders could only come further before they fail.
+      // No linearization exists. Searching on could only find a longer partial order.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

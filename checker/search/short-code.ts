@@ -1,14 +1,14 @@
 import type { Json } from '../history/event.ts';
 import { isList } from '../history/json.ts';
 
-/** All short codes are below this. */
+/** The exclusive upper bound of short codes. */
 export const CODES: number = 2 ** 18;
 
-/** The values have no short code. */
+/** The result of `shortCode` for values that it cannot encode. */
 export const NONE = -1;
 
 const BITS = 6;
-/** The code in place of a second value, if there is only one. */
+/** The code of the second input value when the input is not a pair. */
 const NO_SECOND = 63;
 /** The largest integer with a short code. */
 const MAX_INTEGER = 60;
@@ -16,8 +16,8 @@ const MAX_INTEGER = 60;
 const AS_INPUT = 63;
 
 /**
- * Encodes the input and output of an operation in 18 bits, or returns NONE. It can encode what most
- * operations have: nothing, null, small integers, and pairs of these.
+ * Encodes the input and output of an operation in 18 bits, or returns NONE. This covers the common
+ * values: undefined, null, small integers, and pairs of these.
  */
 export function shortCode(input: Json | undefined, output: Json | undefined): number {
   const isPair = isList(input) && input.length === 2;

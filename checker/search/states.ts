@@ -5,22 +5,20 @@ import type { Memory } from '../memory.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
-/** With more kinds, only the last steps are cached. */
+/** Up to this many kinds of operations, every transition is cached. Above it, only recent ones. */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
 
-/** The size of `RecentSteps` at most. A search with very many kinds forgets steps sooner. */
+/** The maximum number of entries in `RecentSteps`. */
 const MAX_RECENT_STEPS = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
-/**
- * More kinds than fit into memory. The product with the number of states still is an exact integer.
- */
+/** An upper bound on the number of kinds, so that `state * MAX_KINDS + kind` is a unique key. */
 const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
 
-/** The states of a search, by their numbers. Caches the model's steps. */
+/** Numbers the states of a search, and caches the model's transitions between them. */
 export class States {
   readonly #model: Model;
   readonly #kinds: Kinds;
@@ -41,12 +39,12 @@ export class States {
     this.#recent = this.#rowLength === 0 ? new RecentSteps(count, memory) : null;
   }
 
-  /** Whether there was no memory for some state. */
+  /** True if a state could not be stored because the memory ran out. */
   get isFull(): boolean {
     return this.#numbers.isFull;
   }
 
-  /** The number of a state. @returns -1 if there is no memory for it */
+  /** Returns the number of a state, or -1 if there is no memory to store it. */
   numberOf(state: Json): number {
     return this.#numbers.numberOf(state);
   }
@@ -91,12 +89,12 @@ export class States {
 }
 
 /**
- * The steps that were computed last, for searches with too many kinds of operations to keep all. A
- * new step replaces an old one that has the same slot.
+ * A direct-mapped cache of transitions, for searches with too many kinds of operations to cache
+ * them all. A new transition evicts the old one in its slot.
  */
 class RecentSteps {
   readonly #mask: number;
-  /** The state and the kind, as one number from 1. */
+  /** The key of each entry: the state and the kind as one number. 0 marks an empty entry. */
   readonly #from: Float64Array;
   readonly #to: Int32Array;
 
@@ -128,10 +126,10 @@ export class StateNumbers {
   #states: Json[] = [];
   readonly #numbers = new Map<JsonKey, number>();
   #bytes = 0;
-  /** Whether there was no memory for some state. */
+  /** True if a state could not be stored because the memory ran out. */
   isFull = false;
 
-  /** @param extraBytes what the caller stores for each state */
+  /** @param extraBytes the memory that the caller needs per state, which is charged as well */
   constructor(model: Model, memory: Memory, extraBytes = 0) {
     this.#model = model;
     this.#memory = memory;
@@ -151,7 +149,7 @@ export class StateNumbers {
     const key = this.#model.keyOf(state);
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
-    // The state itself is about as large as its key, with two bytes per character.
+    // Count two bytes per character, once for the key and once for the state itself.
     const textBytes = typeof key === 'string' ? key.length * 4 : 0;
     const bytes = BYTES_PER_STATE + textBytes + this.#extraBytes;
     if (!this.#memory.take(bytes)) {
@@ -163,7 +161,7 @@ export class StateNumbers {
     return this.#states.push(state) - 1;
   }
 
-  /** Removes all states, and frees their memory. @returns the removed states */
+  /** Removes all states, frees their memory, and returns them. */
   clear(): readonly Json[] {
     const old = this.#states;
     this.#memory.giveBack(this.#bytes);

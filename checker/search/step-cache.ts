@@ -5,8 +5,8 @@ import { Kinds } from './operation-kinds.ts';
 import { States } from './states.ts';
 
 /**
- * States and steps that several searches share. Each search is about some of the same operations, and the
- * model computes each step only once.
+ * Shares states and transitions between searches over subsets of the same operations, so that the
+ * model computes each transition only once.
  */
 export class StepCache {
   readonly #model: Model;
@@ -30,7 +30,7 @@ export class StepCache {
     return this.#kinds;
   }
 
-  /** The states so far. When the memory is full, they start again from the first state. */
+  /** The cached states. When their memory is full, a new, empty cache replaces them. */
   get states(): States {
     if (this.#states === null || this.#states.isFull) {
       this.#states = new States(this.#model, this.kinds, new Memory(this.#memoryLimitBytes));

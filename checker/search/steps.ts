@@ -5,10 +5,7 @@ import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/**
- * The steps of a search: linearizes operations, unless that is a dead end or another order is as
- * good.
- */
+/** Takes the steps of a search. A step linearizes one operation, unless pruning rules it out. */
 export class Steps {
   readonly #model: Model;
   readonly #timeline: Timeline;
@@ -28,7 +25,7 @@ export class Steps {
         : new LookAhead(model.growth, (one) => model.isPure(one), timeline, states);
   }
 
-  /** Considers from now on what the remaining operations require. Call it before the first step. */
+  /** Turns on pruning. Call it before the first step. */
   prune(): void {
     this.#pruning = new Pruning(this.#model, this.#timeline, this.#states);
     this.#at.observer = this.#pruning;
@@ -42,7 +39,7 @@ export class Steps {
   /**
    * Linearizes the operation.
    *
-   * @param answer what the state must be able to reach, or NONE
+   * @param answer the position of a read that the state must stay a prefix of, or NONE
    * @returns the next state; NONE if the operation was not linearized
    */
   take(state: number, position: number, answer: number): number {
@@ -51,7 +48,7 @@ export class Steps {
     if (pruning?.canPostpone(position, this.#at) === true) return NONE;
     const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
-    // A crashed operation without an effect here may be needed later.
+    // A crashed operation that has no effect here is saved for later.
     if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#at);
@@ -59,7 +56,7 @@ export class Steps {
     return next;
   }
 
-  /** The answer that the state must be able to reach, or NONE. */
+  /** The position of the next read that the state must be a prefix of, or NONE. */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#at) ?? NONE;
   }
@@ -68,7 +65,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
-  /** The latest return among the answers because of which orders were dropped early. */
+  /** The latest return time of any answer that was used to prune an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;
@@ -100,8 +97,8 @@ export function takeForcedSteps(
 }
 
 /**
- * An operation that can never change the state may always move forward to here. An operation that
- * only leaves this state unchanged may not: it could be needed later.
+ * Linearizes every pending read-only operation whose answer fits the state, which is always safe. A
+ * write that happens to leave this state unchanged is not taken: it may be needed later.
  */
 function linearizePure(
   at: Configuration,
@@ -113,7 +110,7 @@ function linearizePure(
     const position = at.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
     at.linearize(position);
-    // What follows it in a sequence may have a lower slot.
+    // Rescan, because the next sub-operation may be in a lower slot.
     if (sequences !== null) slot = -1;
   }
 }

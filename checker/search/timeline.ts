@@ -13,11 +13,11 @@ const MAX_MOVES = 64;
  * The operations of one object, prepared for the search. An operation is identified by its position
  * in `operations`, which has the order of the calls.
  *
- * While an operation is pending it has a slot, which is reused after its return. Pure operations
- * have the slots below `pureSlots`. Crashed operations never return, so each has its own bit after
- * the slots. Crashed operations of the same kind form a class: they are interchangeable, so the
- * search uses them in the order of their calls. Those of a sequence are not: they have slots like
- * the answered ones, and keep them.
+ * A pending operation occupies a slot (a bit in a mask), which is reused after its return.
+ * Read-only operations have the slots below `pureSlots`. Crashed operations never return, so each
+ * has its own bit after the slots. Identical crashed operations form a class: they are
+ * interchangeable, so the search uses them in call order. Crashed sub-operations are the exception:
+ * they get ordinary slots, and never release them.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -25,13 +25,13 @@ export interface Timeline {
   readonly kindOf: readonly number[];
   /** The operations that return, in the order of their returns. */
   readonly returnOrder: readonly number[];
-  /** How many operations are called before each return. The last entry is for the end. */
+  /** For each return, the number of operations called before it. A last entry has the total. */
   readonly calledBefore: readonly number[];
   /** The slot of an operation that returns, or the bit of a crashed one. */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
-  /** The positions in each class of crashed operations. */
+  /** For each class of crashed operations, the positions of its operations. */
   readonly crashed: readonly (readonly number[])[];
   /** The class of each crashed operation, NONE for all others. */
   readonly classOf: readonly number[];
@@ -81,7 +81,7 @@ export function timelineOf(
   };
 }
 
-/** Ids of the operations in a trail of the search, which also has the returns that were passed. */
+/** Returns the ids of the operations in a trail, and skips its entries for returns. */
 export function idsOf(trail: readonly number[], { operations }: Timeline): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
@@ -177,7 +177,7 @@ function sortedByReturn(operations: readonly Operation[]): readonly number[] {
   return returned.sort((a, b) => at(a) - at(b) || a - b);
 }
 
-/** Plain arrays, because typed arrays are slow to make and there are many small searches. */
+/** Creates a plain array. Typed arrays are slow to allocate, and there are many small searches. */
 function numbers(length: number, value: number): number[] {
   return new Array<number>(length).fill(value);
 }
@@ -235,7 +235,7 @@ class Sequences {
   }
 }
 
-/** @returns null if there is none */
+/** Returns null if there are no sub-operations. */
 function findSequences(operations: readonly Operation[]): Sequences | null {
   // This is called for every search, and a loop is faster than `every`.
   for (const { id } of operations) if (!isRecordedId(id)) return new Sequences(operations);

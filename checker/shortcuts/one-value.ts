@@ -8,15 +8,14 @@ import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
 /**
- * The steps that a search of one value gets for each of its operations, besides its share of all
- * steps.
+ * The search of one value gets this many steps per operation, on top of its share of `maxSteps`.
  */
 const STEPS_PER_OPERATION = 10;
-/** How many values reads may have seen, for each step. */
+/** Skip this shortcut if the reads hold more than this many elements per step of the budget. */
 const MAX_SEEN = 10;
 
 /**
- * Finds an order of the operations on one value, with what reads of the whole object say about it.
+ * Searches the operations on one value, together with the whole-object reads reduced to that value.
  */
 type SearchValue = (
   value: JsonKey,
@@ -25,11 +24,11 @@ type SearchValue = (
 ) => { readonly left: readonly Operation[]; readonly search: Search };
 
 /**
- * Looks at each value of a set or list by itself. If one has no order, there is none for the
- * object. If each value has an order, these may make one for the object.
+ * Checks each element of a set or list separately. If the operations on one element have no
+ * linearization, neither has the object. If all have one, this tries to merge them.
  *
  * @param operations in the order of their calls
- * @param maxSteps for all values together
+ * @param maxSteps the step budget of all elements together
  */
 export function decideByValue(
   operations: readonly Operation[],
@@ -71,11 +70,12 @@ export function decideByValue(
 }
 
 /**
- * Makes the orders of the values fit together: all of them have to read at the same moments. Each
- * read takes the first moment that suits every value.
+ * Aligns the orders of the values, which must agree on when each whole-object read took effect.
+ * Each read is pinned to the latest point that any value gave it, and the values are searched
+ * again.
  *
- * @param points those of each value by itself
- * @returns points that may be wrong
+ * @param points the linearization points from the separate search of each value
+ * @returns candidate linearization points, which the caller must verify
  */
 function withReads(
   whole: readonly Operation[],
@@ -107,7 +107,7 @@ function withReads(
   return all;
 }
 
-/** The operations that are about one value, by this value. */
+/** Groups the operations by their input value. Whole-object reads are left out. */
 function groupByValue(
   operations: readonly Operation[],
   seen: Iterable<JsonKey>,
@@ -128,11 +128,12 @@ function inCallOrder(some: readonly Operation[], others: readonly Operation[]): 
   return [...some, ...others].sort((a, b) => a.callAt - b.callAt);
 }
 
+/** The linearization point of an operation. */
 interface Point {
   readonly id: number;
-  /** A moment between its call and its return, not before that of the one before it. */
+  /** A time within the operation's interval. It never decreases along an order. */
   readonly at: number;
-  /** Whether it comes before a read at the same moment, -1, or after it, 1. */
+  /** Breaks ties with a read at the same time: -1 for before the read, 1 for after it. */
   readonly rank: number;
 }
 

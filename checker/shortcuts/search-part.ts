@@ -8,16 +8,13 @@ import type { Search } from '../search/search.ts';
 const MEMORY_BYTES = 16 * 1024 ** 2;
 const STEPS_PER_SLICE = 200;
 
-/** A search that ended or used up its steps, and how many it took. */
+/** A search that has ended or run out of steps, and the number of steps that it took. */
 interface Searched {
   readonly search: Search;
   readonly steps: number;
 }
 
-/**
- * Searches an order of some of an object's operations. Preparing the search counts as a step for
- * each.
- */
+/** Searches a subset of an object's operations. The setup costs one step per operation. */
 export function searchPart(
   operations: readonly Operation[],
   model: Model,

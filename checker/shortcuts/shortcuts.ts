@@ -10,20 +10,22 @@ import { type RefutedWindow, Windows } from './windows.ts';
 
 /** The first attempt is due when the search has entered this many configurations. */
 const FIRST_ATTEMPT_AT = 2_000;
-/** The budget of an attempt, per configuration that the search has entered. */
+/** The step budget of an attempt, per configuration that the search has entered. */
 const STEPS_PER_CONFIGURATION = 10;
-/** With a slow custom model this takes about a second, during which the time is not checked. */
+/**
+ * The step limit of one attempt. It cannot be interrupted, and takes a second with a slow model.
+ */
 const MAX_STEPS = 200_000;
-/** Minimizing more recorded operations takes too long if the search refuted a simpler form. */
+/** Up to this many operations, a violation is minimized directly, without trying a shortcut. */
 const MAX_TO_MINIMIZE = 100;
 
-/** What decided an object before the search did. */
+/** The result of a shortcut that decided an object. */
 export type Shortcut =
   | { readonly kind: 'values'; readonly decision: Decision }
   | {
       readonly kind: 'window';
       readonly window: RefutedWindow;
-      /** The search had found an order for everything that returned before this moment. */
+      /** The search had linearized the history up to this time. */
       readonly orderedUntil: number;
     };
 
@@ -43,7 +45,7 @@ export class Shortcuts {
   #windows: Windows | null = null;
 
   /**
-   * @param operations those that the search orders
+   * @param operations the operations that the search orders
    * @param rows all operations on the object
    */
   constructor(operations: readonly Operation[], rows: Rows, model: Model) {
@@ -52,7 +54,7 @@ export class Shortcuts {
     this.#model = model;
   }
 
-  /** Makes the attempt that is due while the search is running. */
+  /** Tries the shortcuts while the search is running, and schedules the next attempt. */
   tryDuring(search: Search): Shortcut | null {
     const maxSteps = Math.min(this.nextAttemptAt * STEPS_PER_CONFIGURATION, MAX_STEPS);
     this.nextAttemptAt *= 2;
@@ -67,7 +69,7 @@ export class Shortcuts {
   }
 
   #tryAll(search: Search, maxSteps: number): Shortcut | null {
-    // In a list, a window has fewer operations than a single value has.
+    // For lists, try windows first: they give a smaller counterexample than a single value does.
     return this.#model.growth === undefined
       ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
       : (this.#tryWindows(search, maxSteps) ?? this.#tryValues(maxSteps));
@@ -85,7 +87,7 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // The search may have stopped long before the answer that no order can reach.
+    // A search that looks ahead can get stuck long before the wrong answer, so look later too.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);

@@ -3,22 +3,21 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** How often reads saw a value. */
+/** A value, and the reads that saw it. */
 interface Seen {
   readonly value: Json;
   /**
-   * The places of the reads that saw it, in their order. A read that saw it twice is there twice.
+   * The indices of the reads that saw the value, ascending. A duplicate element repeats its index.
    */
   readonly places: number[];
 }
 
-/** How many reads are taken that may have been answered while an operation was running. */
+/** For each operation on a value, at most this many concurrent reads are considered. */
 const MAX_DURING = 8;
 
 /**
- * What reads of a whole set or list say about one value. If there are many reads, few of them
- * matter for a value: those next to a change of what they saw, and those during and after an
- * operation on it.
+ * Projects reads of a whole set or list onto a single value. Only a few reads matter for a value:
+ * those where it appears or disappears, and those during or right after an operation on it.
  */
 export class WholeReads {
   readonly #reads: readonly Operation[];
@@ -41,9 +40,9 @@ export class WholeReads {
   }
 
   /**
-   * The reads, with nothing but this value in their answers.
+   * Returns the reads, with their outputs reduced to this value.
    *
-   * @param own other operations on the value; undefined for all reads
+   * @param own the other operations on the value. If given, only reads that matter are returned.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, places = [] } = this.#seen.get(key) ?? {};
@@ -73,7 +72,7 @@ export class WholeReads {
     return some;
   }
 
-  /** The place of the first read that was called after a moment. */
+  /** Returns the index of the first read that was called after `moment`. */
   #firstAfter(moment: number): number {
     const reads = this.#reads;
     return countLeading(reads.length, (at) => (reads[at] as Operation).callAt <= moment);

@@ -3,13 +3,13 @@ import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 
-/** Picks short windows of a history without looking at all of its operations. */
+/** Extracts windows (short runs of operations) from a history without scanning all of it. */
 export class WindowPicker {
   readonly #operations: readonly Operation[];
   readonly #model: Model;
-  /** The places of the operations that never returned. */
+  /** The positions of the operations that never returned. */
   readonly #crashed: readonly number[];
-  /** For each place, the latest return among the operations until there that returned. */
+  /** For each position, the latest finite return time among the operations up to that position. */
   readonly #latestReturn: Float64Array;
 
   /** @param operations in the order of their calls */
@@ -28,10 +28,11 @@ export class WindowPicker {
   }
 
   /**
-   * The last answered operations until a moment, and every other operation that may take effect
-   * between them. Of those it is unknown whether they do, so they become `info`.
+   * Returns the last `size` operations that returned by `until`, plus every other operation that
+   * may take effect among them. The others become `info`, because they may also fall outside the
+   * window.
    *
-   * @param until the return of the last operation in the window
+   * @param until the return time of the last operation in the window
    * @param size how many answered operations are certain to happen within the window
    */
   until(until: number, size: number): readonly Operation[] {
@@ -64,7 +65,7 @@ export class WindowPicker {
     return window;
   }
 
-  /** How many operations were called until a moment. */
+  /** Returns the number of operations that were called at or before `moment`. */
   #calledUntil(moment: number): number {
     const all = this.#operations;
     return countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);

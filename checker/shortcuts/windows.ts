@@ -8,51 +8,50 @@ import { Kinds } from '../search/operation-kinds.ts';
 import { searchPart } from './search-part.ts';
 import { WindowPicker } from './window-picker.ts';
 
-/** A few answered operations that have no order, whatever else happened. */
+/** A window (a short run of operations) that has no linearization from any start state. */
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
-  /** The culprits, and as `info` all others that may have happened between them. */
+  /** The culprits, plus every operation that may have taken effect among them, as `info`. */
   readonly operations: readonly Operation[];
-  /** The model, from the state with which an order comes the furthest. */
+  /** The model, starting in the state from which the search got furthest. */
   readonly model: Model;
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * Whether the operations are in a form that depends on later answers. Then the culprits are as
-   * they were recorded, and have no order from the beginning.
+   * True if `operations` were simplified using later answers. `culprits` are then the recorded
+   * operations, and have no linearization from the object's initial state.
    */
   readonly isSimplified?: boolean;
 }
 
 const SIZES = [1, 2, 4, 8, 16, 32];
-/** The sizes of the windows that end with an answer which the search has not reached. */
+/** The window sizes to try for answers that the search has not reached yet. */
 const SHORT_SIZES = [2, 4];
-/** The steps for each of those, and for each state before a violation. Most need far fewer. */
+/** The step limit for one short window, or for one start state. Most need far fewer steps. */
 const STEPS_FOR_SHORT = 1_000;
 /** Building a start state costs one step per this many elements or characters. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
- * Looks for a violation in a short window of a history that is hard to search as a whole: a few
- * operations that have no order, whichever state the object was in before them. This works for
- * objects that can only have a limited number of states, and for those that grow: an answer shows
- * what they can have been.
+ * Looks for a violation in a window: a short run of operations that has no linearization from any
+ * start state. This helps when the whole history is too hard to search. It works for objects with
+ * few reachable states, and for append-only objects, whose reads reveal their earlier states.
  */
 export class Windows {
   readonly #model: Model;
   readonly #operations: readonly Operation[];
   readonly #picker: WindowPicker;
   #states: readonly Json[] | null;
-  /** With how many steps all states were looked for. */
+  /** The step limit of the last attempt to enumerate all reachable states. */
   #lookedFor = 0;
   #stepsLeft = 0;
-  /** When the answers were given, in their order, and how many of them have been looked at. */
+  /** All return times, sorted. `refuteAfter` has examined the first `#lookedAt` of them. */
   #answers: readonly number[] | null = null;
   #lookedAt = 0;
 
   /**
    * @param operations in the order of their calls
-   * @param states all that they may lead to, if these are known
+   * @param states all reachable states, if they are known
    */
   constructor(
     model: Model,
@@ -65,7 +64,7 @@ export class Windows {
     this.#picker = new WindowPicker(operations, this.#model);
   }
 
-  /** @param until when the last operation of the window returned */
+  /** Tries windows of growing size that end at the return time `until`. */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     this.#stepsLeft = maxSteps;
@@ -78,10 +77,10 @@ export class Windows {
   }
 
   /**
-   * Looks at a short window before each later answer. The next call goes on where this one has
-   * stopped.
+   * Tries short windows that end at each return after `moment`. The next call resumes where this
+   * one stopped.
    *
-   * @param moment there is an order of everything that had returned before
+   * @param moment the history before this time is known to be linearizable
    */
   refuteAfter(moment: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
@@ -113,7 +112,7 @@ export class Windows {
     return this.#states !== null;
   }
 
-  /** Leaves out every answer that is not needed. */
+  /** Removes every answer that the violation does not need. */
   #minimize(window: readonly Operation[], found: Model): RefutedWindow {
     let [operations, model] = [window, found];
     for (const one of window) {
@@ -134,8 +133,8 @@ export class Windows {
   }
 
   /**
-   * The model from a state that explains all answers but the last one. From other states, an
-   * earlier answer seems to be wrong. Null if it was not found in few steps.
+   * Returns the model with a start state that explains all answers but the last, or null if none is
+   * found quickly. From other start states, an earlier answer would get the blame.
    */
   #modelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -150,8 +149,8 @@ export class Windows {
   }
 
   /**
-   * @returns the model from the state with which an order comes the furthest; null if there is an order from
-   *   some state, or the steps are used up
+   * If the operations have no linearization from any start state, returns the model with the start
+   * state that got furthest. Returns null if they have one, or if the steps run out.
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -167,7 +166,7 @@ export class Windows {
   }
 
   #modelFrom(state: Json): Model {
-    // The second implementation begins with the first state.
+    // Drop `firstWrong`, because it always replays from the model's original initial state.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }
@@ -185,7 +184,7 @@ export class Windows {
   }
 }
 
-/** When an operation was answered, if it was. */
+/** Returns the operation's return time, or -Infinity if it has no answer. */
 function answeredAt({ outcome, returnAt }: Operation): number {
   return outcome === 'info' ? Number.NEGATIVE_INFINITY : returnAt;
 }
@@ -195,8 +194,8 @@ function measureState(state: Json): number {
 }
 
 /**
- * One state of each group that the operations cannot tell apart: each of them is refused by all
- * states of the group, or changes none of them, or leads from all of them to the same state.
+ * Returns one state from each group of equivalent states. States are equivalent if each operation
+ * treats them alike: it is refused in all, changes none, or leads from all to the same state.
  */
 function distinctStates(
   states: readonly Json[],
@@ -227,7 +226,7 @@ function distinctStates(
 /**
  * Every state that the operations can lead to, in any order and any number of times.
  *
- * @returns null if that takes more steps
+ * @returns null if that takes more than `maxSteps` steps
  */
 function reachableStates(
   operations: readonly Operation[],

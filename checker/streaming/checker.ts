@@ -32,8 +32,8 @@ export interface CheckerOptions {
    */
   readonly keptOperations?: number;
   /**
-   * After how many returns on an object its order is verified and forgotten. It can take up to 16
-   * times as many while several states are possible. Default: 64.
+   * The checker verifies and discards an object's order after this many returns. It may wait up to
+   * 16 times as long while several states are possible. Default: 64.
    */
   readonly cutEvery?: number;
   /**
@@ -121,8 +121,8 @@ export class Checker {
   }
 
   /**
-   * How much is kept now. For an object that is decided by zones, configurations are blocks, and
-   * states are values. None of these numbers grows with the length of a history.
+   * The amount of data held now. For an object that zones decide, `configurations` counts blocks
+   * and `states` counts values. None of these numbers grows with the length of a history.
    */
   get held(): { operations: number; configurations: number; states: number } {
     return this.#partitions.held;
@@ -177,7 +177,7 @@ export class Checker {
     return this.#result;
   }
 
-  /** Replaces the operation by what it means to the model. */
+  /** Replaces the operation by the model's interpretation of it, and validates that. */
   #interpret(invocation: Invocation): void {
     const { line } = invocation;
     const recorded = invocation.operation;

@@ -8,8 +8,8 @@ export interface StreamContext {
   readonly memory: Memory;
   readonly allowance: Allowance;
   readonly hasTime: () => boolean;
-  /** After how many returns of an object its order is verified and forgotten. */
+  /** An object's order is verified and discarded (a cut) after this many returns. */
   readonly cutEvery: number;
-  /** Whether an object begins with zones instead of a frontier. */
+  /** True if objects start with the fast register engine, `ZonesStream`, instead of `Frontier`. */
   readonly usesZones: boolean;
 }

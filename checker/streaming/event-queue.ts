@@ -10,9 +10,8 @@ interface QueuedEvent {
  * Puts the calls and returns of one object in the order in which an engine needs them. Intervals
  * are closed, so at equal times calls come before returns.
  *
- * A call is held back until its completion is known, because the answer decides what the operation
- * requires of an order. Everything behind it is held back as well. So the queue holds as much as
- * happens while one operation is open.
+ * A call is held back until its completion is known, because an engine needs the answer in advance.
+ * All later events wait behind it. So the queue grows for as long as one operation stays pending.
  */
 export class EventQueue {
   readonly #events: QueuedEvent[] = [];
@@ -25,7 +24,7 @@ export class EventQueue {
     return this.#events.length - this.#head + this.#returns.length;
   }
 
-  /** Whether there are returns that are held back until time goes on. */
+  /** True if some returns are held back until the clock advances. */
   get hasReturns(): boolean {
     return this.#returns.length > 0;
   }
@@ -40,7 +39,7 @@ export class EventQueue {
     this.#returns.push(invocation);
   }
 
-  /** Releases the returns of earlier times. */
+  /** Advances the clock, which releases the returns with earlier times. */
   advanceTo(time: number): void {
     if (time <= this.#time) return;
     this.#time = time;

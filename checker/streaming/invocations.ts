@@ -7,12 +7,12 @@ type Draft = { -readonly [K in keyof Operation]: Operation[K] };
 
 /** An operation that was invoked. */
 export interface Invocation {
-  /** What is known of it so far. Its outcome is `info` until it completes. */
+  /** The operation as known so far. Its outcome is `info` until it completes. */
   operation: Operation;
   /** The line of its `invoke` event, for messages. */
   readonly line: number;
   isCompleted: boolean;
-  /** The operations that it stands for, once it is completed. */
+  /** Its sub-operations, or just the operation itself. Set after it completes. */
   expanded?: readonly Operation[];
 }
 
@@ -22,7 +22,7 @@ export interface Change {
   readonly invocation: Invocation;
 }
 
-/** Pairs events to operations, and keeps only the open ones. */
+/** Pairs events into operations, and keeps only the pending ones. */
 export class Invocations extends EventPairing {
   /** The open operations. Free rows are null. */
   readonly #rows: (Invocation | null)[] = [];

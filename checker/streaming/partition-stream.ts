@@ -10,7 +10,7 @@ import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
 const BYTES_PER_OPERATION = 400;
-/** The memory budget for finding out which of two operations was impossible first. */
+/** The memory budget for checking whether a failed cas was an earlier violation. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
 /** The result for an object so far, or the budget that ran out. */
@@ -61,7 +61,7 @@ export class PartitionStream {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Engines recognize an operation by its object, so call and return need the same ones.
+      // Engines compare operations by identity, so the call and the return must share the objects.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -123,7 +123,8 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // Zones have no place yet for some failed cas, which may have been impossible before this operation.
+    // A failed cas that zones have not ordered yet may be an earlier violation. Check with a
+    // frontier.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -132,9 +133,9 @@ export class PartitionStream {
   }
 
   /**
-   * Replaces the zones by a frontier, which repeats what they have not verified.
+   * Switches from zones to a frontier, which replays the events that zones have not verified.
    *
-   * @returns whether the frontier explained all of that
+   * @returns true if the frontier explained all of those events
    */
   #switchToFrontier(): boolean {
     if (!(this.engine instanceof ZonesStream)) {
@@ -155,7 +156,7 @@ export class PartitionStream {
     return true;
   }
 
-  /** Returns the memory of operations that are no longer kept to the budget. */
+  /** Releases the memory of operations that are no longer kept. */
   #releaseMemory(): void {
     const bytes = (this.queue.size + this.engine.size.operations) * BYTES_PER_OPERATION;
     if (bytes >= this.#bytes) return;
@@ -164,16 +165,16 @@ export class PartitionStream {
   }
 }
 
-/** A frontier that has caught up with zones, or ended on the way. */
+/** The result of replaying the unverified events of a `ZonesStream` in a new frontier. */
 interface Continuation {
   readonly frontier: Frontier;
-  /** How many more answers it explained than the zones had. Negative if it ended early. */
+  /** The correction to the count of explained answers: 0, or negative if the replay ended early. */
   readonly explained: number;
-  /** The return at which it ended early, and why; null if it did not. */
+  /** The return at which the replay ended early, and why; null if it finished. */
   readonly end: { readonly result: 'refuted' | Exhausted; readonly operation: Operation } | null;
 }
 
-/** Makes a frontier that repeats everything that the zones have not verified. */
+/** Creates a frontier, and feeds it all events that the zones have not verified. */
 function continueWithFrontier(zones: ZonesStream, context: StreamContext): Continuation {
   const { state, events } = zones.handOver();
   const frontier = new Frontier(context, state);

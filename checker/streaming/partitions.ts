@@ -14,12 +14,12 @@ export class Partitions {
   hasGivenUp = false;
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, PartitionStream>();
-  /** The objects with returns that are held back until time goes on. */
+  /** The objects with returns that are held back until the clock advances. */
   readonly #withReturns = new Set<PartitionStream>();
   readonly #kept: KeptOperations<PartitionStream>;
   #time = Number.NEGATIVE_INFINITY;
 
-  /** @param mostKept how many operations are kept for a counterexample, of all objects together */
+  /** @param maxKept how many operations all objects together may keep for a counterexample */
   constructor(context: StreamContext, mostKept: number) {
     this.#context = context;
     this.#kept = new KeptOperations(mostKept);
@@ -36,9 +36,9 @@ export class Partitions {
     return held;
   }
 
-  /** Releases the returns of earlier times. */
+  /** Advances the clock of all objects, which releases the returns with earlier times. */
   advanceTo(time: number): void {
-    // Many objects can have returns at the same time.
+    // Scan only when the clock advances: many objects can have returns at the same time.
     if (time <= this.#time) return;
     this.#time = time;
     for (const one of this.#withReturns) {
@@ -107,16 +107,15 @@ export class Partitions {
 }
 
 /**
- * Limits how many operations all objects together keep for counterexamples. If there are too many,
- * the object with the most must forget all of its own.
+ * Limits how many operations all objects together keep for counterexamples. Above the limit, the
+ * object that keeps the most must drop all of its operations.
  *
- * Objects are grouped by how many operations they keep, so the time does not depend on their
- * number.
+ * Objects are bucketed by their count, so finding the largest takes constant time.
  */
 export class KeptOperations<T> {
   readonly #most: number;
   readonly #countOf = new Map<T, number>();
-  /** By count. The last group is never empty, unless it is the first. */
+  /** `#groups[n]` has the objects that keep n operations. Trailing empty groups are removed. */
   readonly #groups: Set<T>[] = [new Set()];
   #total = 0;
 
@@ -125,9 +124,9 @@ export class KeptOperations<T> {
   }
 
   /**
-   * Must be called when an object keeps one more.
+   * Counts one more kept operation for the object.
    *
-   * @returns the object that must forget its own, or null
+   * @returns the object that must now drop its operations, or null
    */
   add(one: T): T | null {
     const count = (this.#countOf.get(one) ?? 0) + 1;
@@ -144,7 +143,7 @@ export class KeptOperations<T> {
     return forgetting;
   }
 
-  /** Must be called when an object keeps none any more. */
+  /** Stops counting an object that has dropped its operations. */
   remove(one: T): void {
     const count = this.#countOf.get(one);
     if (count === undefined) return;

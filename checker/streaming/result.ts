@@ -1,8 +1,8 @@
 import type { CheckVerdict, Counterexample } from '../result.ts';
 
 /**
- * The status after an event. `undecided`: everything so far can be explained. `violation`: an object has no
- * linearization. `inconclusive`: a budget ran out, so later violations may be missed.
+ * The status after an event. `undecided`: everything so far can be explained. `violation`: an
+ * object has no linearization. `inconclusive`: a budget ran out, so later violations may be missed.
  */
 export type StreamStatus = 'undecided' | 'violation' | 'inconclusive';
 
@@ -13,18 +13,18 @@ export interface StreamViolation {
   /** Which operation is impossible, and why. */
   readonly explanation: string;
   /**
-   * The id of the first operation to return whose answer no order explains. All operations that returned
-   * before it have a linearization.
+   * The id of the first operation to return whose answer no order explains. All operations that
+   * returned before it have a linearization.
    */
   readonly violatingOperation: number;
   /**
-   * The counterexample that `check` gives for the object's operations up to that return. Null if too many
-   * operations came before it to keep them all (see `keptOperations`), or if time ran out.
+   * The counterexample that `check` gives for the object's operations up to that return. Null if
+   * too many operations came before it to keep them all (see `keptOperations`), or if time ran out.
    */
   readonly counterexample: Counterexample | null;
   /**
-   * The method that refuted the operations a second time. Without a counterexample, this is `search`: it
-   * refuted the latest operations from each state that was possible before them. Null if time ran out.
+   * The method that confirmed the violation, or null if time ran out. Without a counterexample this
+   * is `search`, which checked the latest operations from every possible start state.
    */
   readonly refutedBy: string | null;
 }
@@ -39,7 +39,7 @@ export interface StreamPartitionResult {
   readonly operations: number;
   /** How many answers were explained. */
   readonly explained: number;
-  /** If it is `inconclusive`: what ran out, and after how many operations. */
+  /** For `inconclusive`: which limit was reached, and after how many operations. */
   readonly exhausted: string | null;
 }
 
@@ -47,10 +47,10 @@ export interface StreamPartitionResult {
  * The result of a `Checker`.
  *
  * `valid` means that every object has a linearization, and that it was verified. It was verified in
- * segments of a few dozen to a thousand operations, by code that shares nothing with what found the order.
- * Each segment contains every operation that returned in it, real time allows its order, every answer is
- * right, and it ends in the state in which the next one starts. Together the segments are a linearization.
- * It is not kept; use `check` to get it.
+ * segments of a few dozen to a thousand operations, by code that shares nothing with what found the
+ * order. Each segment contains every operation that returned in it, real time allows its order,
+ * every answer is right, and it ends in the state in which the next one starts. Together the
+ * segments are a linearization. It is not kept; use `check` to get it.
  */
 export interface StreamResult {
   readonly verdict: CheckVerdict;
@@ -62,7 +62,7 @@ export interface StreamResult {
   readonly partitions: number;
   /** How many operations there were, without failed ones. */
   readonly operations: number;
-  /** If it is `inconclusive`: what ran out, and after how many operations; or that nothing was answered. */
+  /** For `inconclusive`: which limit was reached and when, or that no operation was answered. */
   readonly exhausted: string | null;
   /** The first violation. The checker stopped there. */
   readonly violation: StreamViolation | null;

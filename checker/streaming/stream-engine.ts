@@ -5,7 +5,7 @@ import type { SegmentStart } from './segment/segment.ts';
 export type Exhausted = 'time' | 'memory' | 'allowance';
 
 /**
- * What an engine found out at a return.
+ * An engine's result for one return.
  *
  * - `explained`: some order explains all answers so far.
  * - `refuted`: no order explains the answer.
@@ -15,19 +15,21 @@ export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | Exhausted;
 
 /** Decides the operations on one object while they are recorded. */
 export interface StreamEngine {
-  /** As it appears in results. */
+  /** The engine's name in results. */
   readonly name: string;
-  /** How much is kept. For zones, configurations are blocks, and states are values. */
+  /** The amount of data held. For zones, `configurations` counts blocks and `states` values. */
   readonly size: { configurations: number; states: number; operations: number };
-  /** The operations that were pending at the last cut or called since, in the order of the calls. */
+  /**
+   * The operations that were pending at the last cut (checkpoint) or called since, in call order.
+   */
   readonly window: readonly Operation[];
-  /** Where the possible orders stood at the last cut. */
+  /** The state and the linearized pending operations of each possible order at the last cut. */
   readonly starts: readonly SegmentStart[];
 
   /**
    * Takes the call of an operation whose completion is already known.
    *
-   * @returns false if the engine cannot decide the object with this operation, which it did not take
+   * @returns false if the engine rejects the operation, so that another engine must take over
    */
   call(operation: Operation): boolean;
 

@@ -27,16 +27,16 @@ interface ViolationContext {
   readonly clock: ClockKind;
   readonly memoryLimitBytes: number;
   readonly timeLimitMs: number;
-  /** Whether that limit has not been reached. */
+  /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
-  /** Whether less than this share (0 to 1) of the time for it has passed. */
+  /** True until this share (0 to 1) of the time for confirming and minimizing has passed. */
   readonly goOn: (share: number) => boolean;
 }
 
 /**
- * Refutes again what a stream refuted, and explains it. If all operations on the object are kept,
- * this makes a counterexample. Otherwise it refutes the operations since the last cut, from each
- * possible state there.
+ * Confirms and explains a violation that a streaming engine found. If all operations on the object
+ * were kept, this builds a counterexample. Otherwise it checks the operations since the last cut
+ * again, from each state that was possible at the cut.
  *
  * @throws Error if the operations have an order, which is a bug of this checker
  */
@@ -102,7 +102,7 @@ function findCounterexample(
   return counterexample;
 }
 
-/** @returns false if time runs out */
+/** Confirms that the window has no linearization from `start`. Returns false if time runs out. */
 function isRefutedFrom(
   start: SegmentStart,
   window: readonly Operation[],
@@ -120,9 +120,9 @@ function isRefutedFrom(
 }
 
 /**
- * Makes a partition of the operations that are left at a state. If at most one operation leads to
- * that state, it is put before them. Then engines can decide the partition, and find a few
- * operations that are refuted faster than all.
+ * Builds a partition of the operations that remain after a cut. If a single operation can set up
+ * the state at the cut, it is prepended. The fast engines can then be used, and they narrow the
+ * violation down to a few operations.
  */
 function partitionFrom(
   { state, linearized }: SegmentStart,

@@ -1,7 +1,7 @@
 import { DEFAULT_TIME_LIMIT_MS } from '../check.ts';
 import type { CheckResult } from '../result.ts';
 
-/** What a matcher tells vitest (or jest, whose interface is the same). */
+/** The result that a matcher returns to vitest (or to jest, whose interface is the same). */
 export interface MatcherResult {
   readonly pass: boolean;
   readonly message: () => string;
@@ -10,29 +10,29 @@ export interface MatcherResult {
 /** The part of vitest's matcher context that is used here. */
 export interface MatcherContext {
   readonly isNot?: boolean;
-  /** The running test. jest and older versions of vitest do not say it. */
+  /** The running test. jest and older versions of vitest do not provide it. */
   readonly task?: VitestTask;
 }
 
 interface Limited {
   readonly timeLimitMs?: number;
 }
-/** What vitest knows of a running test, as far as it is used here. */
+/** The part of vitest's running test that is used here. */
 interface VitestTask {
-  /** In milliseconds. */
+  /** The test's timeout, in milliseconds. */
   readonly timeout?: number;
   readonly result?: { readonly startTime?: number };
 }
 
 /** The share of a test's timeout that is left to the test itself. */
 const RESERVED_SHARE = 0.1;
-/** The share that a check gets at least. */
+/** A check gets at least this share of the test's timeout. */
 const MIN_SHARE = 0.25;
 
 /**
  * Runs a check with a time limit that ends before the test's timeout, unless the options have one.
  *
- * @param promise what the history should be: `linearizable`
+ * @param promise returns the property for the message, such as `linearizable`
  */
 export function match<Options extends Limited, Result extends CheckResult>(
   context: MatcherContext | undefined,
@@ -63,8 +63,8 @@ export function match<Options extends Limited, Result extends CheckResult>(
 }
 
 /**
- * The running test according to vitest's own state. Before version 4.0.12, vitest does not tell
- * matchers about it. Undefined outside of vitest.
+ * Reads the running test from vitest's global state, because vitest before 4.0.12 does not pass it
+ * to matchers. Returns undefined outside of vitest.
  */
 export function runningTask(): VitestTask | undefined {
   const global: { readonly __vitest_worker__?: { readonly current?: VitestTask } } & object =
@@ -73,10 +73,10 @@ export function runningTask(): VitestTask | undefined {
 }
 
 /**
- * The time for a check that ends before the test's timeout; undefined if the test has none.
+ * Returns a time limit that ends before the test's timeout, or undefined if the test has none.
  *
  * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout.
- * So there may be more time than the start time suggests, and a check always gets a share.
+ * More time may be left than it suggests, so a check always gets at least `MIN_SHARE`.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -1,4 +1,4 @@
-// The types that are added to: without an import there is nothing to add to.
+// The module augmentation below only works if vitest's types are imported.
 import type {} from 'vitest';
 import { type CheckOptions, check } from '../check.ts';
 import type { History } from '../history/operations.ts';
@@ -43,8 +43,8 @@ export function toBeLinearizable(
 }
 
 /**
- * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. For another promise
- * than `serializable`, pass its name: `{ consistency: 'strict-serializable' }`.
+ * Adds `expect(history).toBeSerializable()` to vitest, like `toBeLinearizable`. To check another
+ * consistency model, pass its name: `{ consistency: 'strict-serializable' }`.
  */
 export function toBeSerializable(
   this: MatcherContext | undefined,
@@ -63,7 +63,8 @@ export function toBeSerializable(
 
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 
-// vitest 5 changed the type parameters of its interface for matchers. These interfaces have none in any version.
+// Augment these two interfaces, because they have no type parameters in any version of vitest.
+// Those of its interface for matchers changed in vitest 5.
 declare global {
   namespace Chai {
     interface Assertion {
@@ -81,7 +82,7 @@ declare module 'vitest' {
   interface AsymmetricMatchersContaining {
     /** Like `expect(history).toBeLinearizable()`, for a part of a value, as in `toEqual`. */
     toBeLinearizable: Matcher<unknown>;
-    /** The same for `toBeSerializable`. */
+    /** Like `expect(history).toBeSerializable()`, for a part of a value, as in `toEqual`. */
     toBeSerializable: (options?: TransactionOptions) => unknown;
   }
 }

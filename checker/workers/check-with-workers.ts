@@ -11,11 +11,11 @@ import type { CheckResult, PartitionResult } from '../result.ts';
 import type { Task } from './task.ts';
 
 /**
- * Threads start from the beginning and with cold code, so they are worth it only for an object that
- * is still undecided after this time.
+ * How long the calling thread works alone. Workers restart each object with cold code, so they only
+ * pay off for objects that take longer.
  */
 const DEFAULT_ALONE_MS = 1_000;
-/** Threads run the code in `dist/bundle/`, also if this file runs from its source. */
+/** The workers' entry point. It is in `dist/bundle/`, even when this file runs from source. */
 const OWN_WORKER = import.meta.url.endsWith('.ts')
   ? new URL('../../dist/bundle/checker-worker.js', import.meta.url)
   : new URL('./checker-worker.js', import.meta.url);
@@ -71,9 +71,7 @@ export async function checkWithWorkers(
   return resultOf(objects, await decideInThreads(hard, threads, objects, list.clock));
 }
 
-/**
- * Decides what it can in this thread. @returns the objects for other threads: none, or at least two
- */
+/** Decides objects in the calling thread. Returns those left for workers: none, or at least two. */
 function tryAlone(
   objects: ObjectChecks,
   { count, signal }: ThreadsOptions,
@@ -89,7 +87,9 @@ function tryAlone(
   return [];
 }
 
-/** A custom model cannot be sent to a thread, so there is only the calling one. */
+/**
+ * Chooses the worker settings. A custom model cannot be sent to a worker, so it gets one thread.
+ */
 function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model): ThreadsOptions {
   const count = isBuiltIn(model) ? (threads ?? availableParallelism()) : 1;
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };

@@ -6,19 +6,19 @@ import type { PartitionResult } from '../result.ts';
 export interface Task {
   /** The model's name. */
   readonly model: string;
-  /** What the model says about initial values. */
+  /** The model's settings for initial values. */
   readonly initial: {
     readonly [Name in 'initialValue' | 'initialValues' | 'isInitialUnknown']: Model[Name];
   };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
-  /** The limit of the whole check, and how much of it had passed when the task was made. */
+  /** The time limit of the whole check. `elapsedMs` of it had passed when the task was created. */
   readonly timeLimitMs: number;
   readonly elapsedMs: number;
   readonly memoryLimitBytes: number;
   readonly minimizingMs: number;
   readonly stopAtViolation: boolean;
-  /** One 32-bit integer that all threads share. It is not 0 once they should stop. */
+  /** A stop flag that all threads share: one 32-bit integer, non-zero once they should stop. */
   readonly stop: SharedArrayBuffer;
 }
 

@@ -1,14 +1,14 @@
 import { Tinypool } from 'tinypool';
 import type { Task, TaskResult } from './task.ts';
 
-/** How long a thread may take to return its results after it should stop. */
+/** How long a thread may take to return its results after the deadline or the stop flag. */
 const GRACE_MS = 1_000;
 
 export interface Threads {
   /** The module whose default export the threads run. */
   readonly worker: URL;
   readonly timeLimitMs: number;
-  /** As in {@link Task}. */
+  /** The shared stop flag: see {@link Task}. */
   readonly stop: SharedArrayBuffer;
   readonly signal?: AbortSignal;
 }

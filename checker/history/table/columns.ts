@@ -2,12 +2,12 @@ import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
 import { type Step, withoutAnswers } from '../steps.ts';
 
-/** Stored instead of a transaction's input if its output has the same steps. This saves a quarter of the memory. */
+/** Replaces a transaction's input when it can be rebuilt from the output, to save memory. */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
 /**
- * Operations as columns, one row each. A row takes about 65 bytes, far less than the two events of an
- * operation. The arrays may be longer than the number of operations.
+ * Operations stored as columns, with one row per operation. This takes far less memory than an
+ * object per event. The arrays may be longer than the number of operations.
  */
 export interface Columns {
   /** The `index` of the invocation. */
@@ -19,23 +19,23 @@ export interface Columns {
   readonly returnsAt: Float64Array;
   /** The invocation's position in the history, from 0. */
   readonly eventPositions: Int32Array;
-  /** Positions in `Names.fs`. */
+  /** Indices into `Names.fs`. */
   readonly fs: Int32Array;
-  /** Positions in `Names.keys`. */
+  /** Indices into `Names.keys`. */
   readonly keys: Int32Array;
-  /** Positions in `OUTCOMES`. */
+  /** Indices into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /** Read them with `inputOf`. */
+  /** An entry may be `IN_OUTPUT`, so read this column with `readInput`. */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
-  /** The errors of failed operations. Ends with the last one that has an error. */
+  /** The errors of failed operations. The array ends at the last row that has an error. */
   readonly errors: (string | undefined)[];
-  /** These two end with the last operation for which a node reported them. */
+  /** `logIndices` and `terms` end at the last row that has a value. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }
 
-/** The names behind the numbers in the columns. */
+/** The lookup tables for the columns that store names as numbers. */
 export interface Names {
   readonly processes: readonly string[];
   readonly fs: readonly string[];
@@ -47,15 +47,15 @@ const INTEGERS = 3;
 const BYTES_PER_ROW = 8 * DOUBLES + 4 * INTEGERS + 1;
 
 /**
- * Makes columns for a number of operations, with a copy of the old ones. They share one buffer, because many
- * histories are small and each buffer takes time.
+ * Allocates columns for `rows` operations, and copies `old` into them. The typed arrays share one
+ * buffer, because allocating buffers is slow and many histories are small.
  */
 export function columnsFor(rows: number, old?: Columns): Columns {
   const memory = new ArrayBuffer(rows * BYTES_PER_ROW);
   const double = (number: number) => new Float64Array(memory, 8 * rows * number, rows);
   const integer = (number: number) =>
     new Int32Array(memory, rows * (8 * DOUBLES + 4 * number), rows);
-  // Without object spread, which makes slower objects.
+  // Avoids object spread, which creates slower objects.
   const columns = {
     ids: double(0),
     processes: double(1),
@@ -92,7 +92,7 @@ export function inputOf({ inputs, outputs }: Columns, row: number): Json | undef
   return input === IN_OUTPUT ? withoutAnswers(outputs[row] as readonly Step[]) : input;
 }
 
-/** Stores the position in the replicated log, as far as a node has reported it. */
+/** Stores the log index and the term, if the node reported them. */
 export function setLogPosition(
   { logIndices, terms }: Columns,
   row: number,
@@ -102,9 +102,9 @@ export function setLogPosition(
   if (term !== undefined) put(terms, row, term);
 }
 
-/** Sets an entry of a list that is as long as it has to be. */
+/** Sets `list[row]`, padding the list with `undefined` if it is too short. */
 export function put<T>(list: (T | undefined)[], row: number, value: T): void {
-  // A list with a wide gap would become a slow one.
+  // V8 would turn an array with a large hole into a slow dictionary.
   while (list.length < row) list.push(undefined);
   list[row] = value;
 }

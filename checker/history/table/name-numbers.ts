@@ -1,12 +1,12 @@
 const MAX_COMPARED = 4;
 
-/** Numbers names from 0. There are mostly a few, and comparing those is faster than a `Map`. */
+/** Assigns numbers to names, from 0. The first few are found by a scan, which beats a `Map`. */
 export class NameNumbers<T> {
   /** The names, by their numbers. */
   readonly all: T[];
   readonly #numbers = new Map<T, number>();
 
-  /** @param some names that have numbers already */
+  /** @param some the initial names, which get the first numbers */
   constructor(some: readonly T[] = []) {
     this.all = [...some];
     for (const [number, name] of some.entries()) this.#numbers.set(name, number);
@@ -28,8 +28,8 @@ export class NameNumbers<T> {
 }
 
 /**
- * Returns V8's single copy of a text, as it keeps for names of properties. Comparing it with texts in the
- * code compares two pointers. A text that a reader cut out of a line is a copy of its own.
+ * Returns V8's interned copy of a string, by using it as a property name. Comparing an interned
+ * string with a literal only compares pointers, which is not true of a slice of a line.
  */
 function internalized<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;

@@ -1,6 +1,6 @@
 import type { Outcome } from '../operation.ts';
 
-/** In columns, an outcome is its position in this list. */
+/** The columns store an outcome as its index in this list. */
 export const OUTCOMES: readonly Outcome[] = ['ok', 'mismatch', 'info', 'fail'];
 
 export const OK = 0;

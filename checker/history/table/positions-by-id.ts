@@ -2,22 +2,22 @@ import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * The table may have this many entries per operation. Without other objects there are two: one per
- * event.
+ * Ids are looked up in an array if it needs at most this many entries per operation, and else in a
+ * `Map`. A history with one object needs two: one per event.
  */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function positionsById(ids: Float64Array): (id: number) => number {
   const [least, most] = findRange(ids);
-  // This is false for ids that are not numbers, too.
+  // The negated comparison also sends NaN to the `Map`.
   if (!(most - least < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
     for (let position = 0; position < ids.length; position++)
       positions.set(ids[position] as number, position);
     return (id) => positions.get(id) ?? -1;
   }
-  // A table of position + 1 takes a tenth of the time of a Map.
+  // An array lookup is ten times as fast as a `Map`. Entries are position + 1, so 0 means none.
   const table = new Int32Array(most - least + 1);
   for (let position = 0; position < ids.length; position++) {
     table[(ids[position] as number) - least] = position + 1;
@@ -25,7 +25,7 @@ export function positionsById(ids: Float64Array): (id: number) => number {
   return (id) => (table[id - least] ?? 0) - 1;
 }
 
-/** The operations with these ids, in the order of their calls. Makes no objects for the others. */
+/** Returns the operations with these ids in call order, without creating objects for the rest. */
 export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
   const findPosition = positionsById(rows.ids.subarray(0, rows.length));
   return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;

@@ -2,20 +2,20 @@ import type { Operation } from '../operation.ts';
 import { outcomeNumber } from './outcomes.ts';
 
 /**
- * Operations in the order of their calls, without an object for each: to make a million objects takes longer
- * than to check them. The columns may be longer than the number of operations. Positions count from 0.
+ * Operations in call order, stored as columns: creating a million objects would take longer than
+ * checking them. The columns may be longer than `length`. Positions count from 0.
  */
 export interface Rows extends Iterable<Operation> {
   readonly length: number;
-  /** All operations as objects, which are made once. */
+  /** All operations as objects. The list is created on first use. */
   readonly list: readonly Operation[];
   readonly ids: Float64Array;
   readonly callsAt: Float64Array;
   readonly returnsAt: Float64Array;
-  /** Positions in `OUTCOMES`. */
+  /** Indices into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
   /**
-   * One operation, to read from. Do not copy it with object spread: its fields may be getters.
+   * Returns a view of one operation. Do not copy it with object spread: its fields may be getters.
    */
   at(position: number): Operation;
   /** The operations at these positions. */
@@ -24,7 +24,7 @@ export interface Rows extends Iterable<Operation> {
   inOrder(positions: Int32Array): Iterable<Operation>;
 }
 
-/** A list of operations as rows. */
+/** Adapts an array of operations to the `Rows` interface. */
 export class ListRows implements Rows {
   readonly list: readonly Operation[];
   #columns: ListColumns | null = null;
@@ -85,7 +85,7 @@ type ListColumns = Pick<Rows, 'ids' | 'callsAt' | 'returnsAt' | 'outcomes'>;
 
 function columnsOf(list: readonly Operation[]): ListColumns {
   const { length } = list;
-  // One buffer, because many lists are short and each buffer takes time.
+  // The columns share one buffer, because allocating buffers is slow and many lists are short.
   const memory = new ArrayBuffer(length * 25);
   const ids = new Float64Array(memory, 0, length);
   const callsAt = new Float64Array(memory, 8 * length, length);

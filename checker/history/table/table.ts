@@ -59,7 +59,7 @@ export class OperationTable implements Rows {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
-  /** Whether this is a transaction whose output is known to repeat its input. */
+  /** True for a transaction whose output is known to have the same steps as its input. */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
   }
@@ -71,9 +71,9 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * The same operations as a model interprets them.
+   * Returns a table of the same operations as a model interprets them.
    *
-   * @param onlyErrors whether `interpret` changes only operations that failed, or have the answer `false` or 0
+   * @param onlyErrors true if `interpret` only affects failures and the answers `false` and 0
    */
   interpret(interpret: (operation: Operation) => Meaning, onlyErrors = false): OperationTable {
     const { outcomes, outputs } = this.#columns;
@@ -103,7 +103,7 @@ export class OperationTable implements Rows {
     return new OperationTable(this.length, own, all, this.#positions);
   }
 
-  /** The same operations with other ids, which also say in which line each one is, from 0. */
+  /** Returns a copy with new ids. Each id also becomes the operation's position in the history. */
   withIds(ids: readonly number[]): OperationTable {
     const columns = {
       ...this.#columns,
@@ -169,9 +169,9 @@ function processOf(process: number, names: readonly string[]): number | string {
   return process < 0 ? (names[~process] as string) : process;
 }
 
-/** A copy in which the parts of a `Meaning` can change. */
+/** Copies the columns that a model's `interpret` can change, and shares the others. */
 function copyMeanings(columns: Columns): Columns {
-  // Without object spread, which makes slower objects.
+  // Avoids object spread, which creates slower objects.
   return {
     ids: columns.ids,
     processes: columns.processes,
@@ -264,7 +264,7 @@ export class TableRow implements Operation {
   }
 }
 
-/** This is faster than a generator. */
+/** Iterates over the given positions of a table. A class is faster than a generator. */
 class RowIterator implements Iterator<Operation> {
   readonly #table: OperationTable;
   readonly #positions: Int32Array;

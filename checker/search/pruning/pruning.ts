@@ -5,13 +5,13 @@ import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 import { RequiredValues } from './required-values.ts';
 
-/** An estimate. */
+/** The estimated memory that pruning needs per operation. */
 export const PRUNING_BYTES_PER_OPERATION = 200;
 
 /**
- * Reduces what a hard search has to try: operations of the same kind are interchangeable, and the
- * model may know what the remaining operations require. This drops an order only if it is a dead
- * end or another order is as good.
+ * Prunes a hard search. It uses two facts: identical operations are interchangeable, and the model
+ * may know what the remaining operations require. An order is dropped only if it is a dead end, or
+ * if another order is at least as good.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
@@ -28,7 +28,7 @@ export class Pruning {
     this.#states = states;
   }
 
-  /** The latest return among the answers because of which orders were dropped. */
+  /** The latest return time of any answer that was used to prune an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -48,12 +48,14 @@ export class Pruning {
     this.#outlook?.count(position, linearized);
   }
 
-  /** Whether it is enough to try another pending operation instead of this one. */
+  /**
+   * True if this operation can be skipped here, because an identical pending one returns earlier.
+   */
   canPostpone(position: number, at: Configuration): boolean {
     return this.#identical.canPostpone(position, at);
   }
 
-  /** Whether the remaining operations may have an order after this step. */
+  /** False if the step from `state` to `next` leaves the remaining operations without an order. */
   allows(state: number, next: number, position: number): boolean {
     if (next !== state && this.#requiredValues?.canReplace(state, position) === false) return false;
     return this.#outlook?.allows(this.#states.at(next), position) ?? true;
@@ -73,7 +75,7 @@ class IdenticalOperations {
   readonly #timeline: Timeline;
   /** For each operation, the previous one of its kind in the order of returns, or NONE. */
   readonly #earlier: readonly number[];
-  /** The number of each operation's return. */
+  /** For each operation, its index in the order of returns. */
   readonly #eventOf: readonly number[];
 
   constructor(timeline: Timeline) {
@@ -85,7 +87,7 @@ class IdenticalOperations {
     for (const [event, position] of returnOrder.entries()) {
       const kind = kindOf[position] as number;
       eventOf[position] = event;
-      // Swapping one of a sequence could change the order of the sequence.
+      // Sub-operations are not interchangeable: a swap could reorder their sequence.
       if (sequences?.isOrdered(position) === true) continue;
       earlier[position] = last[kind] as number;
       last[kind] = position;

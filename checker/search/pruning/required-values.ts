@@ -5,33 +5,36 @@ import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 
 /**
- * Prunes the search of an object with a single value, such as a register. It counts which of the
- * remaining operations require and set each value. If most writes have values of their own, this
- * leaves hardly anything to try.
+ * Prunes the search of an object with a single value, such as a register. It counts how many of the
+ * remaining operations require and set each value. If most writes are unique, very few orders are
+ * left to try.
  *
- * - If a remaining operation requires the current value, and no remaining operation can set it again, the
- *   value must stay until then.
- * - If no remaining operation requires the value of a write, the write can go right before any other write.
- *   If it is pending there, the search tries it only there. This is not possible if a cas failed its
- *   comparison, because that depends on every value.
+ * - If a remaining operation requires the current value and nothing can write it again, the value
+ *   must not be overwritten yet.
+ * - If no remaining operation requires the value of a pending write, the search puts that write
+ *   right before the next other write, and tries it nowhere else. This rule is off if the history
+ *   has a failed cas, whose result depends on every value.
  */
 export class RequiredValues {
-  /** The latest return among the answers because of which orders were dropped. */
+  /** The latest return time of any answer that was used to prune an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
-  /** The values that operations of each kind require and set, or NONE. */
+  /**
+   * For each kind of operation, the value that it requires, or NONE. `#set` is the same for writes.
+   */
   readonly #required: readonly number[];
   readonly #set: readonly number[];
-  /** Whether operations of each kind have an answer, so they must happen. */
+  /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
-  /** Whether operations of each kind set a value that others may need without asking for it. */
+  /** For each kind of operation, true if others may depend on its value without reading it. */
   readonly #isNeeded: readonly boolean[];
   /**
-   * How many remaining operations require each value: those that must happen, and those that may.
+   * For each value, the number of remaining answered operations that require it. `#possibleReaders`
+   * counts the crashed ones.
    */
   readonly #readers: number[];
   readonly #possibleReaders: number[];
@@ -77,7 +80,9 @@ export class RequiredValues {
     readers[required] = (readers[required] as number) - linearized;
   }
 
-  /** Whether this operation may change the state. */
+  /**
+   * False if the operation would overwrite a value that is still needed and cannot be rewritten.
+   */
   canReplace(state: number, position: number): boolean {
     const value = this.#valueOf(state);
     if (value === NONE || (this.#setters[value] as number) > 0) return true;

@@ -1,9 +1,10 @@
-/** How many events an unused allowance is saved for. */
+/** The bucket holds at most the allowance of this many events. */
 const SAVED_EVENTS = 64;
 
 /**
- * Limits how many configurations may be examined, as a token bucket: each event adds some, and what is
- * left over is saved for a harder event. Unlike a time limit, it has the same effect on every machine.
+ * Limits how many configurations may be examined, as a token bucket: each event adds some, and what
+ * is left over is saved for a harder event. Unlike a time limit, it has the same effect on every
+ * machine.
  */
 export class Allowance {
   readonly #perEvent: number;
@@ -20,7 +21,7 @@ export class Allowance {
     this.#left = Math.min(this.#left + this.#perEvent, this.#perEvent * SAVED_EVENTS);
   }
 
-  /** @returns whether some are left after these */
+  /** Spends tokens. Returns false if the bucket is now empty. */
   spend(configurations: number): boolean {
     this.#left = Math.max(0, this.#left - configurations);
     return this.#left > 0;

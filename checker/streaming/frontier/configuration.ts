@@ -7,8 +7,8 @@ export interface Step {
 }
 
 /**
- * The result of an order that explains every answer so far. Two orders with the same state and the same
- * linearized operations can be continued in the same ways, so only one of them is kept.
+ * The result of an order that explains every answer so far. Two orders with the same state and the
+ * same linearized operations can be continued in the same ways, so only one of them is kept.
  */
 export interface Configuration {
   /** The number of the state in `LiveStates`. */
@@ -17,9 +17,9 @@ export interface Configuration {
   mask: Int32Array;
   /** How many crashed operations are linearized in `mask`. */
   readonly used: number;
-  /** The order since the last cut, the last operation first. */
+  /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /** The number of the configuration at the last cut that this one continues. */
+  /** The index of this configuration's ancestor among those at the last cut. */
   from: number;
 }
 

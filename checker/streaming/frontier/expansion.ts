@@ -60,12 +60,12 @@ export class Expansion {
     this.#kept = new ConfigurationSet(slotWords, crashedWords, memory);
   }
 
-  /** How many bytes of the memory budget the configurations after the return take. */
+  /** The memory that the resulting configurations take, in bytes. */
   get bytes(): number {
     return this.#after.length * CONFIGURATION_BYTES;
   }
 
-  /** @returns the configurations after the return: none if no order explains its answer */
+  /** Returns the configurations after the return. The list is empty if no order explains it. */
   run(before: readonly Configuration[]): Configuration[] | Exhausted {
     for (const one of before) this.#add(one);
     const exhausted = this.#examineAll();
@@ -108,7 +108,7 @@ export class Expansion {
       if (this.#states.after(one.state, operation) !== one.state) continue;
       flip(one.mask, slot);
       one.steps = { operation, before: one.steps };
-      // What follows it in a sequence may have a lower slot.
+      // Rescan, because the next sub-operation may be in a lower slot.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
@@ -161,8 +161,8 @@ export class Expansion {
  * return.
  *
  * A crashed write to a register helps only if the next operation needs its value, or is a failed
- * cas. Before any other operation it can be left out, and used later. So only classes are returned
- * whose value some pending operation needs.
+ * cas. Otherwise it can be postponed. So for registers, this returns only the classes whose value
+ * some pending operation needs.
  */
 function findUsableClasses(
   pending: PendingOperations,

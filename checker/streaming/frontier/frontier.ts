@@ -9,20 +9,20 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * A cut verifies the order of every configuration. So if there are more of them than this, it is postponed,
- * in the hope that there will be fewer.
+ * A cut is postponed while there are more configurations than this, because it has to verify the
+ * order of each one.
  */
 const MAX_AT_CUT = 4;
-/** A cut is postponed until this many times the usual number of returns. */
+/** A cut is postponed for at most this many times the usual number of returns. */
 const POSTPONE_FACTOR = 16;
 
 /**
- * Keeps all configurations that some order of an object's operations can have led to. It moves on from
- * return to return, and forgets operations: what it keeps depends on how many are pending at a time, how
- * many have crashed, and how large a state is.
+ * The general streaming engine. The frontier is the set of all configurations that some
+ * linearization of the history so far can reach. It advances from return to return. Its memory
+ * depends only on the number of pending and crashed operations, and on the size of a state.
  *
- * From time to time it makes a cut: it verifies the order that led from the previous cut to each
- * configuration, and forgets it.
+ * From time to time it makes a cut (a checkpoint): it verifies each configuration's order since the
+ * previous cut, and then discards those orders.
  */
 export class Frontier implements StreamEngine {
   readonly name = 'streaming frontier';
@@ -123,7 +123,9 @@ export class Frontier implements StreamEngine {
     this.#returnsSinceCut = 0;
   }
 
-  /** @returns where the next segment of the configuration's order starts */
+  /**
+   * Verifies the configuration's order since the last cut. Returns the start of its next segment.
+   */
   #verify(one: Configuration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;
     const order = idsOf(one.steps);

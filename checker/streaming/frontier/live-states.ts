@@ -4,7 +4,7 @@ import type { Memory } from '../../memory.ts';
 import { type Model, REFUSED } from '../../models/model.ts';
 import { StateNumbers } from '../../search/states.ts';
 
-/** Unused states are forgotten only if there are more states than this. */
+/** Unused states are discarded only when the total number of states exceeds this. */
 const MAX_UNUSED = 256;
 
 /** Numbers the states of the configurations, and can forget those that no configuration is in. */
@@ -12,14 +12,14 @@ export class LiveStates {
   readonly #model: Model;
   readonly #numbers: StateNumbers;
 
-  /** @param first gets number 0 */
+  /** @param first the initial state, which gets number 0 */
   constructor(model: Model, memory: Memory, first: Json) {
     this.#model = model;
     this.#numbers = new StateNumbers(model, memory);
     this.#numbers.numberOf(first);
   }
 
-  /** Whether the memory had no room for some state. */
+  /** True if a state could not be stored because the memory ran out. */
   get isFull(): boolean {
     return this.#numbers.isFull;
   }
@@ -44,9 +44,9 @@ export class LiveStates {
   }
 
   /**
-   * Forgets all states but these, if there are many others.
+   * Discards all states except `live`, if there are many others.
    *
-   * @returns the new number of each old one, or null if no state was forgotten
+   * @returns a map from old to new state numbers, or null if nothing was discarded
    */
   forgetUnused(live: Iterable<number>, liveCount: number): Map<number, number> | null {
     if (this.size <= MAX_UNUSED || this.size <= liveCount * 4) return null;

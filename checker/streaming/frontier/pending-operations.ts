@@ -6,9 +6,9 @@ const WORD_BITS = 32;
 
 /**
  * Gives every pending operation a bit in the masks of the configurations, which is set if the
- * operation is linearized. An operation that will return has a slot, which is free again after its
- * return. Crashed operations have their bits behind the slots, and keep them as long as some order
- * has not used them.
+ * operation is linearized. An operation that will return has a slot, which is reused after its
+ * return. The bits of crashed operations come after the slots. A crashed operation keeps its bit
+ * until every configuration has linearized it.
  *
  * Crashed operations that are equal except for their times form a class. They are interchangeable,
  * so they are used in the order of their calls.
@@ -18,14 +18,14 @@ export class PendingOperations {
   readonly slots: (Operation | null)[] = [];
   /** By slot: whether the operation can never change the state. */
   readonly isPure: boolean[] = [];
-  /** By slot: the operation that must take effect before; null if there is none. */
+  /** By slot: the preceding sub-operation, which must take effect first; null if there is none. */
   readonly #previous: (Operation | null)[] = [];
   #lastAdded: Operation | null = null;
-  /** Whether some operations had to take effect in a given order. */
+  /** True once an operation with several sub-operations has been added. */
   hasSequences = false;
   /** How many 32-bit words the slots take in a mask. */
   slotWords = 1;
-  /** How many 32-bit words the crashed operations take, behind those of the slots. */
+  /** How many 32-bit words the crashed operations take in a mask, after the slots. */
   crashedWords = 0;
   readonly #slotOf = new Map<Operation, number>();
   readonly #freeSlots: number[] = [];
@@ -54,7 +54,7 @@ export class PendingOperations {
     return this.#slotOf.has(operation) || this.#placeInCrashed.has(operation);
   }
 
-  /** @param operation a pending one */
+  /** Returns the index of a pending operation's bit in the masks. */
   bitOf(operation: Operation): number {
     const slot = this.#slotOf.get(operation);
     if (slot !== undefined) return slot;
@@ -76,7 +76,7 @@ export class PendingOperations {
     this.slotWords = Math.max(1, Math.ceil(this.slots.length / WORD_BITS));
   }
 
-  /** Whether the operation in the slot is not linearized in the mask, and may be next. */
+  /** True if the slot's operation is not linearized in `mask`, and waits for no sub-operation. */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
     const previous = this.#previous[slot] ?? null;
@@ -102,7 +102,7 @@ export class PendingOperations {
     else members.push(operation);
   }
 
-  /** Removes all other crashed operations. The bits of those that are kept change. */
+  /** Keeps only the crashed operations that match `isKept`, and renumbers their bits. */
   keepCrashed(isKept: (operation: Operation) => boolean): void {
     const kept = this.#crashed.filter(isKept);
     this.#crashed.length = 0;

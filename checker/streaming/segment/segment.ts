@@ -5,7 +5,7 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import type { StateOperations } from '../../models/state-operations.ts';
 import { type MustContain, replay } from '../../replay.ts';
 
-/** Where an order stands at a cut. */
+/** The situation of an order at a cut: a checkpoint up to which the order has been verified. */
 export interface SegmentStart {
   readonly state: Json;
   /** The ids of the pending operations that are linearized already. */
@@ -24,10 +24,11 @@ export interface Segment {
 }
 
 /**
- * Verifies a segment with `replay`, which shares no code with what found the order. The segment must
- * contain every operation that returned before the second cut and was not linearized before, and none
- * twice. Real time must allow its order, every answer must be right, and it must lead from the start to the
- * end. Each segment starts where the previous one ended, so together they are a linearization.
+ * Verifies a segment with `replay`, which shares no code with what found the order. The segment
+ * must contain every operation that returned before the second cut and was not linearized before,
+ * and none twice. Real time must allow its order, every answer must be right, and it must lead from
+ * the start to the end. Each segment starts where the previous one ended, so together they are a
+ * linearization.
  *
  * @param hasReturned whether an operation returned before the second cut
  * @returns what is wrong, or null
@@ -48,7 +49,7 @@ export function findSegmentProblem(
   return replay(left, order, fromStart, mustHold) ?? findEndProblem(left, order, fromStart, end);
 }
 
-/** @returns null for a user's own model, which may have those of the model that it was made from */
+/** Returns the model's `states`. Null for a custom model, which may have inherited wrong ones. */
 export function stateOperationsOf(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }

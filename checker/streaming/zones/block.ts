@@ -10,7 +10,7 @@ export interface Value {
   readonly replacedKey: JsonKey | undefined;
   /** Null until it is certain that the writer happened: it returned, or its value was read. */
   block: Block | null;
-  /** Whether the writer is settled. Reads of the value may still come. */
+  /** True if the writer is settled: its position in the order is final. More reads may follow. */
   isWriterSettled: boolean;
   /** The reads of the value that returned and are not settled, in the order of their returns. */
   readonly reads: Operation[];
@@ -18,37 +18,37 @@ export interface Value {
   previous: Value | null;
   next: Value | null;
   /**
-   * When the first operation returned that comes after this value in its block; Infinity if there is none.
-   * No operation that is called later can read the value.
+   * The earliest return of an operation on a later value of the same block, or Infinity. An
+   * operation that is called after this time cannot read the value.
    */
   closedAt: number;
 }
 
 /**
- * Values that follow one another directly, because each was written by a cas that replaced the previous
- * one.
+ * A block is a chain of values: the first comes from a write, and each later one from a cas that
+ * replaced its predecessor. The operations of a block are contiguous in every linearization.
  */
 export interface Block {
-  /** The first value that is not settled completely. */
+  /** The first value that still has operations whose position in the order is not final. */
   first: Value;
-  /** When the first of the block's operations returned; -Infinity for the register's first value. */
+  /** The earliest return among the block's operations; -Infinity for the initial value's block. */
   firstReturnAt: number;
-  /** When the last of the block's operations was called. */
+  /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * When the first operation returned of any block that must come after this one; Infinity if there is
-   * none. No operation that is called later can belong to this block.
+   * The earliest return in any block that must come after this one, or Infinity. An operation that
+   * is called after this time cannot belong to this block.
    */
   closedAt: number;
 }
 
-/** Makes the value of a write that was called. */
+/** Creates the record of a value when its write is called. */
 export function makeValue(
   key: JsonKey,
   writer: Operation | null,
   replacedKey: JsonKey | undefined,
 ): Value {
-  // Not built by spreading, which is slow for many objects.
+  // Avoids object spread, which is slow for many objects.
   return {
     key,
     writer,
@@ -71,7 +71,7 @@ export function makeBlock(first: Value): Block {
   return block;
 }
 
-/** The operations on a value that are not settled, in the order in which they happened. */
+/** Returns the value's operations that are not in the order yet: the writer, then the reads. */
 export function unsettledOperationsOf({
   writer,
   isWriterSettled,

@@ -4,11 +4,11 @@ import { type Block, makeBlock, makeValue, unsettledOperationsOf, type Value } f
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
- * The values of a register that can still be read, in their blocks. The values of an operation
- * decide to which block it belongs, and real time decides whether that is possible.
+ * Tracks the values of a register that can still be read, grouped into blocks. An operation's value
+ * determines its block, and real time determines whether it can belong there.
  */
 export class Blocks {
-  /** Includes the values of writes that are pending or crashed. */
+  /** All readable values, including those of pending and crashed writes. */
   readonly #values = new Map<JsonKey, Value>();
   readonly #active: ActiveBlocks = new ActiveBlocks();
 
@@ -24,8 +24,8 @@ export class Blocks {
   }
 
   /**
-   * @returns false if the value can still be read from an earlier write: a read would not tell them
-   * apart
+   * Registers the value of a new write. Returns false if the same value can still be read from an
+   * earlier write, because reads would then be ambiguous.
    */
   addValue(key: JsonKey, writer: Operation, replacedKey: JsonKey | undefined): boolean {
     if (this.#values.has(key)) return false;
@@ -36,8 +36,8 @@ export class Blocks {
   /**
    * Takes the return of an operation that read or wrote a value.
    *
-   * If the value is unknown, no operation that was called so far wrote it, or it was settled before
-   * this operation was called. The answer is impossible in both cases.
+   * An unknown value makes the answer impossible: either no write of it has been called, or it was
+   * overwritten for good before this operation was called.
    *
    * @returns false if no order explains the answer
    */
@@ -59,9 +59,9 @@ export class Blocks {
   }
 
   /**
-   * Whether every order has room for a failed cas, because the register certainly did not hold the
-   * value at one end of it: at its call, if the value's write was called later, or at its return,
-   * if the value was closed by then.
+   * True if a failed cas fits into every order, because the register certainly did not hold `key`
+   * at one end of its interval. Either the value's write was called after the cas, or the value was
+   * overwritten by the time the cas returned.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -71,11 +71,11 @@ export class Blocks {
   }
 
   /**
-   * Removes operations that no later operation can precede. A block is complete if every operation
-   * that was called before it closed has returned. Then every block that must come before it is
-   * complete as well.
+   * Removes and returns the settled operations: those that no future operation can precede. A block
+   * is settled once every operation called before its `closedAt` has returned. All blocks that must
+   * precede it are then settled too.
    *
-   * @param pendingSince when the oldest pending operation was called, without crashed ones
+   * @param pendingSince the call time of the oldest pending operation that has not crashed
    */
   settle(pendingSince: number): SettledOperations[] {
     const settled = this.#settleBlocks(({ closedAt }) => closedAt < pendingSince);
@@ -103,10 +103,10 @@ export class Blocks {
   }
 
   /**
-   * Removes the complete part at the start of the only active block. Without this, a block could
-   * grow forever: if a value is read again and again, or if every write is a cas. It is safe,
-   * because every pending operation was called after the block's first return, so all other blocks
-   * must come after it.
+   * Removes the settled prefix of the only active block. Otherwise a block could grow forever, if
+   * one value is read again and again or if every write is a cas. This is safe because every
+   * pending operation was called after the block's first return, so all other blocks must come
+   * later.
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -126,8 +126,8 @@ export class Blocks {
   }
 
   /**
-   * Puts a value into its block, now that its writer certainly happened. If the writer is a cas,
-   * the value that it replaced was there as well, and so on.
+   * Adds a value to its block, once its writer is known to have happened. If the writer is a cas,
+   * the value that it replaced must have been written too, and so on up the chain.
    *
    * @returns null if that is impossible
    */
@@ -164,9 +164,9 @@ export class Blocks {
  * has had a return: an operation of X that is called later would make the two contradict each
  * other.
  *
- * There are never more active blocks than operations were pending at one time. Of any two of them,
- * each was last called before the other's first return. So when the earliest of these returns came,
- * each block had an operation pending.
+ * The number of active blocks never exceeds the history's concurrency. For any two of them, the
+ * last call of each precedes the first return of the other. So at the earliest of these returns,
+ * every block had a pending operation.
  */
 class ActiveBlocks {
   #blocks: Block[] = [];
@@ -175,7 +175,7 @@ class ActiveBlocks {
     return this.#blocks.length;
   }
 
-  /** The block, if there is exactly one. */
+  /** The only active block, or null if there are none or several. */
   get only(): Block | null {
     const [only, other] = this.#blocks;
     return only === undefined || other !== undefined ? null : only;

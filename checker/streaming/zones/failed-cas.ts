@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 
 /** A position in an order, and the value that the register holds there. */
 export interface Position {
-  /** How many operations of the order come before it. */
+  /** The number of operations before this position. */
   readonly at: number;
   readonly held: Json;
 }
@@ -12,14 +12,14 @@ export interface Position {
 interface Waiting {
   /** The value that the cas compared with. */
   readonly value: Json;
-  /** Where the order ended when the cas returned; null if every order has room for the cas. */
+  /** The end of the order when the cas returned; null if the cas fits into every order. */
   readonly uncertainFrom: Position | null;
 }
 
 /**
- * The failed cas that returned and are not in the order yet. A cas is uncertain if an order may have no room
- * for it: then another order may be needed, with other operations after the position where this one ended
- * when the cas returned.
+ * The failed cas operations that have returned but are not in the order yet. A cas is uncertain if
+ * it may not fit into the order being built. The part of the order after its return may then have
+ * to change.
  */
 export class FailedCas {
   /** In the order of their returns. */
@@ -29,7 +29,7 @@ export class FailedCas {
     return this.#waiting.size;
   }
 
-  /** The position from which on the order may have to change; null if there is no uncertain cas. */
+  /** The position from which the order may have to change; null if no cas is uncertain. */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
       if (uncertainFrom !== null) return uncertainFrom;
@@ -42,8 +42,8 @@ export class FailedCas {
   }
 
   /**
-   * Removes each cas that can come next in the order: the register holds another value than the cas compared
-   * with, and everything that returned before the call of the cas is in the order.
+   * Appends each waiting cas that can come next. That requires that the register holds a different
+   * value than the cas expected, and that all operations that precede the cas are in the order.
    *
    * @param append adds the cas to the order
    * @param oldestReturn the earliest return of an operation that is not in the order
@@ -60,7 +60,7 @@ export class FailedCas {
     }
   }
 
-  /** Whether an uncertain cas had returned before the operation was called, so that it must come first. */
+  /** True if an uncertain cas returned before this operation was called, and so must come first. */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {
       if (uncertainFrom !== null) return returnAt < callAt;

@@ -7,18 +7,18 @@ import { FailedCas } from './failed-cas.ts';
 import { registerValuesOf } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
-/** If more settled operations than this wait for a failed cas, zones give up the object. */
+/** If more operations than this wait behind a failed cas, the frontier engine takes over. */
 const MAX_WAITING = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
- * Builds an order from settled operations. At cuts, it verifies the order and forgets it. Operations that
- * are not in the order yet are carried over a cut. If one of them had to come before the cut, the replay at
- * the next cut would find out.
+ * Builds a linearization from settled operations. At each cut (checkpoint), it verifies the order
+ * so far and discards it. Operations that are not in the order yet carry over. If one of them
+ * belonged before the cut, the replay at the next cut detects that.
  *
- * This order may have no room for some failed cas while another order has. So operations that were called
- * after the return of such a cas wait until the cas is in the order. Until then, the order from that return
- * on is kept, because it may have to change.
+ * A failed cas may fit into some orders but not into this one. So operations that were called after
+ * such a cas returned wait until it is in the order. Meanwhile the order since its return is kept,
+ * because it may have to change.
  */
 export class OrderBuilder {
   /** The value that the register holds at the end of the order. */
@@ -54,12 +54,12 @@ export class OrderBuilder {
     return this.#window.size;
   }
 
-  /** Whether there is a failed cas for which no order may have room. */
+  /** True if a failed cas is waiting that may not fit into any order. */
   get hasUncertainCas(): boolean {
     return this.#failedCas.uncertainFrom !== null;
   }
 
-  /** The operations of the window whose returns were passed. */
+  /** The operations in `window` that have returned. */
   get passed(): ReadonlySet<Operation> {
     return new Set([...this.#order, ...this.#returned]);
   }
@@ -75,8 +75,8 @@ export class OrderBuilder {
   /**
    * Adds the return of a failed cas.
    *
-   * @param value the value that it compared with
-   * @param hasRoom whether every order has room for it
+   * @param value the value that the cas expected
+   * @param hasRoom true if the cas is known to fit into every order
    */
   addFailedCas(operation: Operation, value: Json, hasRoom: boolean): void {
     this.#returned.add(operation);
@@ -84,7 +84,7 @@ export class OrderBuilder {
     this.#failedCas.add(operation, value, uncertainFrom);
   }
 
-  /** @returns false if the order has no room for a failed cas, so that another one is needed */
+  /** Appends settled operations. Returns false if a failed cas does not fit into this order. */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
     this.#appendFailedCas();
@@ -98,7 +98,7 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // A cut takes time for each operation of the window, so at least half of them must be removed by it.
+    // A cut costs time linear in the window, so wait until it removes at least half of the window.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING;
@@ -107,7 +107,7 @@ export class OrderBuilder {
   /**
    * Adds the last settled operations, and verifies the rest of the order.
    *
-   * @returns as `addSettled`
+   * @returns false if a failed cas does not fit into this order
    */
   finish(settled: readonly SettledOperations[]): boolean {
     if (!this.addSettled(settled) || this.#queue.operations + this.#failedCas.count > 0) {
@@ -118,7 +118,7 @@ export class OrderBuilder {
   }
 
   /**
-   * Verifies the order since the last cut, up to where it may still have to change, and forgets it.
+   * Verifies and discards the order since the last cut, except for a suffix that may still change.
    *
    * @param mustHold which operations of the window the order must contain
    * @throws Error if the order is wrong, which is a bug of this checker and never a verdict

@@ -2,11 +2,11 @@ import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
-/** What an operation tells about the values of a register. */
+/** The register values that an operation reveals. */
 interface RegisterValues {
-  /** The value that the register held before it, for reads and successful cas. */
+  /** The value before the operation, for a read or a successful cas. */
   readonly valueRead?: Json;
-  /** The value that the register held after it, for writes and successful cas. */
+  /** The value after the operation, for a write or a successful cas. */
   readonly valueWritten?: Json;
   /** The value that the register did not hold, for failed cas. */
   readonly valueNotHeld?: Json;

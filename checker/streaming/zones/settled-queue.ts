@@ -3,18 +3,18 @@ import type { Operation } from '../../history/operation.ts';
 /** Operations of one block, in their order, that no later operation can precede. */
 export interface SettledOperations {
   readonly operations: readonly Operation[];
-  /** That of the block. */
+  /** The earliest return in the whole block. */
   readonly firstReturnAt: number;
-  /** That of the block. */
+  /** The latest call in the whole block. */
   readonly lastCallAt: number;
-  /** Whether more of the block will follow. It must come directly after this part. */
+  /** True if this is only a prefix of the block. The rest must directly follow it in the order. */
   readonly isPart: boolean;
 }
 
 /** Settled operations that are not in the order yet. */
 export class SettledQueue {
   #waiting: SettledOperations[] = [];
-  /** How many operations there are. */
+  /** The number of operations in the queue. */
   operations = 0;
 
   add(settled: readonly SettledOperations[]): void {
@@ -26,11 +26,11 @@ export class SettledQueue {
   }
 
   /**
-   * Removes the operations that come next in the order, and returns them. No other block here may have to
-   * come before theirs; among those, the block that returned first is chosen. If part of a block is here,
-   * everything that was added before it comes first.
+   * Removes and returns the block that comes next in the order. Among the blocks that no other
+   * queued block must precede, it picks the one with the earliest return. A partial block waits for
+   * everything that was queued before it.
    *
-   * @param canBegin whether the first of the operations can be in the order now
+   * @param canBegin says whether a block's first operation can be appended now
    */
   next(canBegin: (operation: Operation) => boolean): SettledOperations | null {
     const part = this.#waiting.findIndex(({ isPart }) => isPart);

@@ -12,7 +12,7 @@ import { Blocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
 import { registerValuesOf } from './register-values.ts';
 
-/** Where another engine has to continue. */
+/** The data that another engine needs to take over. */
 interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
@@ -26,16 +26,15 @@ interface HandoverEvent {
 }
 
 /**
- * Decides a register while it is recorded, if every read shows which write it saw, like the engine
- * `zones`. A return takes time in proportion to the values that could be the current one. These are
- * never more than operations were pending at one time. A value can be written again once nothing
- * can read the old one.
+ * The streaming version of the `zones` engine, for registers on which every read identifies the
+ * write that it saw. A return takes time proportional to the number of values that could be
+ * current, which is at most the history's concurrency. A value may be written again once nothing
+ * can read its earlier write.
  *
- * It cannot decide the object if a value is written again before that, if its order has no room for
- * a failed cas while another order may have, or if there is an append. Then a frontier continues,
- * from the register's value after the verified operations, with the calls and returns of all
- * others. That is sound, because no pending operation can precede the verified ones. So if the
- * whole history has an order, it has one that begins with them.
+ * The engine gives up on an earlier rewrite of a value, on a failed cas that does not fit its
+ * order, and on an append. A `Frontier` then takes over, starting from the register's value after
+ * the verified operations. This is sound because no pending operation can precede those: if the
+ * history has a linearization, it has one that begins with them.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
@@ -62,7 +61,7 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
-  /** Whether there is a failed cas for which no order may have room. */
+  /** True if a failed cas is waiting that may not fit into any order. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }
@@ -133,8 +132,8 @@ function timeOf({ kind, operation }: HandoverEvent): number {
 }
 
 /**
- * Zones know models by name. A user's own model may have the same name, so only this package's
- * count.
+ * True if `ZonesStream` supports the model. It must be built in, because zones recognize models by
+ * name and a custom model may reuse one.
  */
 export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
   return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);
