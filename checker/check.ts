@@ -4,8 +4,8 @@ import { type History, paired } from './history/operations.ts';
 import { Memory } from './memory.ts';
 import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
-import { type Elsewhere, ObjectChecks } from './partition/object-checks.ts';
-import { partitionsOf } from './partition/partition.ts';
+import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
+import { createPartitions } from './partition/partition.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 
 /** If the time or memory runs out, the verdict is `inconclusive`. */
@@ -72,7 +72,7 @@ export function check(
 ): CheckResult {
   const objects = beginCheck(history, model, options);
   for (const _ of objects.steps());
-  return resultOf(objects);
+  return combineResults(objects);
 }
 
 /**
@@ -96,7 +96,7 @@ export async function checkAsync(
     await pause();
     turnEndMs = nowMs() + TURN_MS;
   }
-  return resultOf(objects);
+  return combineResults(objects);
 }
 
 /**
@@ -113,7 +113,7 @@ export function beginCheck(
   const known = modelOf(model);
   const memory = new Memory(options.memoryLimitBytes ?? DEFAULT_MEMORY_LIMIT_BYTES);
   const context = { model: known, memory, engines: options.engines ?? engines };
-  return new ObjectChecks(partitionsOf(paired(history), context), known, {
+  return new ObjectChecks(createPartitions(paired(history), context), known, {
     nowMs,
     startMs,
     memoryLimitBytes: memory.limitBytes,
@@ -131,7 +131,7 @@ export const NOTHING_ANSWERED = 'no operation was answered, so the history prove
  *
  * @param elsewhere the results of objects that worker threads decided
  */
-export function resultOf(objects: ObjectChecks, elsewhere?: Elsewhere): CheckResult {
+export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults): CheckResult {
   const results = objects.results(elsewhere);
   const { model, limits, isStopped } = objects;
   const isSilent = results.every(({ answered }) => answered === 0);
@@ -139,7 +139,7 @@ export function resultOf(objects: ObjectChecks, elsewhere?: Elsewhere): CheckRes
   return {
     verdict: isSilent ? 'inconclusive' : findWorstVerdict(results),
     model: model.name,
-    engine: enginesOf(results),
+    engine: summarizeEngines(results),
     partitions: results.length,
     operations: results.reduce((sum, result) => sum + result.operations, 0),
     exhausted: isSilent ? NOTHING_ANSWERED : isStopped ? null : exhausted,
@@ -169,7 +169,7 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
 }
 
 /** Returns `zones`, or `zones 30, search 2` if different engines decided the objects. */
-export function enginesOf(results: readonly { readonly engine: string }[]): string {
+export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';
   if (results.every(({ engine }) => engine === first)) return first;
   const counts = new Map<string, number>();

@@ -1,7 +1,7 @@
 import type { Operation } from './history/operation.ts';
 import { isRecordedId, partIndex, recordedId } from './history/sub-operations.ts';
 import { FAIL, MISMATCH, OK } from './history/table/outcomes.ts';
-import { positionsById } from './history/table/positions-by-id.ts';
+import { indexById } from './history/table/positions-by-id.ts';
 import { ListRows, type Rows } from './history/table/rows.ts';
 import type { Model } from './models/model.ts';
 import { REFUSED } from './models/model.ts';
@@ -30,26 +30,26 @@ export function replay(
 ): string | null {
   const rows = isList(operations) ? new ListRows(operations) : operations;
   const { outcomes } = rows;
-  const positionOf = positionsById(rows.ids.subarray(0, rows.length));
+  const findPosition = indexById(rows.ids.subarray(0, rows.length));
   const isInOrder = new Uint8Array(rows.length);
   const positions = new Int32Array(order.length);
   for (let index = 0; index < order.length; index++) {
     const id = order[index] as number;
-    const position = positionOf(id);
+    const position = findPosition(id);
     if (position < 0) return `operation ${id} is not in the history`;
     if (outcomes[position] === FAIL) return `operation ${id} failed: it did not happen`;
     if (isInOrder[position] === 1) return `operation ${id} is in the order twice`;
     isInOrder[position] = 1;
     positions[index] = position;
   }
-  const missing = firstMissing(rows, isInOrder, mustContain);
+  const missing = findFirstMissing(rows, isInOrder, mustContain);
   if (missing >= 0) return `operation ${rows.ids[missing]} is missing from the order`;
   const ordered = rows.inOrder(positions);
   const wrong =
-    model.firstWrong === undefined ? firstRefused(ordered, model) : model.firstWrong(ordered);
+    model.firstWrong === undefined ? findFirstRefused(ordered, model) : model.firstWrong(ordered);
   if (wrong !== null) return `operation ${wrong.id} could not have got its answer there`;
-  const outOfSequence = order.every(isRecordedId) ? null : sequenceProblem(ordered);
-  return outOfSequence ?? orderProblem(rows, positions, isInOrder);
+  const outOfSequence = order.every(isRecordedId) ? null : findSequenceProblem(ordered);
+  return outOfSequence ?? findRealTimeProblem(rows, positions, isInOrder);
 }
 
 /** True if the operation has an answer, so that every linearization must contain it. */
@@ -64,7 +64,7 @@ export function isAnswered({ outcomes }: Rows, position: number): boolean {
 }
 
 /** The position of the first operation that the order must contain but does not, or -1. */
-function firstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContain): number {
+function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContain): number {
   for (let position = 0; position < isInOrder.length; position++) {
     if (isInOrder[position] === 0 && mustContain(rows, position)) return position;
   }
@@ -72,7 +72,7 @@ function firstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContai
 }
 
 /** Says which sub-operations are in the wrong order, or returns null. */
-function sequenceProblem(ordered: Iterable<Operation>): string | null {
+function findSequenceProblem(ordered: Iterable<Operation>): string | null {
   const last = new Map<number, number>();
   for (const operation of ordered) {
     const [id, index] = [recordedId(operation), partIndex(operation)];
@@ -88,13 +88,18 @@ function sequenceProblem(ordered: Iterable<Operation>): string | null {
  * Returns a message if the order contradicts real time, or null. Operations that are missing from
  * the order count as coming after it.
  */
-function orderProblem(rows: Rows, positions: Int32Array, isInOrder: Uint8Array): string | null {
+function findRealTimeProblem(
+  rows: Rows,
+  positions: Int32Array,
+  isInOrder: Uint8Array,
+): string | null {
   const { callsAt, returnsAt } = rows;
   let latest = -1;
   let latestCallAt = Number.NEGATIVE_INFINITY;
   for (let index = 0; index < positions.length; index++) {
     const position = positions[index] as number;
-    if ((returnsAt[position] as number) < latestCallAt) return precedes(rows, position, latest);
+    if ((returnsAt[position] as number) < latestCallAt)
+      return describeInversion(rows, position, latest);
     const callAt = callsAt[position] as number;
     if (callAt <= latestCallAt) continue;
     latest = position;
@@ -102,12 +107,12 @@ function orderProblem(rows: Rows, positions: Int32Array, isInOrder: Uint8Array):
   }
   for (let position = 0; position < isInOrder.length; position++) {
     if (isInOrder[position] === 1 || !((returnsAt[position] as number) < latestCallAt)) continue;
-    if (isAnswered(rows, position)) return precedes(rows, position, latest);
+    if (isAnswered(rows, position)) return describeInversion(rows, position, latest);
   }
   return null;
 }
 
-function precedes(rows: Rows, a: number, b: number): string {
+function describeInversion(rows: Rows, a: number, b: number): string {
   const [one, other] = [rows.ids[a], rows.ids[b]];
   return `operation ${one} returned before operation ${other} was called, but comes after it in the order`;
 }
@@ -117,7 +122,7 @@ function isList(operations: Rows | readonly Operation[]): operations is readonly
   return Array.isArray(operations);
 }
 
-function firstRefused(order: Iterable<Operation>, model: Model): Operation | null {
+function findFirstRefused(order: Iterable<Operation>, model: Model): Operation | null {
   let state = model.init();
   for (const operation of order) {
     const next = model.step(state, operation);

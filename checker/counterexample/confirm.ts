@@ -5,7 +5,7 @@ import { type RefuteContext, runSearch } from './refute.ts';
 import { hasNoOrder, MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
 
 /** The operations of a counterexample, after a second check confirmed that they are a violation. */
-export interface Confirmed extends Culprits {
+export interface ConfirmedCulprits extends Culprits {
   /** The method of the second check. */
   readonly refutedBy: string;
 }
@@ -20,28 +20,28 @@ export interface Confirmed extends Culprits {
  */
 export function confirm(
   among: readonly Operation[],
-  least: Culprits,
+  smallest: Culprits,
   foundBy: string,
   context: RefuteContext,
-): Confirmed {
-  const { operations, minimal } = least;
+): ConfirmedCulprits {
+  const { operations, minimal } = smallest;
   const by = (refutedBy: string) => ({ operations, minimal, refutedBy });
   if (operations.length <= MAX_FOR_ALL_ORDERS) {
     if (hasNoOrder(operations, context.model)) return by('brute force');
-    throw contradiction(operations, 'brute force');
+    throw contradictionError(operations, 'brute force');
   }
   // There was no time to minimize, so the search that found the violation is the only proof.
-  if (operations.length === among.length && !context.goOn()) return by('search');
+  if (operations.length === among.length && !context.canContinue()) return by('search');
   const decided = askEngines({ ...context.subject, operations }, context.model, context.engines);
-  if (decided?.decision.verdict === 'valid') throw contradiction(operations, decided.engine);
+  if (decided?.decision.verdict === 'valid') throw contradictionError(operations, decided.engine);
   if (decided !== null && foundBy === 'search') return by(decided.engine);
   const { status } = runSearch(operations, context);
-  if (status === 'found') throw contradiction(operations, 'search');
+  if (status === 'found') throw contradictionError(operations, 'search');
   if (status === 'refuted') return by('search');
   return { operations: among, minimal: false, refutedBy: 'search' };
 }
 
-function contradiction(operations: readonly Operation[], by: string): Error {
+function contradictionError(operations: readonly Operation[], by: string): Error {
   const ids = operations.map(({ id }) => id).join(', ');
   return new Error(`internal error: operations ${ids} were refuted, but not by ${by}`);
 }

@@ -13,7 +13,7 @@ import { stream } from '../testing/trials/stream-trial.ts';
 import { confirm } from './confirm.ts';
 import { minimize } from './minimize.ts';
 import { isRefuted } from './refute.ts';
-import { unitsOf, without } from './units.ts';
+import { listUnits, removeUnits } from './units.ts';
 
 const SEED = 20_260_832;
 
@@ -37,8 +37,8 @@ test.each<[string, CheckOptions]>([
         const spans = [...spansByKey(history).values()].flat();
         const violationAt =
           spans.find(({ id }) => id === counterexample.violatingOperation)?.end ?? 0;
-        for (const unit of unitsOf(few, casRegister)) {
-          const rest = without(few, [unit], casRegister).map(({ id }) => id);
+        for (const unit of listUnits(few, casRegister)) {
+          const rest = removeUnits(few, [unit], casRegister).map(({ id }) => id);
           expect(bruteForce(eventsOf(history, rest), ({ end }) => end <= violationAt)).toBe(true);
         }
       }),
@@ -50,7 +50,7 @@ test.each<[string, CheckOptions]>([
 );
 
 test('an operation that was still running at the violation is no culprit', () => {
-  // The cas found the 1 that was written when the read had returned.
+  // The cas saw the 1 that was written after the read had returned.
   const history = historyOf('0 0 2 read 1 \n 1 1 5 cas 1 1 \n 2 3 4 write 1');
   const read = { violatingOperation: 0, culprits: [0], minimal: true };
   for (const options of [{}, { engines: [] }]) {
@@ -68,7 +68,7 @@ test('reduces a long history to a few operations, after the search and after an 
   const plan = { operations: 4_000, clients: 8, keys: 1, crashedPerMille: 5, seed: 5 };
   const history = withStaleRead(syntheticHistory(plan));
   for (const options of [{}, { engines: [] }]) {
-    // Enough on the busiest machine: two seconds, as it is by default, are not.
+    // The default of two seconds is too short on a busy machine.
     const limits = { ...options, minimizingMs: 60_000 };
     const { counterexample } = check(history, 'cas-register', limits);
     expect(counterexample).toMatchObject({ minimal: true, refutedBy: 'brute force' });
@@ -94,19 +94,25 @@ test('if the time runs out, returns the smallest result so far as not minimal', 
   const [subject] = subjectsOf(withStaleRead(syntheticHistory(plan)));
   if (subject === undefined) throw new Error('expected one key');
   let looks = 12;
-  const goOn = () => looks-- > 0;
-  const means = { model: casRegister, engines, subject, memoryLimitBytes: 1e8, goOn };
+  const canContinue = () => looks-- > 0;
+  const means = { model: casRegister, engines, subject, memoryLimitBytes: 1e8, canContinue };
   const least = minimize(subject.operations, means);
   expect(least.minimal).toBe(false);
   expect(least.operations.length).toBeGreaterThan(3);
   expect(least.operations.length).toBeLessThan(300);
-  expect(isRefuted(least.operations, { ...means, goOn: () => true })).toBe(true);
+  expect(isRefuted(least.operations, { ...means, canContinue: () => true })).toBe(true);
 });
 
 test('throws if the culprits have an order', () => {
   const [subject] = subjectsOf(historyOf('0 1 2 write 1 \n 1 3 4 read 1'));
   if (subject === undefined) throw new Error('expected one key');
-  const means = { model: casRegister, engines, subject, memoryLimitBytes: 1e8, goOn: () => true };
+  const means = {
+    model: casRegister,
+    engines,
+    subject,
+    memoryLimitBytes: 1e8,
+    canContinue: () => true,
+  };
   const least = { operations: subject.operations, minimal: true };
   expect(() => confirm(subject.operations, least, 'zones', means)).toThrow(
     'internal error: operations 0, 2 were refuted, but not by brute force',

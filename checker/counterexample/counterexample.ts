@@ -8,10 +8,10 @@ import { isAnswered, type MustContain, replay } from '../replay.ts';
 import type { Counterexample } from '../result.ts';
 import type { Search } from '../search/search.ts';
 import { StepCache } from '../search/step-cache.ts';
-import { type Confirmed, confirm } from './confirm.ts';
+import { type ConfirmedCulprits, confirm } from './confirm.ts';
 import { explainViolation } from './explain.ts';
 import { type FirstViolation, findFirstViolation } from './first-violation.ts';
-import { historyUntil, keepingAnswers } from './history-until.ts';
+import { acceptPendingAnswers, takePrefix } from './history-until.ts';
 import { minimize } from './minimize.ts';
 import { reduceToWindow } from './reduce-to-window.ts';
 import { findRefutation } from './refutation.ts';
@@ -29,7 +29,7 @@ export interface CounterexampleLimits {
   /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
   /** True until this share (0 to 1) of the time for minimizing has passed. */
-  readonly goOn: (share: number) => boolean;
+  readonly canContinue: (share: number) => boolean;
 }
 
 /**
@@ -52,23 +52,24 @@ export function buildCounterexample(
   const isSearched = phase.kind !== 'verifying';
   // Avoids object spread, which is slow when many small histories are checked.
   const createContext = (model: Model, share: number, cache?: StepCache): RefuteContext => {
-    const goOn = () => limits.goOn(share);
-    return { model, engines, subject, memoryLimitBytes, isSearched, cache, goOn };
+    const canContinue = () => limits.canContinue(share);
+    return { model, engines, subject, memoryLimitBytes, isSearched, cache, canContinue };
   };
   // Read the clock now, so that the result does not depend on how long minimizing takes.
-  const hasTime = limits.goOn(1);
+  const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
-  const objectModel = keepingAnswers(partition.context.model);
+  const objectModel = acceptPendingAnswers(partition.context.model);
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
   // A window (a short run of operations) has its own model, with a different initial state.
-  const model = window === undefined ? objectModel : keepingAnswers(window.model);
+  const model = window === undefined ? objectModel : acceptPendingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
   // Simplified operations lose detail, so look for the first violation in the recorded ones.
-  const recorded = window?.isSimplified === true ? recordedUntil(partition, window.culprits) : null;
+  const recorded =
+    window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
   const first =
     recorded === null
@@ -99,12 +100,12 @@ export function buildCounterexample(
 }
 
 /** Returns the history up to the last return of a culprit. */
-function recordedUntil(
+function takeRecordedPrefix(
   { subject, context }: Partition,
   culprits: readonly Operation[],
 ): readonly Operation[] {
   const answers = culprits.map(({ returnAt }) => returnAt).filter(Number.isFinite);
-  return historyUntil(
+  return takePrefix(
     subject.operations,
     answers.reduce((a, b) => Math.max(a, b)),
     context.model,
@@ -169,7 +170,7 @@ class LazyCounterexample implements Counterexample {
   constructor(
     key: string | null,
     { violatingOperation, prefix, earliest }: FirstViolation & { readonly earliest: boolean },
-    { operations, minimal, refutedBy }: Confirmed,
+    { operations, minimal, refutedBy }: ConfirmedCulprits,
     explain: () => string,
   ) {
     this.#explain = explain;

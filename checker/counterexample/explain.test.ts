@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginCheck, check, resultOf } from '../check.ts';
+import { beginCheck, check, combineResults } from '../check.ts';
 import { toOperations } from '../history/operations.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { explainSearch } from './explain.ts';
@@ -16,16 +16,17 @@ test('names the last operation that was answered, not one that timed out long ag
 });
 
 test('without time to find the first wrong answer, none is blamed', () => {
-  // Thousands of orders have to be tried to find that the first read is right: it is the sum of every other number.
+  // The first read is right (it is the sum of every other number), but that takes thousands of
+  // orders to find.
   const adds = Array.from({ length: 14 }, (_, i) => `${i} ${i + 1} ${100 + i} add ${2 ** i}`);
   const reads = ['20 50 51 read 5461', '20 202 203 read 16383', '1 300 301 read 5'];
   const history = historyOf([...adds, ...reads].join('\n'));
-  // The time is over as soon as the history is refuted.
+  // The time runs out as soon as the history is refuted.
   let nowMs = 0;
   const objects = beginCheck(history, 'counter', { engines: [], nowMs: () => nowMs });
   for (const _ of objects.steps());
   nowMs = 1e9;
-  const late = resultOf(objects);
+  const late = combineResults(objects);
   expect(late.counterexample?.explanation).toBe(
     'no order explains all answers on x until 0.301 s. The first that none explains is one of the 17 answers since 0.051 s, beginning with that to event 14. The search for the first wrong answer stopped early.',
   );

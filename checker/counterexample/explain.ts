@@ -18,11 +18,11 @@ import { hasAnswer } from '../replay.ts';
 import type { FirstViolation } from './first-violation.ts';
 import type { Culprits } from './minimize.ts';
 import { type RefuteContext, runSearch } from './refute.ts';
-import { unlessFailed } from './unless-failed.ts';
-import { valuesUsedFor } from './values-used.ts';
+import { suggestFailedOperations } from './unless-failed.ts';
+import { createValueLookup } from './values-used.ts';
 
 /** An explanation lists at most this many operations. */
-const MAX_LISTED = 8;
+const MAX_LISTED_OPERATIONS = 8;
 /** The step limit of a search that runs for an explanation. It takes far less than a second. */
 const MAX_STEPS = 200_000;
 
@@ -54,7 +54,9 @@ export function explainViolation(findings: Findings, context: RefuteContext): st
   const { history, culprits, isEarliest, hasTime } = findings;
   const { text, end = '.', isRange = false } = findReason(findings, context);
   const uncached = { ...context, cache: undefined };
-  const unless = hasTime ? unlessFailed(history.operations, culprits.operations, uncached) : null;
+  const unless = hasTime
+    ? suggestFailedOperations(history.operations, culprits.operations, uncached)
+    : null;
   const reason = unless === null ? `${text}${end}` : `${text}, ${unless}.`;
   if (isEarliest) return reason;
   const doubt = isRange ? '' : ', so it may be another one';
@@ -79,7 +81,7 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
   const violatingOperation = recorded(findViolatingAmong(culprits, first, context));
   const proof = context.model.explain?.({ operations, clock, violatingOperation }) ?? null;
   if (proof !== null) return { text: proof };
-  if (culprits.operations.length <= MAX_LISTED) {
+  if (culprits.operations.length <= MAX_LISTED_OPERATIONS) {
     return { text: listCulprits(history, culprits, decision?.values ?? []) };
   }
   if (first.latestAt !== undefined) {
@@ -99,7 +101,7 @@ function chooseEngineExplanation(
   { model, engines, subject }: RefuteContext,
 ): ViolationDecision['explanation'] {
   if (decision === undefined || decision.explanation === null) return null;
-  if (valuesUsedFor(model, culprits.operations) === null) return decision.explanation;
+  if (createValueLookup(model, culprits.operations) === null) return decision.explanation;
   const again = askEngines(
     { ...subject, operations: culprits.operations },
     model,
@@ -117,7 +119,7 @@ function findViolatingAmong(
   // The explanation may be read long after the check, so its time limit does not apply.
   const { violatingOperation, mayStopEarly } = runSearch(
     culprits.operations,
-    { ...context, goOn: () => true },
+    { ...context, canContinue: () => true },
     MAX_STEPS,
   );
   if (mayStopEarly) return first.violatingOperation;

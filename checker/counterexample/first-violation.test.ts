@@ -17,11 +17,11 @@ const SEED = 6_000_000;
 const RUNS = 400;
 
 const context = {
-  ...{ model: casRegister, engines: [], memoryLimitBytes: 2 ** 24, goOn: () => true },
+  ...{ model: casRegister, engines: [], memoryLimitBytes: 2 ** 24, canContinue: () => true },
   subject: { key: null, operations: [], clock: 'time' as const },
 };
 
-/** Whether the history until the operation's return has an order. */
+/** True if the history up to the operation's return is linearizable. */
 function hasOrderUntil(operations: readonly Operation[], last: Operation): boolean {
   const beginning = operations.flatMap((one): Operation[] => {
     if (one.returnAt < last.returnAt || one === last) return [one];
@@ -75,7 +75,7 @@ test('names the wrong read in a long history, however little time is left to loo
   }
 });
 
-/** One client writes on and on. From some write on, another client is stuck at the value before it. */
+/** One client keeps writing. From some point on, another client keeps reading a stale value. */
 function stuckReader(writes: number, stuckAt: number): RecordedEvent[] {
   return Array.from({ length: writes }, (_, value): RecordedEvent[] => [
     { type: 'invoke', process: 'writer', f: 'write', value },

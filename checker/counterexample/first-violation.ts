@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import { compareRecorded } from '../history/sub-operations.ts';
 import { Memory } from '../memory.ts';
 import { beginSearch } from '../search/begin-search.ts';
-import { historyUntil } from './history-until.ts';
+import { takePrefix } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
@@ -44,7 +44,7 @@ export function findFirstViolation(
   while (invalid - valid > 1) {
     const middle = Math.max((valid + invalid) >>> 1, invalid - stride);
     stride *= 2;
-    const order = orderUntil(operations, returned.slice(0, middle), context, budget);
+    const order = linearizePrefix(operations, returned.slice(0, middle), context, budget);
     if (order === null) break;
     if (order === 'none') invalid = middle;
     else [valid, prefix] = [middle, order];
@@ -59,7 +59,7 @@ export function findFirstViolation(
  *
  * @returns the order; 'none' if there is no order; null if the budget runs out
  */
-function orderUntil(
+function linearizePrefix(
   operations: readonly Operation[],
   returned: readonly Operation[],
   { model, memoryLimitBytes }: RefuteContext,
@@ -68,7 +68,7 @@ function orderUntil(
   if (!budget.take(returned.length)) return null;
   const hasReturned = new Set(returned);
   const until = returned.at(-1)?.returnAt ?? 0;
-  const history = historyUntil(operations, until, model, (one) => hasReturned.has(one));
+  const history = takePrefix(operations, until, model, (one) => hasReturned.has(one));
   const search = beginSearch(history, model, new Memory(memoryLimitBytes), { hardAfter: 1 });
   const { status } = budget.run(search);
   return status === 'found' ? search.order : status === 'refuted' ? 'none' : null;

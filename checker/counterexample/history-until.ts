@@ -9,7 +9,7 @@ import type { Model } from '../models/model.ts';
  *
  * @param hasReturned says whether an operation that was called by `moment` has also returned
  */
-export function historyUntil(
+export function takePrefix(
   operations: readonly Operation[],
   moment: number,
   model: Model,
@@ -20,21 +20,21 @@ export function historyUntil(
     if (one.callAt > moment) continue;
     if (one.outcome === 'info' || hasReturned(one)) history.push(one);
     // Pending read-only operations are dropped, because no other operation depends on them.
-    else if (one.outcome === 'ok' && !model.isPure(one)) history.push(unfinished(one));
+    else if (one.outcome === 'ok' && !model.isPure(one)) history.push(toPending(one));
   }
   return history;
 }
 
 /** Returns a copy of the operation that is still pending: `info`, with no return. */
-export function unfinished(operation: Operation): Operation {
+export function toPending(operation: Operation): Operation {
   return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
 }
 
 /**
- * Adapts a model to `historyUntil`, whose `info` operations can have an answer. Built-in models
+ * Adapts a model to `takePrefix`, whose `info` operations can have an answer. Built-in models
  * check that answer. Custom models do not expect one, so they see such an operation as `ok`.
  */
-export function keepingAnswers(model: Model): Model {
+export function acceptPendingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;
   return {
     ...model,

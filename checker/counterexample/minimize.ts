@@ -1,6 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
-import { type Unit, unitsOf, without } from './units.ts';
+import { listUnits, removeUnits, type Unit } from './units.ts';
 
 /** A few operations that have no linearization by themselves. */
 export interface Culprits {
@@ -17,17 +17,17 @@ export interface Culprits {
  * @param operations in the order of their calls, known to have no linearization
  */
 export function minimize(operations: readonly Operation[], context: RefuteContext): Culprits {
-  if (!context.goOn()) return { operations, minimal: false };
-  let least = operations;
-  let size = Math.ceil(unitsOf(operations, context.model).length / 2);
+  if (!context.canContinue()) return { operations, minimal: false };
+  let smallest = operations;
+  let size = Math.ceil(listUnits(operations, context.model).length / 2);
   for (;;) {
-    const pass = onePass(least, Math.max(1, size), context);
-    const isSmaller = pass.operations.length < least.length;
-    least = pass.operations;
-    if (!context.goOn()) return { operations: least, minimal: false };
-    if (size <= 1 && !isSmaller) return { operations: least, minimal: !pass.isUnsure };
+    const pass = runPass(smallest, Math.max(1, size), context);
+    const isSmaller = pass.operations.length < smallest.length;
+    smallest = pass.operations;
+    if (!context.canContinue()) return { operations: smallest, minimal: false };
+    if (size <= 1 && !isSmaller) return { operations: smallest, minimal: !pass.isUnsure };
     size = Math.ceil(size / 2);
-    if (size > 1) size = Math.min(size, Math.ceil(least.length / 2));
+    if (size > 1) size = Math.min(size, Math.ceil(smallest.length / 2));
   }
 }
 
@@ -38,18 +38,18 @@ interface Pass {
 }
 
 /** Tries to remove each group of `size` units once. */
-function onePass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
-  let least = operations;
+function runPass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
+  let smallest = operations;
   let isUnsure = false;
-  let units: readonly Unit[] = unitsOf(least, context.model);
-  for (let start = 0; start < units.length && context.goOn(); ) {
-    const rest = without(least, units.slice(start, start + size), context.model);
+  let units: readonly Unit[] = listUnits(smallest, context.model);
+  for (let start = 0; start < units.length && context.canContinue(); ) {
+    const rest = removeUnits(smallest, units.slice(start, start + size), context.model);
     const refuted = rest.length > 0 && isRefuted(rest, context);
     isUnsure ||= refuted === null;
     if (refuted === true) {
-      least = rest;
-      units = unitsOf(least, context.model);
+      smallest = rest;
+      units = listUnits(smallest, context.model);
     } else start += size;
   }
-  return { operations: least, isUnsure };
+  return { operations: smallest, isUnsure };
 }

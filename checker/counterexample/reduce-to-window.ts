@@ -1,11 +1,11 @@
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
-import { type Unit, unitsOf, without } from './units.ts';
-import { type ValuesUsed, valuesUsedFor } from './values-used.ts';
+import { listUnits, removeUnits, type Unit } from './units.ts';
+import { createValueLookup, type ValueLookup } from './values-used.ts';
 
-const FIRST_SIZE = 8;
-const GROWTH = 4;
+const FIRST_WINDOW_SIZE = 8;
+const WINDOW_GROWTH = 4;
 
 /**
  * Looks for a violation in a window: the last operations before the violating operation's return,
@@ -20,9 +20,13 @@ export function reduceToWindow(
   violatingOperation: Operation,
   context: RefuteContext,
 ): readonly Operation[] {
-  if (!context.goOn()) return operations;
+  if (!context.canContinue()) return operations;
   const before = operations.filter(({ callAt }) => callAt <= violatingOperation.returnAt);
-  for (let size = FIRST_SIZE; size < operations.length && context.goOn(); size *= GROWTH) {
+  for (
+    let size = FIRST_WINDOW_SIZE;
+    size < operations.length && context.canContinue();
+    size *= WINDOW_GROWTH
+  ) {
     const window = new Set([...before.slice(-size), violatingOperation]);
     const some = keepOnly(operations, window, context);
     if (some.length > operations.length / 2) break;
@@ -37,21 +41,21 @@ function keepOnly(
   window: ReadonlySet<Operation>,
   { model }: RefuteContext,
 ): Operation[] {
-  const valuesUsed: ValuesUsed = valuesUsedFor(model, operations) ?? (() => ({}));
-  const values = valuesIn(operations, window, valuesUsed);
+  const valuesUsed: ValueLookup = createValueLookup(model, operations) ?? (() => ({}));
+  const values = collectValues(operations, window, valuesUsed);
   const isFar = (unit: Unit): boolean => {
     if (unit.kind === 'value') return !values.has(unit.value);
     const { requires, writes } = valuesUsed(unit.operation);
     return !window.has(unit.operation) && !isAmong(values, requires) && !isAmong(values, writes);
   };
-  return without(operations, unitsOf(operations, model).filter(isFar), model);
+  return removeUnits(operations, listUnits(operations, model).filter(isFar), model);
 }
 
 /** Returns the values that the window uses, plus their predecessors in any chain of cas. */
-function valuesIn(
+function collectValues(
   operations: readonly Operation[],
   window: ReadonlySet<Operation>,
-  valuesUsed: ValuesUsed,
+  valuesUsed: ValueLookup,
 ): Set<JsonKey> {
   const values = new Set<JsonKey>();
   const sources = new Map<JsonKey, JsonKey[]>();

@@ -7,14 +7,14 @@ import { type Partition, type SearchPhase, selectCandidates } from '../partition
 import { beginSearch } from '../search/begin-search.ts';
 import type { Search } from '../search/search.ts';
 import type { RefutedWindow } from '../shortcuts/windows.ts';
-import { historyUntil } from './history-until.ts';
+import { takePrefix } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
 /** Only this many operations are searched for an earlier violation, to limit allocations. */
 const MAX_OPERATIONS = 1_000_000;
 /** After a linearizable prefix, the next prefix to try is at most this many times as long. */
-const GROWTH = 4;
+const PREFIX_GROWTH = 4;
 
 /** A set of operations that has no linearization, and how that was found. */
 interface Refutation {
@@ -44,7 +44,7 @@ export function findRefutation(
   const { search } = phase;
   if (phase.kind === 'searching') {
     const all = partition.subject.operations;
-    return { operations: historyUntil(all, search.refutedAt, context.model), search };
+    return { operations: takePrefix(all, search.refutedAt, context.model), search };
   }
   if (phase.kind === 'verifying') {
     const found = { operations: phase.culprits, search, violation: phase.violation };
@@ -85,10 +85,12 @@ function findEarliest(
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {
-    const next = mayTryLast ? wrong - 1 : Math.min((right + wrong) >> 1, (right + 1) * GROWTH);
+    const next = mayTryLast
+      ? wrong - 1
+      : Math.min((right + wrong) >> 1, (right + 1) * PREFIX_GROWTH);
     // The long first attempt gets half the budget, to leave steps for the short prefixes.
     const share = mayTryLast ? budget.half() : budget;
-    const refuted = refuteUntil(moments[next] as number, all, context, share);
+    const refuted = refutePrefix(moments[next] as number, all, context, share);
     if (refuted === null && !mayTryLast) return { ...earliest, mayBeLate: true };
     mayTryLast = false;
     if (refuted === 'none') right = next;
@@ -105,7 +107,7 @@ function findEarliest(
  *
  * @returns its violation; 'none' if it is linearizable; null if it could not be decided
  */
-function refuteUntil(
+function refutePrefix(
   moment: number,
   all: readonly Operation[],
   { model, engines, subject, memoryLimitBytes }: RefuteContext,
@@ -113,14 +115,14 @@ function refuteUntil(
 ): Refutation | 'none' | null {
   const called = countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);
   if (!budget.take(called)) return null;
-  const before = historyUntil(all.slice(0, called), moment, model);
+  const before = takePrefix(all.slice(0, called), moment, model);
   const decided = askEngines({ ...subject, operations: before }, model, engines);
   const runSearch = (operations: readonly Operation[]) =>
     budget.run(beginSearch(operations, model, new Memory(memoryLimitBytes)));
   if (decided === null) {
     const search = runSearch(before);
     if (search.status !== 'refuted') return search.status === 'found' ? 'none' : null;
-    return { operations: historyUntil(before, search.refutedAt, model), search };
+    return { operations: takePrefix(before, search.refutedAt, model), search };
   }
   const { engine, decision } = decided;
   if (decision.verdict === 'valid') return 'none';

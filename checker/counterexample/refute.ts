@@ -17,11 +17,11 @@ export interface RefuteContext {
   readonly isSearched?: boolean;
   readonly cache?: StepCache | undefined;
   /** Returns true while there is time left. */
-  readonly goOn: () => boolean;
+  readonly canContinue: () => boolean;
 }
 
 /** If no engine could decide the object, subsets up to this size skip the engines. */
-const FEW = 48;
+const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */
 const STEPS_PER_SLICE = 2_000;
 /** The default step limit of a search. Harder subsets make poor counterexamples. */
@@ -38,16 +38,16 @@ export function isRefuted(
   context: RefuteContext,
 ): boolean | null {
   const { model, engines, subject } = context;
-  if (context.isSearched === true && operations.length <= FEW)
-    return verdictOf(runSearch(operations, context));
+  if (context.isSearched === true && operations.length <= MAX_OPERATIONS_WITHOUT_ENGINES)
+    return readRefutation(runSearch(operations, context));
   const decided = askEngines({ ...subject, operations }, model, engines);
   if (decided?.decision.verdict === 'valid') return false;
   const culprits = new Set(decided?.decision.culprits);
   const few = operations.filter(({ id }) => decided === null || culprits.has(id));
-  return verdictOf(runSearch(few, context));
+  return readRefutation(runSearch(few, context));
 }
 
-function verdictOf({ status }: Search): boolean | null {
+function readRefutation({ status }: Search): boolean | null {
   return status === 'refuted' ? true : status === 'found' ? false : null;
 }
 
@@ -57,9 +57,9 @@ export function runSearch(
   context: RefuteContext,
   maxSteps: number = MAX_STEPS,
 ): Search {
-  const { model, memoryLimitBytes, cache, goOn } = context;
+  const { model, memoryLimitBytes, cache, canContinue } = context;
   const search = beginSearch(operations, model, new Memory(memoryLimitBytes), { cache });
-  for (let steps = 0; steps < maxSteps && goOn(); steps += STEPS_PER_SLICE) {
+  for (let steps = 0; steps < maxSteps && canContinue(); steps += STEPS_PER_SLICE) {
     if (search.run(STEPS_PER_SLICE) !== 'running') break;
   }
   search.abandon();

@@ -7,7 +7,7 @@ import { bruteForce } from '../testing/brute-force/brute-force.ts';
 import { eventsOf, subjectsOf } from '../testing/brute-force/subjects.ts';
 import { randomHistory } from '../testing/histories/random-run.ts';
 import { randomCases } from '../testing/random-cases.ts';
-import { unitsOf, without } from './units.ts';
+import { listUnits, removeUnits } from './units.ts';
 
 const CASES = randomCases(6_000, 20_260_831);
 
@@ -41,7 +41,7 @@ function broken(partsOf: (operations: readonly Operation[]) => readonly (readonl
 
 test(`a linearizable history stays linearizable without any of its units (${CASES.title})`, () => {
   const { made, tried } = broken((operations) =>
-    unitsOf(operations, casRegister).map((unit) => without(operations, [unit], casRegister)),
+    listUnits(operations, casRegister).map((unit) => removeUnits(operations, [unit], casRegister)),
   );
   expect(made).toBe(0);
   expect(tried).toBeGreaterThan(0.8 * CASES.runs);

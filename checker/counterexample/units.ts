@@ -2,7 +2,7 @@ import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
-import { type ValuesUsed, valuesUsedFor } from './values-used.ts';
+import { createValueLookup, type ValueLookup } from './values-used.ts';
 
 /**
  * The unit of minimizing: a group of operations whose removal cannot turn a linearizable history
@@ -14,8 +14,8 @@ export type Unit =
   | { readonly kind: 'value'; readonly value: JsonKey };
 
 /** Lists the removable units. Values come first, because they remove the most operations. */
-export function unitsOf(operations: readonly Operation[], model: Model): Unit[] {
-  const valuesUsed = valuesUsedFor(model, operations);
+export function listUnits(operations: readonly Operation[], model: Model): Unit[] {
+  const valuesUsed = createValueLookup(model, operations);
   const required = new Set<JsonKey>();
   for (const operation of operations) {
     const value = valuesUsed?.(operation).requires;
@@ -31,7 +31,7 @@ export function unitsOf(operations: readonly Operation[], model: Model): Unit[] 
 }
 
 /** Removes units, and every operation that depends on them. */
-export function without(
+export function removeUnits(
   operations: readonly Operation[],
   units: readonly Unit[],
   model: Model,
@@ -42,7 +42,7 @@ export function without(
     if (unit.kind === 'operation') dropped.add(unit.operation);
     else values.add(unit.value);
   }
-  const valuesUsed = valuesUsedFor(model, operations);
+  const valuesUsed = createValueLookup(model, operations);
   if (valuesUsed !== null && values.size > 0) dropOnValues(operations, values, valuesUsed, dropped);
   const isChange = (operation: Operation) => !model.isPure(operation);
   const changes = [...dropped].filter(isChange);
@@ -58,7 +58,7 @@ export function without(
 function dropOnValues(
   operations: readonly Operation[],
   values: Set<JsonKey>,
-  valuesUsed: ValuesUsed,
+  valuesUsed: ValueLookup,
   dropped: Set<Operation>,
 ): void {
   const replacedBy = new Map<JsonKey, JsonKey[]>();
@@ -82,7 +82,7 @@ function dropMismatches(
   operations: readonly Operation[],
   since: number,
   initial: readonly JsonKey[],
-  valuesUsed: ValuesUsed,
+  valuesUsed: ValueLookup,
   dropped: Set<Operation>,
 ): void {
   const held = new Set<JsonKey | undefined>(initial);

@@ -4,13 +4,13 @@ import { compareRecorded, createSuccessor } from '../history/sub-operations.ts';
 import { valueText } from '../history/text.ts';
 import type { Model } from '../models/model.ts';
 import { describeCall } from '../models/wording.ts';
-import { historyUntil, unfinished } from './history-until.ts';
+import { takePrefix, toPending } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 
 /** The explanation names at most this many failed operations. */
-const MAX_NAMED = 3;
+const MAX_NAMED_OPERATIONS = 3;
 /** The maximum number of failed cas operations that are tested as possible client retries. */
-const MAX_REPEATED = 16;
+const MAX_RETRY_CANDIDATES = 16;
 /** Above this length, only the culprits are rechecked, and client retries are not considered. */
 const MAX_OPERATIONS = 20_000;
 /** The budget of one attempt, in slices of the search. It takes far less than a second. */
@@ -25,7 +25,7 @@ const MAX_SLICES = 25;
  * @param operations all operations on the object, in call order
  * @returns a clause that starts with "unless"; null if no failed operation explains the violation
  */
-export function unlessFailed(
+export function suggestFailedOperations(
   operations: readonly Operation[],
   culprits: readonly Operation[],
   context: RefuteContext,
@@ -34,25 +34,25 @@ export function unlessFailed(
   const until = Math.max(...culprits.map(({ returnAt }) => returnAt).filter(Number.isFinite));
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
-  const lost = called.filter((one) => isLost(one) && canChange(model, unfinished(one)));
+  const lost = called.filter((one) => isLost(one) && canChange(model, toPending(one)));
   // Skip the culprits: their answers are the ones that need an explanation.
   const accused = new Set(culprits.map(({ id }) => id));
   const repeated = called
     .filter(
-      (one) => isRepeatable(one) && !accused.has(one.id) && canChange(model, firstAttempt(one)),
+      (one) => isRepeatable(one) && !accused.has(one.id) && canChange(model, toFirstAttempt(one)),
     )
-    .slice(0, isLong ? 0 : MAX_REPEATED);
+    .slice(0, isLong ? 0 : MAX_RETRY_CANDIDATES);
   if (lost.length === 0 && repeated.length === 0) return null;
-  const certain = historyUntil(isLong ? culprits : operations, until, model).filter(
+  const certain = takePrefix(isLong ? culprits : operations, until, model).filter(
     ({ outcome }) => outcome !== 'fail',
   );
   const explains = (some: readonly Operation[], attempt?: Operation) =>
-    hasOrder([...withAttempt(certain, attempt), ...some.map(unfinished)], context);
+    hasOrder([...addFirstAttempt(certain, attempt), ...some.map(toPending)], context);
   const found =
-    (lost.length > 0 && explains(lost) ? fewest(lost, explains) : null) ??
-    attemptAmong(repeated, [], explains) ??
-    (lost.length > 0 ? attemptAmong(repeated, lost, explains) : null);
-  if (found === null || found.length > MAX_NAMED) return null;
+    (lost.length > 0 && explains(lost) ? minimizeLost(lost, explains) : null) ??
+    findExplainingAttempt(repeated, [], explains) ??
+    (lost.length > 0 ? findExplainingAttempt(repeated, lost, explains) : null);
+  if (found === null || found.length > MAX_NAMED_OPERATIONS) return null;
   return describeDoubt(found.toSorted((a, b) => a.callAt - b.callAt));
 }
 
@@ -62,14 +62,14 @@ type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
  * Finds the latest retried operation whose first attempt explains the violation. Returns it
  * together with the operations of `lost` that the explanation also needs.
  */
-function attemptAmong(
+function findExplainingAttempt(
   repeated: readonly Operation[],
   lost: readonly Operation[],
   explains: Explains,
 ): readonly Operation[] | null {
   const attempt = repeated.find((one) => explains(lost, one));
   if (attempt === undefined) return null;
-  const others = fewest(lost, (some) => explains(some, attempt));
+  const others = minimizeLost(lost, (some) => explains(some, attempt));
   return others === null ? null : [...others, attempt];
 }
 
@@ -79,19 +79,19 @@ function attemptAmong(
  * @param lost failed operations that may have taken effect, latest first
  * @returns null if there are too many to name
  */
-function fewest(
+function minimizeLost(
   lost: readonly Operation[],
   explains: (some: readonly Operation[]) => boolean,
 ): readonly Operation[] | null {
   const needed: Operation[] = [];
   let left = lost;
   while (!explains(needed)) {
-    const fails = (place: number) => !explains([...needed, ...left.slice(0, place + 1)]);
-    const place = countLeading(left.length, fails);
-    const next = left[place];
-    if (next === undefined || needed.length === MAX_NAMED) return null;
+    const fails = (index: number) => !explains([...needed, ...left.slice(0, index + 1)]);
+    const index = countLeading(left.length, fails);
+    const next = left[index];
+    if (next === undefined || needed.length === MAX_NAMED_OPERATIONS) return null;
     needed.push(next);
-    left = left.slice(0, place);
+    left = left.slice(0, index);
   }
   return needed;
 }
@@ -106,24 +106,27 @@ function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }
 
-function firstAttempt(operation: Operation): Operation {
+function toFirstAttempt(operation: Operation): Operation {
   return { ...operation, outcome: 'ok' };
 }
 
 /** Adds a successful first attempt. The recorded answer then belongs to the retry. */
-function withAttempt(operations: readonly Operation[], attempt?: Operation): readonly Operation[] {
+function addFirstAttempt(
+  operations: readonly Operation[],
+  attempt?: Operation,
+): readonly Operation[] {
   if (attempt === undefined) return operations;
   const others = operations.map((one) =>
     one.id === attempt.id ? createSuccessor(one, operations) : one,
   );
-  return [firstAttempt(attempt), ...others];
+  return [toFirstAttempt(attempt), ...others];
 }
 
 function hasOrder(operations: readonly Operation[], context: RefuteContext): boolean {
   let slices = MAX_SLICES + operations.length / 100;
-  const goOn = () => slices-- > 0;
+  const canContinue = () => slices-- > 0;
   const sorted = operations.toSorted((a, b) => a.callAt - b.callAt || compareRecorded(a, b));
-  return isRefuted(sorted, { ...context, goOn }) === false;
+  return isRefuted(sorted, { ...context, canContinue }) === false;
 }
 
 function canChange(model: Model, operation: Operation): boolean {

@@ -11,7 +11,7 @@ interface UsedValues {
   readonly writes?: JsonKey;
 }
 
-export type ValuesUsed = (operation: Operation) => UsedValues;
+export type ValueLookup = (operation: Operation) => UsedValues;
 
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
@@ -22,7 +22,10 @@ const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-re
  *
  * @returns null if the values of the model, or of these operations, depend on each other
  */
-export function valuesUsedFor(model: Model, operations: readonly Operation[]): ValuesUsed | null {
+export function createValueLookup(
+  model: Model,
+  operations: readonly Operation[],
+): ValueLookup | null {
   if (!isBuiltIn(model)) return null;
   const some = (f: string) => operations.some((operation) => operation.f === f);
   if (REGISTERS.includes(model.name)) return some('append') ? null : onRegister;

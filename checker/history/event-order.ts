@@ -1,5 +1,5 @@
 import type { HistoryEvent } from './event.ts';
-import { shapeProblem, validIndex } from './event-shape.ts';
+import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
 /** The smallest increment of `justAfter`, in nanoseconds. It applies at time 0. */
@@ -41,8 +41,8 @@ export class EventOrder {
 
   /** @throws HistoryError if the event has the wrong shape, or does not fit the events before it */
   check(event: HistoryEvent): void {
-    const problem = shapeProblem(event);
-    if (problem !== null) throw new HistoryError(this.line + 1, validIndex(event), problem);
+    const problem = findShapeProblem(event);
+    if (problem !== null) throw new HistoryError(this.line + 1, readValidIndex(event), problem);
     this.checkShaped(event);
   }
 

@@ -74,8 +74,8 @@ export abstract class EventPairing {
 
   #pair(event: HistoryEvent): void {
     if (event.process === 'nemesis') return this.note(event);
-    const process = this.#numberOf(event.process);
-    const row = this.#processes.rowOf(process);
+    const process = this.#getProcessNumber(event.process);
+    const row = this.#processes.getRow(process);
     if (event.type === 'invoke') {
       if (row !== Processes.FREE) this.#refuseInvoke(event, process, row);
       this.#processes.open(process, this.invoke(event, process));
@@ -100,12 +100,12 @@ export abstract class EventPairing {
     this.#infos.set(process, event.index);
   }
 
-  #numberOf(process: number | string): number {
-    return typeof process === 'number' ? process : ~this.#processNames.numberOf(process);
+  #getProcessNumber(process: number | string): number {
+    return typeof process === 'number' ? process : ~this.#processNames.intern(process);
   }
 
   #openCallAt(process: number | string): number | undefined {
-    const row = this.#processes.rowOf(this.#numberOf(process));
+    const row = this.#processes.getRow(this.#getProcessNumber(process));
     return row < 0 ? undefined : this.operationAt(row).callAt;
   }
 
@@ -145,7 +145,7 @@ export class Processes {
   readonly #others = new Map<number, number>();
 
   /** Returns the row of the pending operation, FREE, or a lower number for a retired process. */
-  rowOf(process: number): number {
+  getRow(process: number): number {
     return this.#get(process) - 1;
   }
 

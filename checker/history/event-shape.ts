@@ -9,25 +9,26 @@ export const TOO_DEEP: string = `expected value to be nested ${MAX_DEPTH} deep a
  * Returns a message if the event is malformed, or null. `EventOrder` checks whether events are
  * consistent with each other.
  */
-export function shapeProblem(event: unknown): string | null {
+export function findShapeProblem(event: unknown): string | null {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
     return `expected an event, that is an object with index, process, type and f, got ${show(event)}`;
   }
   const { index, time, process, type, f, key, value, error } = event as Partial<
     Record<keyof HistoryEvent, unknown>
   >;
-  if (!isIndex(index)) return wrong('index', index, 'a whole number from 0');
+  if (!isIndex(index)) return describeMismatch('index', index, 'a whole number from 0');
   if (time !== undefined && !isNanoseconds(time)) {
-    return wrong('time', time, 'a number of nanoseconds, from 0');
+    return describeMismatch('time', time, 'a number of nanoseconds, from 0');
   }
   if (!isIndex(process) && (typeof process !== 'string' || process === '')) {
-    return wrong('process', process, 'a whole number from 0, a name or "nemesis"');
+    return describeMismatch('process', process, 'a whole number from 0, a name or "nemesis"');
   }
-  if (!isType(type)) return wrong('type', type, '"invoke", "ok", "fail" or "info"');
-  if (typeof f !== 'string' || f === '') return wrong('f', f, "the operation's name");
-  if (key !== undefined && typeof key !== 'string') return wrong('key', key, 'a string');
-  if (error !== undefined && typeof error !== 'string') return wrong('error', error, 'a string');
-  return value === undefined || isSmall(value) ? null : valueProblem(value);
+  if (!isType(type)) return describeMismatch('type', type, '"invoke", "ok", "fail" or "info"');
+  if (typeof f !== 'string' || f === '') return describeMismatch('f', f, "the operation's name");
+  if (key !== undefined && typeof key !== 'string') return describeMismatch('key', key, 'a string');
+  if (error !== undefined && typeof error !== 'string')
+    return describeMismatch('error', error, 'a string');
+  return value === undefined || isSmall(value) ? null : findValueProblem(value);
 }
 
 /** The fast path: true for a non-negative 32-bit integer. */
@@ -36,7 +37,7 @@ function isSmallIndex(value: unknown): boolean {
 }
 
 /** The event's `index` if it is valid, for error messages about events of the wrong shape. */
-export function validIndex(event: unknown): number | null {
+export function readValidIndex(event: unknown): number | null {
   const index = (event as Partial<HistoryEvent> | null | undefined)?.index;
   return isIndex(index) ? index : null;
 }
@@ -45,14 +46,15 @@ export function validIndex(event: unknown): number | null {
  * Returns a message if the value is not valid JSON, or null. Integers from 2^53 on are refused,
  * because JavaScript may round two different ones to the same number.
  */
-function valueProblem(value: unknown, depth = 0): string | null {
+function findValueProblem(value: unknown, depth = 0): string | null {
   if (typeof value === 'number') {
     if (!Number.isFinite(value) || (Number.isInteger(value) && !Number.isSafeInteger(value))) {
-      return wrong('value', value, 'integers below 2^53 (write larger ones as strings)');
+      return describeMismatch('value', value, 'integers below 2^53 (write larger ones as strings)');
     }
     return null;
   }
-  if (typeof value === 'bigint') return wrong('value', value, 'JSON; use a number or a string');
+  if (typeof value === 'bigint')
+    return describeMismatch('value', value, 'JSON; use a number or a string');
   if (typeof value !== 'object' || value === null) return null;
   if (depth === MAX_DEPTH) return TOO_DEEP;
   if (isPairOfSmall(value)) return null;
@@ -62,7 +64,7 @@ function valueProblem(value: unknown, depth = 0): string | null {
     return `expected value to be JSON, such as a list or a plain object, got an instance of ${value.constructor.name}`;
   }
   for (const part of parts) {
-    const problem = valueProblem(part, depth + 1);
+    const problem = findValueProblem(part, depth + 1);
     if (problem !== null) return problem;
   }
   return null;
@@ -96,17 +98,17 @@ function isNanoseconds(value: unknown): boolean {
   return typeof value === 'number' && value >= 0 && value < Number.POSITIVE_INFINITY;
 }
 
-function wrong(field: string, value: unknown, expected: string): string {
+function describeMismatch(field: string, value: unknown, expected: string): string {
   return `expected ${field} to be ${expected}, got ${show(value)}`;
 }
 
 function show(value: unknown): string {
   if (value === undefined) return 'nothing';
-  const text = typeof value === 'number' ? String(value) : textOf(value);
+  const text = typeof value === 'number' ? String(value) : stringify(value);
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 
-function textOf(value: unknown): string {
+function stringify(value: unknown): string {
   try {
     return JSON.stringify(value) ?? typeof value;
   } catch {

@@ -9,7 +9,7 @@ export type JsonKey = string | number | boolean | null;
  */
 export function jsonKey(value: Json): JsonKey {
   if (typeof value === 'string') return `"${value}`;
-  return typeof value === 'object' && value !== null ? canonical(value) : value;
+  return typeof value === 'object' && value !== null ? toCanonicalText(value) : value;
 }
 
 /** The inverse of `jsonKey`. */
@@ -52,18 +52,20 @@ export function isPlainObject(value: object): boolean {
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-function canonical(value: Json): string {
+function toCanonicalText(value: Json): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (isList(value)) {
-    return hasMembers(value) ? `[${value.map(canonical).join(',')}]` : JSON.stringify(value);
+    return containsObject(value)
+      ? `[${value.map(toCanonicalText).join(',')}]`
+      : JSON.stringify(value);
   }
-  const members = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${members.map(([k, v]) => `${JSON.stringify(k)}:${canonical(v)}`).join(',')}}`;
+  const properties = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return `{${properties.map(([k, v]) => `${JSON.stringify(k)}:${toCanonicalText(v)}`).join(',')}}`;
 }
 
 /** True if the list contains an object, directly or in a nested list. */
-function hasMembers(list: readonly Json[]): boolean {
+function containsObject(list: readonly Json[]): boolean {
   return list.some((value) => {
-    return typeof value === 'object' && value !== null && (!isList(value) || hasMembers(value));
+    return typeof value === 'object' && value !== null && (!isList(value) || containsObject(value));
   });
 }

@@ -4,7 +4,7 @@ import { check } from '../check.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { randomHistory } from '../testing/histories/random-run.ts';
 import type { HistoryEvent } from './event.ts';
-import { merged } from './merged.ts';
+import { mergeHistories } from './merged.ts';
 import { paired, toOperations } from './operations.ts';
 
 /** The events of each client, one client after another, as `cat` joins their files. */
@@ -36,7 +36,10 @@ test('parts count their times from their own start, and equal processes are othe
   );
   if (first === undefined || second === undefined) throw new Error('two parts');
   const startingAt = (startsAt: number) =>
-    merged([{ history: first }, { history: second, startsAt, eventsBefore: 2, name: 'b.jsonl' }]);
+    mergeHistories([
+      { history: first },
+      { history: second, startsAt, eventsBefore: 2, name: 'b.jsonl' },
+    ]);
   expect(startingAt(0).table.list).toMatchObject([
     { id: 0, process: 0, callAt: 1e6, returnAt: 2e6 },
     { id: 2, process: '0 of b.jsonl', callAt: 1e6, returnAt: 2e6 },
@@ -74,6 +77,6 @@ test.each([
   };
   expect(verdictOf('1 7 9 read null', '0 5 6 write 1')).toBe('violation');
   expect(verdictOf('1 6 9 read null', '0 5 6 write 1')).toBe('valid');
-  // The client goes on in the moment in which it got its answer.
+  // The client makes its next call at the instant it gets its answer.
   expect(verdictOf('0 3 5 write 1', '0 5 8 write 2', '1 4 5 read 2')).toBe('valid');
 });

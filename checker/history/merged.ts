@@ -1,7 +1,7 @@
 import { HistoryError } from './history-error.ts';
 import type { Operation } from './operation.ts';
 import type { Paired } from './paired.ts';
-import { type Columns, columnsFor, put, setLogPosition } from './table/columns.ts';
+import { allocateColumns, type Columns, setLogPosition, setPadded } from './table/columns.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
@@ -12,7 +12,7 @@ const STEP_AFTER_ZERO = 1e-9;
 const EXACT_DIGITS = 15;
 
 /** A history of some of the clients, such as one file of several. */
-export interface Part {
+export interface HistoryPart {
   readonly history: Paired;
   /**
    * The offset of this part's clock from the merged history's clock, in nanoseconds. Default: 0.
@@ -34,37 +34,37 @@ export interface Part {
  *
  * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
-export function merged(parts: readonly Part[]): Paired {
+export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const length = parts.reduce((sum, { history }) => sum + history.table.length, 0);
-  const columns = columnsFor(length);
+  const columns = allocateColumns(length);
   const [fs, keys] = [new NameNumbers<string>(), new NameNumbers<string | null>()];
   const clients = new Clients();
   const givenUpAt = new Map<number, number>();
   let row = 0;
   for (const { history, startsAt = 0, eventsBefore = 0, name } of parts) {
     clients.beginPart(name);
-    for (const [position, operation] of numbered(history.table)) {
+    for (const [position, operation] of listWithPositions(history.table)) {
       const event = eventsBefore + history.table.lineOf(position) - 1;
       columns.ids[row] = event;
       columns.eventPositions[row] = event;
-      columns.callsAt[row] = startsAt + recorded(operation.callAt);
-      columns.returnsAt[row] = startsAt + recorded(operation.returnAt);
-      columns.processes[row] = clients.numberOf(operation.process);
-      columns.fs[row] = fs.numberOf(operation.f);
-      columns.keys[row] = keys.numberOf(operation.key);
+      columns.callsAt[row] = startsAt + restoreTime(operation.callAt);
+      columns.returnsAt[row] = startsAt + restoreTime(operation.returnAt);
+      columns.processes[row] = clients.intern(operation.process);
+      columns.fs[row] = fs.intern(operation.f);
+      columns.keys[row] = keys.intern(operation.key);
       copyAnswer(operation, columns, row);
       clients.checkTimes(columns, row, operation);
       const endAt = history.givenUpAt?.get(operation.id);
-      if (endAt !== undefined) givenUpAt.set(event, startsAt + recorded(endAt));
+      if (endAt !== undefined) givenUpAt.set(event, startsAt + restoreTime(endAt));
       row += 1;
     }
   }
   const notes = parts.flatMap(({ history, startsAt = 0 }) =>
-    (history.notes ?? []).map((note) => ({ ...note, at: startsAt + recorded(note.at) })),
+    (history.notes ?? []).map((note) => ({ ...note, at: startsAt + restoreTime(note.at) })),
   );
-  const first = startFrom0(columns);
+  const first = shiftToZero(columns);
   const names = { processes: clients.names, fs: fs.all, keys: keys.all };
-  const table = new OperationTable(length, columns, names).pick(orderOf(columns.callsAt));
+  const table = new OperationTable(length, columns, names).pick(sortRowsByTime(columns.callsAt));
   for (const [id, at] of givenUpAt) givenUpAt.set(id, at - first);
   const shifted = notes.map((note) => ({ ...note, at: note.at - first }));
   return { table, clock: 'time', notes: shifted.sort((a, b) => a.at - b.at), givenUpAt };
@@ -74,14 +74,14 @@ export function merged(parts: readonly Part[]): Paired {
  * Restores the recorded time of an event. `EventOrder` moves a call slightly past a return with the
  * same time; this undoes that, but keeps real fractions such as those of `performance.now()`.
  */
-function recorded(at: number): number {
+function restoreTime(at: number): number {
   const whole = Math.floor(at);
   const step = at - whole;
   if (step <= STEP_AFTER_ZERO || step <= 2 * Number.EPSILON * at) return whole;
   return Number(at.toPrecision(EXACT_DIGITS));
 }
 
-function* numbered(table: OperationTable): Generator<[number, Operation]> {
+function* listWithPositions(table: OperationTable): Generator<[number, Operation]> {
   for (let position = 0; position < table.length; position++) yield [position, table.at(position)];
 }
 
@@ -90,7 +90,7 @@ function copyAnswer(operation: Operation, columns: Columns, row: number): void {
   columns.inputs[row] = input;
   columns.outputs[row] = output;
   columns.outcomes[row] = outcomeNumber(outcome);
-  if (error !== undefined) put(columns.errors, row, error);
+  if (error !== undefined) setPadded(columns.errors, row, error);
   setLogPosition(columns, row, operation);
 }
 
@@ -115,12 +115,12 @@ class Clients {
     this.#part = name;
   }
 
-  numberOf(process: number | string): number {
+  intern(process: number | string): number {
     const known = this.#numbers.get(process);
     if (known !== undefined) return known;
     const isOther = this.#part !== undefined && this.#taken.has(process);
     const name = isOther ? `${process} of ${this.#part}` : process;
-    const number = typeof name === 'number' ? name : ~this.#names.numberOf(name);
+    const number = typeof name === 'number' ? name : ~this.#names.intern(name);
     this.#numbers.set(process, number);
     return number;
   }
@@ -148,8 +148,8 @@ class Clients {
  *
  * @returns the amount that was subtracted
  */
-function startFrom0({ callsAt, returnsAt }: Columns): number {
-  const first = callsAt.reduce((least, at) => Math.min(least, at), 0);
+function shiftToZero({ callsAt, returnsAt }: Columns): number {
+  const first = callsAt.reduce((min, at) => Math.min(min, at), 0);
   if (first === 0) return 0;
   for (let row = 0; row < callsAt.length; row++) {
     callsAt[row] = (callsAt[row] as number) - first;
@@ -159,7 +159,7 @@ function startFrom0({ callsAt, returnsAt }: Columns): number {
 }
 
 /** Returns the row numbers, sorted by time. */
-function orderOf(times: Float64Array): Int32Array {
+function sortRowsByTime(times: Float64Array): Int32Array {
   // A plain array sorts faster than a typed array here, because its sort exploits sorted runs.
   const rows = Array.from(times, (_, row) => row);
   return Int32Array.from(rows.sort((a, b) => (times[a] as number) - (times[b] as number)));

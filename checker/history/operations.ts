@@ -2,7 +2,7 @@ import { type RecordedEvent, withIndex } from './event.ts';
 import type { OperationList } from './operation.ts';
 import type { Paired } from './paired.ts';
 import { Pairing } from './pairing.ts';
-import { pairedOperations, type TimedOperation } from './timed-operation.ts';
+import { pairTimedOperations, type TimedOperation } from './timed-operation.ts';
 
 /**
  * Pairs invocations with completions. Events of the nemesis are ignored. An invocation without a
@@ -12,7 +12,7 @@ import { pairedOperations, type TimedOperation } from './timed-operation.ts';
  */
 export function toOperations(history: History): OperationList {
   const { table, clock } = paired(history);
-  const lines = Array.from({ length: table.length }, (_, place) => table.lineOf(place));
+  const lines = Array.from({ length: table.length }, (_, position) => table.lineOf(position));
   return { operations: table.list, lines, clock };
 }
 
@@ -27,27 +27,27 @@ export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Pair
  * @throws TypeError if the argument is not a history
  */
 export function paired(history: History): Paired {
-  const problem = whyNoHistory(history);
+  const problem = describeNonHistory(history);
   if (problem !== null) throw new TypeError(`expected a history, got ${problem}`);
   if ('table' in history) return history;
-  if (areOperations(history)) return pairedOperations(history);
+  if (areOperations(history)) return pairTimedOperations(history);
   // Most operations have two events.
   const pairing = new Pairing(Array.isArray(history) ? history.length >> 1 : 0);
-  let place = 0;
-  for (const event of history) pairing.add(withIndex(event, place++));
+  let position = 0;
+  for (const event of history) pairing.add(withIndex(event, position++));
   return pairing.paired;
 }
 
 /** Returns null for a history. For any other value, describes it and says how to fix the call. */
-function whyNoHistory(value: unknown): string | null {
+function describeNonHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";
   if (typeof value !== 'object' || value === null)
     return `${value === null ? 'null' : typeof value}; pass an array of events`;
   if ('table' in value || Symbol.iterator in value) return null;
   if ('then' in value) return 'a promise; await it first';
-  const member = ['history', 'events'].find((name) => name in value);
-  return `an object; pass ${member === undefined ? 'an array of events' : `its .${member}`}`;
+  const property = ['history', 'events'].find((name) => name in value);
+  return `an object; pass ${property === undefined ? 'an array of events' : `its .${property}`}`;
 }
 
 function areOperations(

@@ -1,16 +1,16 @@
 import type { HistoryEvent } from './event.ts';
 import { EventPairing } from './event-pairing.ts';
-import { merged } from './merged.ts';
+import { mergeHistories } from './merged.ts';
 import type { Operation } from './operation.ts';
 import type { Note, Paired } from './paired.ts';
 import { isWithoutAnswers } from './steps.ts';
 import {
+  allocateColumns,
   type Columns,
-  columnsFor,
   IN_OUTPUT,
-  inputOf,
-  put,
+  readInput,
   setLogPosition,
+  setPadded,
 } from './table/columns.ts';
 import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, OK } from './table/outcomes.ts';
@@ -33,7 +33,7 @@ export class Pairing extends EventPairing {
   /** @param expected an estimate of the number of operations. The table grows as needed. */
   constructor(expected = 0) {
     super(true);
-    this.#columns = columnsFor(Math.max(MIN_ROWS, expected));
+    this.#columns = allocateColumns(Math.max(MIN_ROWS, expected));
   }
 
   /**
@@ -48,20 +48,20 @@ export class Pairing extends EventPairing {
       notes: this.#notes,
       givenUpAt: this.#givenUpAt,
     };
-    return this.isUnsorted ? merged([{ history: paired }]) : paired;
+    return this.isUnsorted ? mergeHistories([{ history: paired }]) : paired;
   }
 
   protected override invoke(event: HistoryEvent, process: number): number {
     const row = this.#rows;
-    if (row === this.#columns.ids.length) this.#columns = columnsFor(2 * row, this.#columns);
+    if (row === this.#columns.ids.length) this.#columns = allocateColumns(2 * row, this.#columns);
     const columns = this.#columns;
     columns.ids[row] = event.index;
     columns.processes[row] = process;
     columns.callsAt[row] = this.at;
     columns.returnsAt[row] = Number.POSITIVE_INFINITY;
     columns.eventPositions[row] = this.line - 1;
-    columns.fs[row] = this.#fs.numberOf(event.f);
-    columns.keys[row] = this.#keys.numberOf(event.key ?? null);
+    columns.fs[row] = this.#fs.intern(event.f);
+    columns.keys[row] = this.#keys.intern(event.key ?? null);
     columns.outcomes[row] = INFO;
     columns.inputs[row] = event.value;
     columns.outputs[row] = undefined;
@@ -78,10 +78,10 @@ export class Pairing extends EventPairing {
     const columns = this.#columns;
     columns.outcomes[row] = outcome;
     if (outcome === OK) {
-      if (isWithoutAnswers(inputOf(columns, row), event.value)) columns.inputs[row] = IN_OUTPUT;
+      if (isWithoutAnswers(readInput(columns, row), event.value)) columns.inputs[row] = IN_OUTPUT;
       columns.outputs[row] = event.value;
     }
-    if (outcome === FAIL && event.error !== undefined) put(columns.errors, row, event.error);
+    if (outcome === FAIL && event.error !== undefined) setPadded(columns.errors, row, event.error);
     if (outcome === INFO) this.#givenUpAt.set(columns.ids[row] as number, this.at);
     else columns.returnsAt[row] = this.at;
     setLogPosition(columns, row, event);

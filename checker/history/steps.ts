@@ -49,12 +49,12 @@ export function repeats(step: Step, kind: number, asked: Json): boolean {
 /**
  * Reconstructs the steps of an `invoke` from those of its `ok`, by setting read results to null.
  */
-export function withoutAnswers(steps: readonly Step[]): readonly Step[] {
+export function stripAnswers(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
 }
 
 /**
- * True only if `asked` is exactly `withoutAnswers(steps)`. Objects and lists in a step are compared
+ * True only if `asked` is exactly `stripAnswers(steps)`. Objects and lists in a step are compared
  * by identity.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
@@ -72,7 +72,7 @@ export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefine
 }
 
 /** Converts 7 to "7" and "7" to 7. Database drivers often return one in place of the other. */
-export function twinOf(value: Json): string | number | undefined {
+export function swapNumberAndString(value: Json): string | number | undefined {
   if (typeof value === 'number') return String(value);
   return typeof value === 'string' && String(Number(value)) === value ? Number(value) : undefined;
 }

@@ -52,7 +52,7 @@ export function callText({ f, input }: Operation): string {
  * @param value the text to show instead of the output
  */
 export function readText({ output, error }: Operation, value: string = valueText(output)): string {
-  return error === undefined ? `read ${value}` : `got the error ${errorText(error)}`;
+  return error === undefined ? `read ${value}` : `got the error ${formatError(error)}`;
 }
 
 /**
@@ -63,13 +63,13 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   if (clock === 'index') return (at) => `event ${at}`;
   const seconds = (at: number, digits: number) => (at / NS_PER_SECOND).toFixed(digits);
   const different = (digits: number) => new Set(moments.map((at) => seconds(at, digits))).size;
-  const most = different(9);
-  const digits = [3, 6].find((few) => different(few) === most) ?? 9;
+  const maxDifferent = different(9);
+  const digits = [3, 6].find((few) => different(few) === maxDifferent) ?? 9;
   return (at) => `${seconds(at, digits)} s`;
 }
 
 /** Formats an error. One that is already a JSON list or object is not quoted again. */
-function errorText(error: string): string {
+function formatError(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);
   } catch {

@@ -42,7 +42,7 @@ export interface TimedOperation {
 interface Moment {
   readonly at: number;
   /** The operation's position in the list. */
-  readonly place: number;
+  readonly position: number;
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
@@ -51,7 +51,7 @@ interface Moment {
 }
 
 /** Returns a message if the operation's error or times are invalid, or null. */
-function operationProblem(operation: TimedOperation): string | null {
+function findOperationProblem(operation: TimedOperation): string | null {
   const { callAt, returnAt, outcome } = operation;
   const error: unknown = operation.error ?? '';
   if (typeof error !== 'string') {
@@ -76,7 +76,7 @@ function operationProblem(operation: TimedOperation): string | null {
 const READS: readonly string[] = ['read', 'get', 'contains'];
 
 /** Derives the outcome of a returned operation from its error. */
-export function outcomeAfter(f: string, error: string | undefined): Outcome {
+export function inferOutcome(f: string, error: string | undefined): Outcome {
   if (error === undefined || error === '') return 'ok';
   const finding = findingIn(error);
   if (finding === 'other value') return f === 'cas' ? 'mismatch' : 'fail';
@@ -89,12 +89,15 @@ export function outcomeAfter(f: string, error: string | undefined): Outcome {
 type Fields = { -readonly [K in keyof RecordedEvent]: RecordedEvent[K] };
 
 /** Converts an operation to its invocation and its completion. */
-export function eventsOf(operation: TimedOperation, place: number): [RecordedEvent, RecordedEvent] {
-  const { f, key, input, output, callAt, returnAt, process = place } = operation;
+export function toEvents(
+  operation: TimedOperation,
+  position: number,
+): [RecordedEvent, RecordedEvent] {
+  const { f, key, input, output, callAt, returnAt, process = position } = operation;
   // Programs often record null for "no error".
   const error = operation.error ?? undefined;
   const hasReturned = returnAt !== undefined && returnAt !== Number.POSITIVE_INFINITY;
-  const outcome = operation.outcome ?? (hasReturned ? outcomeAfter(f, error) : 'info');
+  const outcome = operation.outcome ?? (hasReturned ? inferOutcome(f, error) : 'info');
   // Setting `recorder` makes a return and a call with the same time concurrent.
   const call: Fields = { process, f, recorder: 0, type: 'invoke', time: callAt };
   const type = outcome === 'mismatch' ? 'fail' : outcome;
@@ -119,32 +122,32 @@ function isTime(time: unknown): time is number {
  *
  * @throws HistoryError if an operation does not have the right shape, or contradicts another
  */
-export function pairedOperations(operations: readonly TimedOperation[]): Paired {
+export function pairTimedOperations(operations: readonly TimedOperation[]): Paired {
   const pairing = new Pairing(operations.length);
   const ids: number[] = [];
-  for (const [index, { place, event }] of inOrder(operations.flatMap(momentsOf)).entries()) {
+  for (const [index, { position, event }] of sortMoments(operations.flatMap(toMoments)).entries()) {
     try {
       pairing.add({ ...event, index });
     } catch (error) {
       throw error instanceof HistoryError
-        ? new HistoryError(place + 1, null, error.problem)
+        ? new HistoryError(position + 1, null, error.problem)
         : error;
     }
-    if (event.type === 'invoke') ids.push(place);
+    if (event.type === 'invoke') ids.push(position);
   }
   const { table, clock } = pairing.paired;
   return { table: table.withIds(ids), clock };
 }
 
-function momentsOf(operation: TimedOperation, place: number): Moment[] {
-  const problem = operationProblem(operation);
-  if (problem !== null) throw new HistoryError(place + 1, null, problem);
+function toMoments(operation: TimedOperation, position: number): Moment[] {
+  const problem = findOperationProblem(operation);
+  if (problem !== null) throw new HistoryError(position + 1, null, problem);
   const { callAt } = operation;
-  const [call, end] = eventsOf(operation, place);
+  const [call, end] = toEvents(operation, position);
   const returnAt = end.time ?? callAt;
   return [
-    { at: callAt, place, event: call, isCall: true, returnAt, isNew: true },
-    { at: returnAt, place, event: end, isCall: false, returnAt, isNew: returnAt === callAt },
+    { at: callAt, position, event: call, isCall: true, returnAt, isNew: true },
+    { at: returnAt, position, event: end, isCall: false, returnAt, isNew: returnAt === callAt },
   ];
 }
 
@@ -152,13 +155,13 @@ function momentsOf(operation: TimedOperation, place: number): Moment[] {
  * Sorts events by time. At equal times, returns come before the calls of other operations, because
  * a process may make its next call at the instant it gets an answer.
  */
-function inOrder(moments: Moment[]): Moment[] {
+function sortMoments(moments: Moment[]): Moment[] {
   return moments.sort(
     (a, b) =>
       a.at - b.at ||
       Number(a.isNew) - Number(b.isNew) ||
       a.returnAt - b.returnAt ||
-      a.place - b.place ||
+      a.position - b.position ||
       Number(b.isCall) - Number(a.isCall),
   );
 }

@@ -11,7 +11,7 @@ const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t'
  * JSON text keeps its meaning.
  */
 export function visible(text: string): string {
-  return text.replace(HIDDEN, (character) => SHORT[character] ?? escaped(character));
+  return text.replace(HIDDEN, (character) => SHORT[character] ?? escapeCharacter(character));
 }
 
 /** Like `visible`, for a text of several lines: line breaks and tabs stay. */
@@ -24,7 +24,7 @@ export function partOf(text: string, from: number, to?: number): string {
   return text.slice(from, to).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
 }
 
-function escaped(character: string): string {
+function escapeCharacter(character: string): string {
   const units = Array.from({ length: character.length }, (_, i) => character.charCodeAt(i));
   return units.map((unit) => `\\u${unit.toString(16).padStart(4, '0')}`).join('');
 }

@@ -1,4 +1,4 @@
-import { historyUntil } from '../counterexample/history-until.ts';
+import { takePrefix } from '../counterexample/history-until.ts';
 import { runSearch } from '../counterexample/refute.ts';
 import { askEngines, engines } from '../engines/index.ts';
 import type { Json } from '../history/event.ts';
@@ -6,7 +6,7 @@ import type { Paired } from '../history/paired.ts';
 import { namedModels, withInitialValues } from '../models/index.ts';
 import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
-import { objectsOf } from './objects.ts';
+import { splitIntoObjects } from './objects.ts';
 
 /** The step limit of the search, which then takes far less than a second. */
 const MAX_STEPS = 200_000;
@@ -26,14 +26,21 @@ export function findExplainingValue(
   const known = namedModels.find((one) => one.name === name);
   if (known?.possibleInitialValues === undefined) return undefined;
   const model = withInitialValues(known, 'any');
-  const all = objectsOf(history, model).find((one) => one.key === key)?.candidates.list ?? [];
+  const all =
+    splitIntoObjects(history, model).find((one) => one.key === key)?.candidates.list ?? [];
   const wrong = all.find(({ id }) => id === violatingOperation);
   if (wrong === undefined) return undefined;
-  const operations = historyUntil(all, wrong.returnAt, model);
+  const operations = takePrefix(all, wrong.returnAt, model);
   const subject = { key, operations, clock: history.clock };
   const decision = askEngines(subject, model, engines)?.decision;
   if (decision?.verdict === 'violation') return undefined;
-  const context = { model, engines, subject, memoryLimitBytes: MEMORY_BYTES, goOn: () => true };
+  const context = {
+    model,
+    engines,
+    subject,
+    memoryLimitBytes: MEMORY_BYTES,
+    canContinue: () => true,
+  };
   const search = decision === undefined ? runSearch(operations, context, MAX_STEPS) : null;
   const order = decision?.order ?? (search?.status === 'found' ? search.order : null);
   if (order === null) return undefined;

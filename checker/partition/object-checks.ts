@@ -1,6 +1,6 @@
 import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
-import { limitMinimizing, resultOfObject } from './object-result.ts';
+import { buildObjectResult, limitMinimizing } from './object-result.ts';
 import type { Partition } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
 
@@ -16,7 +16,7 @@ interface CheckLimits {
 }
 
 /** The results of objects that worker threads decided. */
-export type Elsewhere = ReadonlyMap<Partition, PartitionResult>;
+export type WorkerResults = ReadonlyMap<Partition, PartitionResult>;
 
 /** Decides the objects of a history incrementally, so that the caller can pause or stop. */
 export class ObjectChecks {
@@ -54,12 +54,18 @@ export class ObjectChecks {
   }
 
   /** Returns the result of every object. This verifies orders and minimizes counterexamples. */
-  results(elsewhere: Elsewhere = new Map()): PartitionResult[] {
+  results(elsewhere: WorkerResults = new Map()): PartitionResult[] {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;
-    const goOn = limitMinimizing(minimizingMs, startMs + timeLimitMs, nowMs);
+    const canContinue = limitMinimizing(minimizingMs, startMs + timeLimitMs, nowMs);
     const hasTime = () => nowMs() < startMs + timeLimitMs;
-    const limits = { timeLimitMs, memoryLimitBytes, isStopped: this.isStopped, hasTime, goOn };
-    return this.#partitions.map((one) => elsewhere.get(one) ?? resultOfObject(one, limits));
+    const limits = {
+      timeLimitMs,
+      memoryLimitBytes,
+      isStopped: this.isStopped,
+      hasTime,
+      canContinue,
+    };
+    return this.#partitions.map((one) => elsewhere.get(one) ?? buildObjectResult(one, limits));
   }
 }

@@ -17,7 +17,7 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * Starts the timer for minimizing. Returns the `goOn` function of {@link CounterexampleLimits}.
+ * Starts the timer for minimizing. Returns the `canContinue` function of {@link CounterexampleLimits}.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */
@@ -38,7 +38,7 @@ export function limitMinimizing(
  * @throws Error if the decision is wrong: a linearization fails its replay, or the search finds an
  *   order for an engine's culprits. Both are bugs in this checker, and never become a verdict.
  */
-export function resultOfObject(partition: Partition, limits: ResultLimits): PartitionResult {
+export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, phase } = partition;
   const { model } = partition.context;
   const { ids, outcomes } = rows;
@@ -83,7 +83,7 @@ function findLinearization({ subject, phase }: Partition): readonly number[] | n
   if (phase.kind === 'ordered') return phase.order;
   if (phase.kind === 'waiting' || phase.search.status !== 'found') return null;
   if (phase.kind !== 'verifying') return phase.search.order;
-  const what = `engine ${phase.violation.engine} refuted operations${whereText(subject)}`;
+  const what = `engine ${phase.violation.engine} refuted operations${describeKey(subject)}`;
   throw new Error(`internal error: ${what} that have the order ${phase.search.order.join(', ')}`);
 }
 
@@ -104,13 +104,13 @@ function explainExhausted(
       : limits.isStopped
         ? 'the check was stopped at the violation of another object'
         : `the time limit of ${limits.timeLimitMs} ms was reached`;
-  const where = whereText(subject);
+  const where = describeKey(subject);
   if (phase.kind === 'verifying') {
     return `${what} while verifying the violation${where} that the engine ${phase.violation.engine} found`;
   }
   return `${what} after ordering ${countOrdered(phase)} of ${answered} answered operations${where}`;
 }
 
-function whereText({ key }: Subject): string {
+function describeKey({ key }: Subject): string {
   return key === null ? '' : ` on key ${JSON.stringify(key)}`;
 }

@@ -19,7 +19,7 @@ interface ObjectRows {
 }
 
 /** Which object each operation belongs to, and whether it is a candidate. */
-interface Classified {
+interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];
   /** For each operation, the index of its key in `keys`. Null if there is only one key. */
@@ -35,8 +35,8 @@ interface Classified {
  *
  * @throws HistoryError if an operation is malformed for the model
  */
-export function objectsOf(history: Paired, model: Model): ObjectRows[] {
-  const objects = recordedObjectsOf(history, model);
+export function splitIntoObjects(history: Paired, model: Model): ObjectRows[] {
+  const objects = splitRecordedObjects(history, model);
   return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
 }
 
@@ -55,10 +55,10 @@ function expandAll(object: ObjectRows, model: Model): ObjectRows {
   return { key: object.key, rows: new ListRows(expanded), candidates: new ListRows(candidates) };
 }
 
-function recordedObjectsOf({ table }: Paired, model: Model): ObjectRows[] {
+function splitRecordedObjects({ table }: Paired, model: Model): ObjectRows[] {
   const { keys, objects, isCandidate, rows } = classify(table, model);
   if (objects === null) {
-    const candidates = isCandidate === null ? rows : rows.pick(positionsOf(isCandidate));
+    const candidates = isCandidate === null ? rows : rows.pick(findMarkedPositions(isCandidate));
     return keys.map((key) => ({ key, rows, candidates }));
   }
   return groupByObject(objects, keys.length).map((positions, object) => {
@@ -82,7 +82,7 @@ export function isCandidate(operation: Operation, model: Model): boolean {
   return outcome === 'info' && !model.isPure(operation);
 }
 
-function classify(table: OperationTable, model: Model): Classified {
+function classify(table: OperationTable, model: Model): Classification {
   const rows = interpretAll(model, table);
   const numbers = new Map<string | null, number>();
   // Both arrays are created only when needed: often there is one object, and every operation is a
@@ -127,7 +127,7 @@ function interpretAll(model: Model, table: OperationTable): Rows {
 }
 
 /** Returns the indices at which `marks` is 1. */
-function positionsOf(marks: Uint8Array): Int32Array {
+function findMarkedPositions(marks: Uint8Array): Int32Array {
   let count = 0;
   for (let position = 0; position < marks.length; position++) count += marks[position] as number;
   const positions = new Int32Array(count);

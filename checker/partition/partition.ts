@@ -17,7 +17,7 @@ import { beginSearch } from '../search/begin-search.ts';
 import { Search } from '../search/search.ts';
 import { type Shortcut, Shortcuts } from '../shortcuts/shortcuts.ts';
 import type { RefutedWindow } from '../shortcuts/windows.ts';
-import { isCandidate, objectsOf } from './objects.ts';
+import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
  * The minimum number of steps per turn when the search confirms an engine's violation. One turn is
@@ -187,8 +187,8 @@ export function hasSearch(phase: Phase): phase is SearchPhase {
  *
  * @throws HistoryError if an operation is malformed for the model
  */
-export function partitionsOf(history: Paired, context: CheckContext): Partition[] {
-  return objectsOf(history, context.model).map(({ key, rows, candidates }) => {
+export function createPartitions(history: Paired, context: CheckContext): Partition[] {
+  return splitIntoObjects(history, context.model).map(({ key, rows, candidates }) => {
     return new Partition(new RowSubject(key, history.clock, candidates), rows, context);
   });
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Partition } from './partition.ts';
 import { RoundRobin } from './round-robin.ts';
 
-/** Makes partitions that are decided after so many slices, and counts how often anybody looks at one. */
+/** Creates partitions that need the given numbers of slices, and counts accesses to them. */
 function countLooks(slices: readonly number[]) {
   const looks = { count: 0 };
   const partitions = slices.map((most) => {

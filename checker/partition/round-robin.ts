@@ -4,13 +4,13 @@ import type { Partition } from './partition.ts';
  * The target duration of a slice: long enough that reading the clock is cheap in comparison, and
  * much shorter than any time limit.
  */
-const SLICE_MS = { least: 1, most: 4 };
+const SLICE_MS = { min: 1, max: 4 };
 /** The initial and the maximum number of search steps per slice. */
-const FIRST_WORK = 50;
-const MAX_WORK = 1_000_000;
+const FIRST_SLICE_STEPS = 50;
+const MAX_SLICE_STEPS = 1_000_000;
 
 /** The conditions on which the rounds stop. */
-export interface End {
+export interface StopConditions {
   readonly nowMs: () => number;
   /** The deadline, on the clock of `nowMs`. */
   readonly endMs: number;
@@ -29,14 +29,14 @@ export class RoundRobin {
   /** True once a partition is known to have a violation. */
   hasRefuted = false;
   readonly #partitions: readonly Partition[];
-  readonly #end: End;
+  readonly #end: StopConditions;
   /** The partitions of this round, and how many of them had their slice. */
   #round: readonly Partition[];
   #served = 0;
   /** The partitions for the next round: they had their slice and are still undecided. */
   #next: Partition[] = [];
 
-  constructor(partitions: readonly Partition[], end: End) {
+  constructor(partitions: readonly Partition[], end: StopConditions) {
     this.#partitions = partitions;
     this.#round = partitions;
     this.#end = end;
@@ -67,19 +67,19 @@ export class RoundRobin {
 
   *#runSlices(): Generator<void> {
     const { nowMs, endMs } = this.#end;
-    let work = FIRST_WORK;
+    let steps = FIRST_SLICE_STEPS;
     let now = nowMs();
     while (this.#round.length > 0 && !this.#isStopping) {
       for (const partition of this.#round) {
         if (now >= endMs) return;
-        if (partition.advance(work)) this.#next.push(partition);
+        if (partition.advance(steps)) this.#next.push(partition);
         else if (partition.isRefuted) this.hasRefuted = true;
         this.#served += 1;
         yield;
         const before = now;
         now = nowMs();
-        if (now - before > SLICE_MS.most) work = Math.max(1, Math.floor(work / 4));
-        else if (now - before < SLICE_MS.least) work = Math.min(MAX_WORK, work * 2);
+        if (now - before > SLICE_MS.max) steps = Math.max(1, Math.floor(steps / 4));
+        else if (now - before < SLICE_MS.min) steps = Math.min(MAX_SLICE_STEPS, steps * 2);
       }
       this.#round = this.#next;
       this.#next = [];

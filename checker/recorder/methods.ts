@@ -46,7 +46,7 @@ export const ownMethod: Method = {
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 
 /** How a call ended. */
-export type End = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
+export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
  * Converts the arguments of a call (the key, then the values) to event fields. There is no key if
@@ -54,15 +54,15 @@ export type End = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */
-export function callOf(f: string, method: Method, args: readonly unknown[]): Call | null {
-  if (method === transact) return areSteps(args[0]) ? { f: TXN, value: jsonOf(args[0]) } : null;
+export function toCall(f: string, method: Method, args: readonly unknown[]): Call | null {
+  if (method === transact) return areSteps(args[0]) ? { f: TXN, value: copyAsJson(args[0]) } : null;
   const hasKey = method === ownMethod || args.length > method.values;
   const [key, ...others] = hasKey ? args : [undefined, ...args];
-  const values = others.slice(0, method.values).map(jsonOf);
+  const values = others.slice(0, method.values).map(copyAsJson);
   const [value] = values;
   return {
     f,
-    ...(key === undefined ? {} : { key: keyOf(key) }),
+    ...(key === undefined ? {} : { key: formatKey(key) }),
     ...(value === undefined ? {} : { value: values.length === 1 ? value : values }),
   };
 }
@@ -72,9 +72,9 @@ export function callOf(f: string, method: Method, args: readonly unknown[]): Cal
  *
  * @throws TypeError if the answer is not JSON, or if a cas did not return a boolean
  */
-export function endOf({ returns }: Method, answer: unknown): End {
+export function toCompletion({ returns }: Method, answer: unknown): Completion {
   if (returns === 'nothing') return { type: 'ok' };
-  if (returns === 'value') return { type: 'ok', value: jsonOf(answer) };
+  if (returns === 'value') return { type: 'ok', value: copyAsJson(answer) };
   if (typeof answer !== 'boolean') {
     const expected = 'true if the value was swapped, or false if another value was found';
     throw new TypeError(`expected cas to return ${expected}, got ${String(answer)}`);
@@ -86,7 +86,7 @@ export function endOf({ returns }: Method, answer: unknown): End {
  * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
  * is read-only or the error has `definite: true`.
  */
-export function failureOf({ isPure }: Method, error: unknown): End {
+export function toFailure({ isPure }: Method, error: unknown): Completion {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
   const text = error instanceof Error ? error.message : String(error);
@@ -94,30 +94,32 @@ export function failureOf({ isPure }: Method, error: unknown): End {
 }
 
 /** Converts a key to a string. Different lists and objects give different strings. */
-function keyOf(key: unknown): string {
+function formatKey(key: unknown): string {
   const hasParts = typeof key === 'object' && key !== null;
   const isJson = hasParts && (Array.isArray(key) || isPlainObject(key));
-  return isJson ? String(jsonKey(jsonOf(key))) : String(key);
+  return isJson ? String(jsonKey(copyAsJson(key))) : String(key);
 }
 
 /** Copies a value as JSON, because the client or the store may mutate it later. */
-function jsonOf(value: unknown): Json {
+function copyAsJson(value: unknown): Json {
   if (value === undefined || value === null) return null;
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return value;
-  return JSON.parse(JSON.stringify(value, asJson)) as Json;
+  return JSON.parse(JSON.stringify(value, replaceNonJson)) as Json;
 }
 
 /**
  * A replacer for `JSON.stringify`. Converts a BigInt to a number or a string, and a `Map` or `Set`
  * to a sorted list.
  */
-function asJson(_name: string, value: unknown): unknown {
+function replaceNonJson(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') {
     const number = Number(value);
     return Number.isSafeInteger(number) ? number : String(value);
   }
   if (!(value instanceof Map || value instanceof Set)) return value;
-  const members = [...value].map((member) => [String(jsonKey(jsonOf(member))), member] as const);
-  return members.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, member]) => member);
+  const entries = [...value].map(
+    (element) => [String(jsonKey(copyAsJson(element))), element] as const,
+  );
+  return entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, element]) => element);
 }

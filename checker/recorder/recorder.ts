@@ -2,12 +2,12 @@ import type { RecordedEvent } from '../history/event.ts';
 import {
   builtInMethods,
   type Call,
-  callOf,
-  type End,
-  endOf,
-  failureOf,
+  type Completion,
   type Method,
   ownMethod,
+  toCall,
+  toCompletion,
+  toFailure,
 } from './methods.ts';
 
 const NS_PER_MS = 1e6;
@@ -60,14 +60,14 @@ export class Recorder implements Iterable<RecordedEvent> {
     // The proxy's target is an empty object, because a proxy cannot replace a frozen one's methods.
     return new Proxy<Client>(Object.create(Object.getPrototypeOf(client)), {
       get: (_, name) => {
-        const member: unknown = Reflect.get(client, name);
-        if (typeof member !== 'function') return member;
+        const property: unknown = Reflect.get(client, name);
+        if (typeof property !== 'function') return property;
         const f = String(name);
         const method = known.get(f);
-        if (method === undefined) return member.bind(client);
+        if (method === undefined) return property.bind(client);
         return (...args: readonly unknown[]) => {
-          const call = callOf(f, method, args);
-          const run = () => Reflect.apply(member, client, args);
+          const call = toCall(f, method, args);
+          const run = () => Reflect.apply(property, client, args);
           return call === null ? run() : this.#record(idle, method, call, run);
         };
       },
@@ -87,19 +87,19 @@ export class Recorder implements Iterable<RecordedEvent> {
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;
-    const end = (how: End) => {
+    const end = (how: Completion) => {
       this.#add({ process, ...call, ...how });
       if (how.type !== 'info') idle.push(process);
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
       // If a read's answer is not JSON, record `ok` without a value. The check then rejects it.
-      end(isAnswered && method.isPure ? { type: 'ok' } : failureOf(method, error));
+      end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };
     const onAnswer = (answer: unknown): unknown => {
       isAnswered = true;
-      end(endOf(method, answer));
+      end(toCompletion(method, answer));
       return answer;
     };
     this.#add({ process, type: 'invoke', ...call });

@@ -4,7 +4,7 @@ import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /** Below this many operations, simplifying costs more than it saves, unless the search is hard. */
-const FEW = 100;
+const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 
 /** Creates a search, after the model has simplified the operations or dropped irrelevant ones. */
 export function beginSearch(
@@ -14,7 +14,8 @@ export function beginSearch(
   options: SearchOptions = {},
 ): Search {
   const hasStarts = options.starts !== undefined && options.starts.length > 0;
-  const isSimple = options.hardAfter === undefined && operations.length < FEW;
+  const isSimple =
+    options.hardAfter === undefined && operations.length < MIN_OPERATIONS_TO_SIMPLIFY;
   const simpler =
     hasStarts || isSimple ? null : (model.simplify?.(operations, model.init()) ?? null);
   if (simpler !== null) {

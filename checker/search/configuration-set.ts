@@ -141,7 +141,7 @@ export class ConfigurationSet {
   #move(old: Int32Array, from: number): void {
     let h = mix((old[from] ?? 0) - 1, old[from + 1] ?? 0);
     for (let i = 2; i < this.#keyWords; i++) h = mix(h, old[from + i] ?? 0);
-    let row = this.#rowOf(h);
+    let row = this.#hashToRow(h);
     while (this.#rows[row * this.#width] !== 0) row = (row + 1) & (this.#capacity - 1);
     const at = row * this.#width;
     for (let i = 0; i < this.#width; i++) this.#rows[at + i] = old[from + i] ?? 0;
@@ -150,10 +150,10 @@ export class ConfigurationSet {
   #home(event: number, state: number, mask: ArrayLike<number>): number {
     let h = mix(event, state);
     for (let i = 0; i < this.#keyWords - 2; i++) h = mix(h, mask[i] ?? 0);
-    return this.#rowOf(h);
+    return this.#hashToRow(h);
   }
 
-  #rowOf(h: number): number {
+  #hashToRow(h: number): number {
     return (h ^ (h >>> 15)) & (this.#capacity - 1);
   }
 

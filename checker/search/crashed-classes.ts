@@ -1,8 +1,8 @@
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-const MAX_CACHED = 2 ** 18;
-const NOBODY: readonly number[] = [];
+const MAX_CACHE_ENTRIES = 2 ** 18;
+const NO_CLASSES: readonly number[] = [];
 const UNKNOWN = -2;
 const VARIOUS = -3;
 
@@ -40,7 +40,7 @@ export class CrashedClasses {
     const key = state * this.#kindCount + kind;
     let known = this.#neededBy.get(key);
     if (known === undefined) {
-      if (this.#neededBy.size === MAX_CACHED) this.#neededBy.clear();
+      if (this.#neededBy.size === MAX_CACHE_ENTRIES) this.#neededBy.clear();
       known = this.#findNeeded(kind, state);
       this.#neededBy.set(key, known);
     }
@@ -99,6 +99,6 @@ export class CrashedClasses {
       needed ??= [];
       needed.push(number);
     }
-    return needed ?? NOBODY;
+    return needed ?? NO_CLASSES;
   }
 }

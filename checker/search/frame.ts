@@ -29,26 +29,26 @@ export class Frame {
    * @param withCrashed whether crashed operations are tried like the others
    */
   nextCandidate(
-    at: Configuration,
+    current: Configuration,
     { pureSlots, slots, crashed }: Timeline,
     withCrashed: boolean,
   ): number {
-    const { required } = at;
+    const { required } = current;
     if (this.#next === REQUIRED) {
       this.#next = pureSlots;
-      if (at.isOpen(required)) return required;
+      if (current.isOpen(required)) return required;
     }
     while (this.#next < slots) {
-      const slot = at.nextOpen(this.#next);
+      const slot = current.nextOpen(this.#next);
       this.#next = Math.min(slot + 1, slots);
-      const position = slot < slots ? at.openIn(slot) : required;
+      const position = slot < slots ? current.openIn(slot) : required;
       if (position !== required) return position;
     }
     if (!withCrashed) return NONE;
     for (let number = this.#next - slots; number < crashed.length; number++) {
-      if (!at.hasCrashed(number)) break;
+      if (!current.hasCrashed(number)) break;
       this.#next = slots + number + 1;
-      const position = at.crashedCandidate(number);
+      const position = current.crashedCandidate(number);
       if (position !== NONE) return position;
     }
     return NONE;

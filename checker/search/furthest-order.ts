@@ -1,6 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
-import { idsOf, NONE, type Timeline } from './timeline.ts';
+import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
 /** The best partial order so far: it passed the most returns, with ties going to the longer one. */
 export class FurthestOrder {
@@ -19,7 +19,7 @@ export class FurthestOrder {
 
   /** The ids of the operations in the order. */
   get order(): readonly number[] {
-    return idsOf(this.#trail, this.#timeline);
+    return listTrailIds(this.#trail, this.#timeline);
   }
 
   /** The operation whose return the order could not pass; undefined if it passed all returns. */

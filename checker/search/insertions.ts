@@ -17,7 +17,7 @@ const STEPS_PER_PAUSE = 500;
 export class Insertions {
   /** True if chains of several crashed operations may exist but were skipped. */
   isCut = false;
-  readonly #at: Configuration;
+  readonly #current: Configuration;
   readonly #timeline: Timeline;
   readonly #classes: CrashedClasses;
   /** The pending answered operations, split into read-only ones and the rest. */
@@ -32,14 +32,14 @@ export class Insertions {
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
 
-  constructor(at: Configuration, timeline: Timeline, classes: CrashedClasses, state: number) {
-    this.#at = at;
+  constructor(current: Configuration, timeline: Timeline, classes: CrashedClasses, state: number) {
+    this.#current = current;
     this.#timeline = timeline;
     this.#classes = classes;
     this.#along = [state];
     const { slots, pureSlots } = timeline;
-    for (let slot = at.nextOpen(0); slot < slots; slot = at.nextOpen(slot + 1)) {
-      (slot < pureSlots ? this.#pure : this.#other).push(at.openIn(slot));
+    for (let slot = current.nextOpen(0); slot < slots; slot = current.nextOpen(slot + 1)) {
+      (slot < pureSlots ? this.#pure : this.#other).push(current.openIn(slot));
     }
   }
 
@@ -58,7 +58,7 @@ export class Insertions {
 
   *#insertions(several: boolean): Generator<readonly number[] | null, undefined> {
     yield* this.#single();
-    if (!this.#at.hasCrashed(1) && this.#at.crashedCandidate(0, 1) === NONE) return;
+    if (!this.#current.hasCrashed(1) && this.#current.crashedCandidate(0, 1) === NONE) return;
     if (!this.#classes.mayCombine(this.#last)) return;
     this.isCut = !several;
     for (let length = 2; several && this.#longest === length - 1; length++) {
@@ -69,14 +69,14 @@ export class Insertions {
   /** Yields each single crashed operation that a pending operation needs. */
   *#single(): Generator<readonly number[], void> {
     for (const reader of this.#pure) {
-      for (const number of this.#classes.neededBy(this.#kindOf(reader), this.#last)) {
-        const position = this.#at.crashedCandidate(number);
+      for (const number of this.#classes.neededBy(this.#getKind(reader), this.#last)) {
+        const position = this.#current.crashedCandidate(number);
         if (position !== NONE) yield [position];
       }
     }
     for (const other of this.#other) {
-      for (const number of this.#classes.neededBy(this.#kindOf(other), this.#last)) {
-        const position = this.#at.crashedCandidate(number);
+      for (const number of this.#classes.neededBy(this.#getKind(other), this.#last)) {
+        const position = this.#current.crashedCandidate(number);
         if (position !== NONE) yield [position, other];
       }
     }
@@ -87,12 +87,12 @@ export class Insertions {
     const before = this.#along.at(-2);
     const among = before === undefined ? null : this.#classes.dependentOn(before, this.#last);
     const end = among?.length ?? this.#classes.count;
-    for (let place = 0; place < end; place++) {
+    for (let index = 0; index < end; index++) {
       this.#steps += 1;
       if (this.#steps % STEPS_PER_PAUSE === 0) yield null;
-      const number = among === null ? place : (among[place] as number);
+      const number = among === null ? index : (among[index] as number);
       const taken = this.#taken.filter((one) => one === number).length;
-      const position = this.#at.crashedCandidate(number, taken);
+      const position = this.#current.crashedCandidate(number, taken);
       if (position === NONE) continue;
       const next = this.#after(this.#last, position);
       // A chain that returns to an earlier state contains a useless loop.
@@ -136,9 +136,9 @@ export class Insertions {
 
   /** True if the operation needs every operation in the chain to reach the state `end`. */
   #needsAll(position: number, end: number): boolean {
-    return !this.#chain.some((one, place) => {
-      let state = this.#along[place] as number;
-      for (let i = place + 1; i < this.#chain.length && state !== NONE; i++) {
+    return !this.#chain.some((one, index) => {
+      let state = this.#along[index] as number;
+      for (let i = index + 1; i < this.#chain.length && state !== NONE; i++) {
         state = this.#after(state, this.#chain[i] as number);
       }
       if (state !== NONE) state = this.#after(state, position);
@@ -151,10 +151,10 @@ export class Insertions {
   }
 
   #after(state: number, position: number): number {
-    return this.#classes.states.after(state, this.#kindOf(position));
+    return this.#classes.states.after(state, this.#getKind(position));
   }
 
-  #kindOf(position: number): number {
+  #getKind(position: number): number {
     return this.#timeline.kindOf[position] as number;
   }
 }

@@ -37,16 +37,16 @@ export class LookAhead {
   }
 
   /** Returns the position of the next read that the state must be a prefix of, or NONE. */
-  nextAnswer(at: Configuration): number {
+  nextAnswer(current: Configuration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
-    const calledNow = calledBefore[at.event] ?? 0;
-    for (let event = at.event; event < returnOrder.length; event++) {
+    const calledNow = calledBefore[current.event] ?? 0;
+    for (let event = current.event; event < returnOrder.length; event++) {
       const calledThen = this.#replacingBefore[calledBefore[event] ?? 0] ?? 0;
       if (calledThen > (this.#replacingBefore[calledNow] ?? 0)) return NONE;
       const position = returnOrder[event] ?? NONE;
       if (this.#isPure[kindOf[position] ?? NONE] !== true) continue;
-      if (position < calledNow && at.isLinearized(position)) continue;
-      return this.#canReplace(at, this.#operation(position)) ? NONE : position;
+      if (position < calledNow && current.isLinearized(position)) continue;
+      return this.#canReplace(current, this.#operation(position)) ? NONE : position;
     }
     return NONE;
   }
@@ -76,15 +76,15 @@ export class LookAhead {
   }
 
   /** True if a pending operation can overwrite the state with a prefix of what `read` saw. */
-  #canReplace(at: Configuration, read: Operation): boolean {
+  #canReplace(current: Configuration, read: Operation): boolean {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&
       this.#growth.leadsTo(this.#growth.becomes(this.#operation(position)), read);
     const { pureSlots, slots, crashed } = this.#timeline;
-    for (let slot = at.nextOpen(pureSlots); slot < slots; slot = at.nextOpen(slot + 1)) {
-      if (leadsThere(at.openIn(slot))) return true;
+    for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
+      if (leadsThere(current.openIn(slot))) return true;
     }
-    return crashed.some((_, number) => leadsThere(at.crashedCandidate(number)));
+    return crashed.some((_, number) => leadsThere(current.crashedCandidate(number)));
   }
 
   #isReplacing(position: number): boolean {

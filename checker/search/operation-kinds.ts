@@ -26,28 +26,28 @@ export class Kinds {
 
   /** The number of the operation's kind, from 0. */
   of(operation: Operation): number {
-    return this.#cached?.get(operation) ?? this.#numberOf(operation);
+    return this.#cached?.get(operation) ?? this.#intern(operation);
   }
 
-  #numberOf(operation: Operation): number {
-    const name = this.#nameOf(operation);
+  #intern(operation: Operation): number {
+    const name = this.#makeKey(operation);
     const known = this.#numbers.get(name);
     if (known !== undefined) return known;
     this.#numbers.set(name, this.examples.length);
     return this.examples.push(operation) - 1;
   }
 
-  #nameOf({ f, key, input, output, outcome, process }: Operation): number | string {
-    const what = this.#numberOfF(f) * OUTCOMES.length + outcomeNumber(outcome);
+  #makeKey({ f, key, input, output, outcome, process }: Operation): number | string {
+    const what = this.#internF(f) * OUTCOMES.length + outcomeNumber(outcome);
     const code = this.#byProcess ? NONE : shortCode(input, output);
     if (code !== NONE) return what * CODES + code;
-    const texts = [textOf(input), textOf(output)];
-    if (this.#byProcess) texts.push(textOf(process), textOf(key));
+    const texts = [stringify(input), stringify(output)];
+    if (this.#byProcess) texts.push(stringify(process), stringify(key));
     // The lengths are included so that the concatenation is unambiguous.
     return `${what} ${texts.map(({ length }) => length).join()} ${texts.join('')}`;
   }
 
-  #numberOfF(f: string): number {
+  #internF(f: string): number {
     // There are only a few, and a loop is faster than a call.
     for (let number = 0; number < this.#fs.length; number++)
       if (this.#fs[number] === f) return number;
@@ -55,6 +55,6 @@ export class Kinds {
   }
 }
 
-function textOf(value: Json | undefined): string {
+function stringify(value: Json | undefined): string {
   return value === undefined ? '' : String(jsonKey(value));
 }

@@ -13,7 +13,7 @@ import { PRUNING_BYTES_PER_OPERATION } from './pruning/pruning.ts';
 import { States } from './states.ts';
 import type { StepCache } from './step-cache.ts';
 import { Steps, takeForcedSteps } from './steps.ts';
-import { idsOf, NONE, type Timeline, timelineOf } from './timeline.ts';
+import { buildTimeline, listTrailIds, NONE, type Timeline } from './timeline.ts';
 
 /** `refuted`: no order of the operations explains all answers. */
 type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
@@ -76,7 +76,7 @@ export class Search {
   /** The number of configurations that the search entered. */
   entered = 0;
   readonly #timeline: Timeline;
-  readonly #at: Configuration;
+  readonly #current: Configuration;
   readonly #visited: ConfigurationSet;
   readonly #states: States;
   readonly #keepsStates: boolean;
@@ -114,9 +114,9 @@ export class Search {
     const fits = memory.take(bytes);
     this.#memory = memory;
     this.#bytes = fits ? bytes : 0;
-    this.#timeline = timelineOf(fits ? operations : [], model, cache?.kinds);
+    this.#timeline = buildTimeline(fits ? operations : [], model, cache?.kinds);
     this.furthest = new FurthestOrder(this.#timeline);
-    this.#at = new Configuration(this.#timeline);
+    this.#current = new Configuration(this.#timeline);
     const { slotWords, crashedWords, kinds } = this.#timeline;
     this.#visited = new ConfigurationSet(
       slotWords,
@@ -126,10 +126,10 @@ export class Search {
     );
     this.#keepsStates = cache !== undefined;
     this.#states = cache?.states ?? new States(model, kinds, memory);
-    this.#steps = new Steps(model, this.#timeline, this.#states, this.#at);
+    this.#steps = new Steps(model, this.#timeline, this.#states, this.#current);
     const maxStarts = Math.min(memory.limitBytes / BYTES_PER_START, MAX_STARTS);
     const first = starts.length > 0 ? starts : possibleStarts(model, operations, maxStarts);
-    this.#starts = first?.map((state) => this.#states.numberOf(state)) ?? [0];
+    this.#starts = first?.map((state) => this.#states.intern(state)) ?? [0];
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
     if (this.#states.isFull || !fits || first === null) this.#end('out-of-memory');
   }
@@ -157,7 +157,7 @@ export class Search {
 
   /** Ids of the operations in the linearization. Only valid if the status is `found`. */
   get order(): readonly number[] {
-    return idsOf(this.#at.trail, this.#timeline);
+    return listTrailIds(this.#current.trail, this.#timeline);
   }
 
   /** Ids of the operations in the order that passed the most returns. */
@@ -195,23 +195,23 @@ export class Search {
   #advance(frame: Frame): void {
     this.#spent += 1;
     for (;;) {
-      const position = frame.nextCandidate(this.#at, this.#timeline, this.#crashed === null);
+      const position = frame.nextCandidate(this.#current, this.#timeline, this.#crashed === null);
       if (position === NONE) break;
       this.#spent += 1;
       if (this.#try(frame, position)) return;
       if (this.status !== 'running') return;
     }
     if (this.#insertCrashed(frame)) return;
-    this.furthest.update(this.#at, this.#start);
+    this.furthest.update(this.#current, this.#start);
     this.#stack.pop();
     this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
   }
 
   /** Tries the frame's next insertions of crashed operations. Returns false if none are left. */
   #insertCrashed(frame: Frame): boolean {
-    if (this.#crashed === null || !this.#at.hasCrashed(0)) return false;
+    if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
     if (this.#steps.isHopeless) return false;
-    frame.insertions ??= new Insertions(this.#at, this.#timeline, this.#crashed, frame.state);
+    frame.insertions ??= new Insertions(this.#current, this.#timeline, this.#crashed, frame.state);
     for (;;) {
       const positions = frame.insertions.next(this.#insertsMany);
       this.#spent += STEPS_PER_INSERTION;
@@ -292,21 +292,21 @@ export class Search {
   /** Takes all forced steps, and adds a frame if the configuration after them is new. */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
-      this.#at,
+      this.#current,
       this.#timeline,
       this.#states,
       state,
       MAX_RETURNS_PER_STEP,
     );
     this.#spent += (returnsPassed + 1) * (1 + this.#timeline.pureSlots);
-    if (this.#at.isFinished) return this.#end('found');
+    if (this.#current.isFinished) return this.#end('found');
     if (returnsPassed === MAX_RETURNS_PER_STEP) return;
     this.#entry = null;
     const answer = this.#steps.nextAnswer;
     const canReach = this.#steps.canReach(state, answer);
-    if (canReach && this.#visited.add(this.#at.event, state, this.#at.mask)) {
+    if (canReach && this.#visited.add(this.#current.event, state, this.#current.mask)) {
       this.entered += 1;
-      this.#stack.push(new Frame(state, this.#at.trail.length, answer));
+      this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
       // No linearization exists. Searching on could only find a longer partial order.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
@@ -314,18 +314,18 @@ export class Search {
       }
       return;
     }
-    if (!canReach) this.furthest.update(this.#at, this.#start);
+    if (!canReach) this.furthest.update(this.#current, this.#start);
     this.#undoTo(trail);
   }
 
   #undoTo(length: number): void {
-    this.#at.undoTo(length);
+    this.#current.undoTo(length);
     this.furthest.undoTo(length);
   }
 
   /** Ends the search and frees everything but the result. */
   #end(status: SearchStatus): void {
-    if (status !== 'found') this.furthest.update(this.#at, this.#start);
+    if (status !== 'found') this.furthest.update(this.#current, this.#start);
     this.status = status;
     this.#visited.clear();
     if (!this.#keepsStates) this.#states.clear();

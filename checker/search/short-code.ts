@@ -21,14 +21,14 @@ const AS_INPUT = 63;
  */
 export function shortCode(input: Json | undefined, output: Json | undefined): number {
   const isPair = isList(input) && input.length === 2;
-  const first = isPair ? codeOf(input[0]) : codeOf(input);
-  const second = isPair ? codeOf(input[1]) : NO_SECOND;
-  const answer = isPair && isSamePair(input, output) ? AS_INPUT : codeOf(output);
+  const first = isPair ? encodeValue(input[0]) : encodeValue(input);
+  const second = isPair ? encodeValue(input[1]) : NO_SECOND;
+  const answer = isPair && isSamePair(input, output) ? AS_INPUT : encodeValue(output);
   if (first < 0 || second < 0 || answer < 0) return NONE;
   return (((first << BITS) | second) << BITS) | answer;
 }
 
-function codeOf(value: Json | undefined): number {
+function encodeValue(value: Json | undefined): number {
   if (value === undefined) return 0;
   if (value === null) return 1;
   if (typeof value !== 'number') return NONE;

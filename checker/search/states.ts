@@ -35,7 +35,7 @@ export class States {
     const count = kinds.examples.length;
     this.#rowLength = count <= MAX_CACHED_KINDS ? count : 0;
     this.#numbers = new StateNumbers(model, memory, this.#rowLength * 8);
-    this.#numbers.numberOf(model.init());
+    this.#numbers.intern(model.init());
     this.#recent = this.#rowLength === 0 ? new RecentSteps(count, memory) : null;
   }
 
@@ -45,8 +45,8 @@ export class States {
   }
 
   /** Returns the number of a state, or -1 if there is no memory to store it. */
-  numberOf(state: Json): number {
-    return this.#numbers.numberOf(state);
+  intern(state: Json): number {
+    return this.#numbers.intern(state);
   }
 
   at(state: number): Json {
@@ -78,7 +78,7 @@ export class States {
   #step(state: number, kind: number): number {
     const operation = this.#kinds.examples[kind] as Operation;
     const next = this.#model.step(this.#numbers.at(state), operation);
-    return next === REFUSED ? -1 : this.#numbers.numberOf(next);
+    return next === REFUSED ? -1 : this.#numbers.intern(next);
   }
 
   #newRow(state: number): number[] {
@@ -145,7 +145,7 @@ export class StateNumbers {
   }
 
   /** @returns -1 if there is no memory for the state */
-  numberOf(state: Json): number {
+  intern(state: Json): number {
     const key = this.#model.keyOf(state);
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;

@@ -10,15 +10,15 @@ export class Steps {
   readonly #model: Model;
   readonly #timeline: Timeline;
   readonly #states: States;
-  readonly #at: Configuration;
+  readonly #current: Configuration;
   readonly #ahead: LookAhead | null;
   #pruning: Pruning | null = null;
 
-  constructor(model: Model, timeline: Timeline, states: States, at: Configuration) {
+  constructor(model: Model, timeline: Timeline, states: States, current: Configuration) {
     this.#model = model;
     this.#timeline = timeline;
     this.#states = states;
-    this.#at = at;
+    this.#current = current;
     this.#ahead =
       model.growth === undefined
         ? null
@@ -28,7 +28,7 @@ export class Steps {
   /** Turns on pruning. Call it before the first step. */
   prune(): void {
     this.#pruning = new Pruning(this.#model, this.#timeline, this.#states);
-    this.#at.observer = this.#pruning;
+    this.#current.observer = this.#pruning;
   }
 
   /** Whether it is known that no order exists. */
@@ -45,20 +45,20 @@ export class Steps {
   take(state: number, position: number, answer: number): number {
     if (this.#ahead?.canReachAfter(state, position, answer) === false) return NONE;
     const pruning = this.#pruning;
-    if (pruning?.canPostpone(position, this.#at) === true) return NONE;
+    if (pruning?.canPostpone(position, this.#current) === true) return NONE;
     const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
     // A crashed operation that has no effect here is saved for later.
     if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
-    pruning?.insertUnreadWrites(state, position, next, this.#at);
-    this.#at.linearize(position);
+    pruning?.insertUnreadWrites(state, position, next, this.#current);
+    this.#current.linearize(position);
     return next;
   }
 
   /** The position of the next read that the state must be a prefix of, or NONE. */
   get nextAnswer(): number {
-    return this.#ahead?.nextAnswer(this.#at) ?? NONE;
+    return this.#ahead?.nextAnswer(this.#current) ?? NONE;
   }
 
   canReach(state: number, answer: number): boolean {
@@ -80,17 +80,17 @@ export class Steps {
  * @returns how many returns it passed. If this is `maxReturns`, there may be more steps to take.
  */
 export function takeForcedSteps(
-  at: Configuration,
+  current: Configuration,
   timeline: Timeline,
   states: States,
   state: number,
   maxReturns: number,
 ): number {
-  linearizePure(at, timeline, states, state);
+  linearizePure(current, timeline, states, state);
   let passed = 0;
-  while (passed < maxReturns && !at.isFinished && at.isLinearized(at.required)) {
-    at.passReturn();
-    linearizePure(at, timeline, states, state);
+  while (passed < maxReturns && !current.isFinished && current.isLinearized(current.required)) {
+    current.passReturn();
+    linearizePure(current, timeline, states, state);
     passed += 1;
   }
   return passed;
@@ -101,15 +101,15 @@ export function takeForcedSteps(
  * write that happens to leave this state unchanged is not taken: it may be needed later.
  */
 function linearizePure(
-  at: Configuration,
+  current: Configuration,
   { pureSlots, kindOf, sequences }: Timeline,
   states: States,
   state: number,
 ): void {
-  for (let slot = at.nextOpen(0); slot < pureSlots; slot = at.nextOpen(slot + 1)) {
-    const position = at.openIn(slot);
+  for (let slot = current.nextOpen(0); slot < pureSlots; slot = current.nextOpen(slot + 1)) {
+    const position = current.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
-    at.linearize(position);
+    current.linearize(position);
     // Rescan, because the next sub-operation may be in a lower slot.
     if (sequences !== null) slot = -1;
   }

@@ -7,7 +7,7 @@ import { Kinds } from './operation-kinds.ts';
 export const NONE = -1;
 
 /** Insertion sort gives up after this many moves per operation. */
-const MAX_MOVES = 64;
+const MAX_MOVES_PER_OPERATION = 64;
 
 /**
  * The operations of one object, prepared for the search. An operation is identified by its position
@@ -46,7 +46,7 @@ export interface Timeline {
  * Prepares the operations of one object. If a call and a return have the same time, the call comes
  * first: the two operations are concurrent.
  */
-export function timelineOf(
+export function buildTimeline(
   operations: readonly Operation[],
   model: Model,
   kinds: Kinds = new Kinds(model.onlyValuesCount !== true),
@@ -54,7 +54,7 @@ export function timelineOf(
   const kindOf = operations.map((operation) => kinds.of(operation));
   const pureKinds = kinds.examples.map((operation) => model.isPure(operation));
   const isPure = (position: number) => pureKinds[kindOf[position] ?? 0] === true;
-  const returnOrder = positionsByReturn(operations);
+  const returnOrder = orderByReturn(operations);
   const sequences = findSequences(operations);
   const { crashed, classOf } = classifyCrashed(operations, kindOf, sequences);
   const { calledBefore, slotOf, pureSlots, slots } = assignSlots(
@@ -82,7 +82,7 @@ export function timelineOf(
 }
 
 /** Returns the ids of the operations in a trail, and skips its entries for returns. */
-export function idsOf(trail: readonly number[], { operations }: Timeline): number[] {
+export function listTrailIds(trail: readonly number[], { operations }: Timeline): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
     const operation = entry < 0 ? undefined : operations[entry];
@@ -99,8 +99,8 @@ function assignSlots(
   classOf: readonly number[],
   isPure: (position: number) => boolean,
 ): Slots {
-  const calledBefore = numbers(returnOrder.length + 1, operations.length);
-  const slotOf = numbers(operations.length, 0);
+  const calledBefore = createArray(returnOrder.length + 1, operations.length);
+  const slotOf = createArray(operations.length, 0);
   const [pure, other] = [new SlotPool(), new SlotPool()];
   let called = 0;
   for (let event = 0; event <= returnOrder.length; event++) {
@@ -130,11 +130,11 @@ function classifyCrashed(
   kindOf: readonly number[],
   sequences: Sequences | null,
 ): Pick<Timeline, 'crashed' | 'classOf'> {
-  const classOf = numbers(operations.length, NONE);
+  const classOf = createArray(operations.length, NONE);
   const crashed: number[][] = [];
   const byKind = new Map<number, number>();
   for (let position = 0; position < operations.length; position++) {
-    const hasReturn = returnOf(operations, position) !== Number.POSITIVE_INFINITY;
+    const hasReturn = getReturnAt(operations, position) !== Number.POSITIVE_INFINITY;
     if (hasReturn || sequences?.isOrdered(position) === true) continue;
     const kind = kindOf[position] ?? 0;
     const known = byKind.get(kind) ?? crashed.length;
@@ -151,38 +151,38 @@ function returns({ returnAt }: Operation): boolean {
 }
 
 /** Insertion sort is fast here, because the calls are in order and most returns soon follow. */
-function positionsByReturn(operations: readonly Operation[]): readonly number[] {
+function orderByReturn(operations: readonly Operation[]): readonly number[] {
   const sorted: number[] = [];
-  let moves = operations.length * MAX_MOVES;
+  let moves = operations.length * MAX_MOVES_PER_OPERATION;
   for (let position = 0; position < operations.length; position++) {
-    const at = returnOf(operations, position);
+    const at = getReturnAt(operations, position);
     if (at === Number.POSITIVE_INFINITY) continue;
-    let place = sorted.length;
+    let index = sorted.length;
     sorted.push(position);
-    for (; place > 0 && returnOf(operations, sorted[place - 1] ?? 0) > at; place--, moves--) {
-      sorted[place] = sorted[place - 1] ?? 0;
+    for (; index > 0 && getReturnAt(operations, sorted[index - 1] ?? 0) > at; index--, moves--) {
+      sorted[index] = sorted[index - 1] ?? 0;
     }
-    sorted[place] = position;
-    if (moves < 0) return sortedByReturn(operations);
+    sorted[index] = position;
+    if (moves < 0) return sortByReturn(operations);
   }
   return sorted;
 }
 
-function sortedByReturn(operations: readonly Operation[]): readonly number[] {
+function sortByReturn(operations: readonly Operation[]): readonly number[] {
   const returned: number[] = [];
   for (const [position, operation] of operations.entries()) {
     if (returns(operation)) returned.push(position);
   }
-  const at = (position: number) => returnOf(operations, position);
+  const at = (position: number) => getReturnAt(operations, position);
   return returned.sort((a, b) => at(a) - at(b) || a - b);
 }
 
 /** Creates a plain array. Typed arrays are slow to allocate, and there are many small searches. */
-function numbers(length: number, value: number): number[] {
+function createArray(length: number, value: number): number[] {
   return new Array<number>(length).fill(value);
 }
 
-function returnOf(operations: readonly Operation[], position: number): number {
+function getReturnAt(operations: readonly Operation[], position: number): number {
   return operations[position]?.returnAt ?? 0;
 }
 

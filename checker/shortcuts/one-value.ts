@@ -12,7 +12,7 @@ import { WholeReads } from './whole-reads.ts';
  */
 const STEPS_PER_OPERATION = 10;
 /** Skip this shortcut if the reads hold more than this many elements per step of the budget. */
-const MAX_SEEN = 10;
+const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
  * Searches the operations on one value, together with the whole-object reads reduced to that value.
@@ -40,7 +40,7 @@ export function decideByValue(
   const whole = operations.filter(({ f }) => f === 'read');
   const sizes = whole.map(({ output }) => (isList(output) ? output.length : 0));
   const size = sizes.reduce((sum, one) => sum + one, operations.length);
-  if (size > maxSteps * MAX_SEEN) return null;
+  if (size > maxSteps * MAX_READ_ELEMENTS_PER_STEP) return null;
   const reads = new WholeReads(whole);
   const byValue = groupByValue(operations, reads.values);
   if (operations.length + byValue.size > maxSteps) return null;
@@ -48,7 +48,7 @@ export function decideByValue(
   const searchValue: SearchValue = (value, own, pin = (read) => read) => {
     const only = new Set([value]);
     const about = reads.about(value, hasFewReads ? undefined : own).map(pin);
-    const left = inCallOrder(own, about).flatMap((operation) => restrict(operation, only) ?? []);
+    const left = mergeByCall(own, about).flatMap((operation) => restrict(operation, only) ?? []);
     const steps = maxSteps / byValue.size + STEPS_PER_OPERATION * left.length;
     return { left, search: searchPart(left, model, steps).search };
   };
@@ -61,11 +61,11 @@ export function decideByValue(
       return { verdict: 'violation', culprits, values: [value], explanation: null };
     }
     isEveryOrdered &&= search.status === 'found';
-    if (isEveryOrdered) points.push(...pointsOf(search.order, left));
+    if (isEveryOrdered) points.push(...assignPoints(search.order, left));
   }
   if (!isEveryOrdered) return null;
-  if (whole.length === 0) return { verdict: 'valid', order: orderOf(points) };
-  const order = orderOf(withReads(whole, byValue, points, searchValue));
+  if (whole.length === 0) return { verdict: 'valid', order: sortPoints(points) };
+  const order = sortPoints(alignReads(whole, byValue, points, searchValue));
   return replay(operations, order, model) === null ? { verdict: 'valid', order } : null;
 }
 
@@ -77,7 +77,7 @@ export function decideByValue(
  * @param points the linearization points from the separate search of each value
  * @returns candidate linearization points, which the caller must verify
  */
-function withReads(
+function alignReads(
   whole: readonly Operation[],
   byValue: ReadonlyMap<JsonKey, readonly Operation[]>,
   points: readonly Point[],
@@ -97,7 +97,7 @@ function withReads(
     const { left, search } = searchValue(value, own, pin);
     if (search.status !== 'found') return [];
     let [rank, last] = [-1, Number.NEGATIVE_INFINITY];
-    for (const { id, at } of pointsOf(search.order, left)) {
+    for (const { id, at } of assignPoints(search.order, left)) {
       if (at > last) rank = -1;
       last = at;
       if (moments.has(id)) rank = 1;
@@ -124,7 +124,7 @@ function groupByValue(
   return groups;
 }
 
-function inCallOrder(some: readonly Operation[], others: readonly Operation[]): Operation[] {
+function mergeByCall(some: readonly Operation[], others: readonly Operation[]): Operation[] {
   return [...some, ...others].sort((a, b) => a.callAt - b.callAt);
 }
 
@@ -137,11 +137,11 @@ interface Point {
   readonly rank: number;
 }
 
-function orderOf(points: readonly Point[]): number[] {
+function sortPoints(points: readonly Point[]): number[] {
   return points.toSorted((a, b) => a.at - b.at || a.rank - b.rank).map(({ id }) => id);
 }
 
-function pointsOf(order: readonly number[], operations: readonly Operation[]): Point[] {
+function assignPoints(order: readonly number[], operations: readonly Operation[]): Point[] {
   const callsAt = new Map(operations.map(({ id, callAt }) => [id, callAt]));
   let at = Number.NEGATIVE_INFINITY;
   return order.map((id) => {

@@ -9,7 +9,7 @@ const MEMORY_BYTES = 16 * 1024 ** 2;
 const STEPS_PER_SLICE = 200;
 
 /** A search that has ended or run out of steps, and the number of steps that it took. */
-interface Searched {
+interface PartialSearch {
   readonly search: Search;
   readonly steps: number;
 }
@@ -20,7 +20,7 @@ export function searchPart(
   model: Model,
   maxSteps: number,
   starts: readonly Json[] = [],
-): Searched {
+): PartialSearch {
   const search = beginSearch(operations, model, new Memory(MEMORY_BYTES), { starts });
   let steps = operations.length + starts.length;
   while (steps < maxSteps && search.run(STEPS_PER_SLICE) === 'running') steps += STEPS_PER_SLICE;

@@ -24,7 +24,7 @@ test('a set whose values are added and removed again and again is decided value 
     const f = chance.pick(['add', 'remove', 'contains']);
     if (f === 'add') members.add(value);
     if (f === 'remove') members.delete(value);
-    // Each operation takes effect at its place in the list, and overlaps with some 20 others.
+    // Each operation takes effect at its position in the list, and overlaps with some 20 others.
     const times = { callAt: 100 + i - chance.int(20), returnAt: 100 + i + chance.int(20) };
     return { f, input: value, output: f === 'contains' ? members.has(value) : value, ...times };
   });

@@ -17,7 +17,7 @@ const STEPS_PER_CONFIGURATION = 10;
  */
 const MAX_STEPS = 200_000;
 /** Up to this many operations, a violation is minimized directly, without trying a shortcut. */
-const MAX_TO_MINIMIZE = 100;
+const MAX_OPERATIONS_TO_MINIMIZE = 100;
 
 /** The result of a shortcut that decided an object. */
 export type Shortcut =
@@ -63,7 +63,7 @@ export class Shortcuts {
 
   /** Looks for a smaller proof after the search has refuted a history that is hard to minimize. */
   tryAfterRefutation(search: Search): Shortcut | null {
-    if (this.#operations.length <= MAX_TO_MINIMIZE) return null;
+    if (this.#operations.length <= MAX_OPERATIONS_TO_MINIMIZE) return null;
     if (this.#model.growth === undefined && this.#simplify() === null) return null;
     return this.#tryAll(search, MAX_STEPS);
   }

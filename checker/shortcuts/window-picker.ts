@@ -1,4 +1,4 @@
-import { unfinished } from '../counterexample/history-until.ts';
+import { toPending } from '../counterexample/history-until.ts';
 import { countLeading } from '../engines/count-leading.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
@@ -19,10 +19,10 @@ export class WindowPicker {
     this.#latestReturn = new Float64Array(operations.length);
     const crashed: number[] = [];
     let latest = Number.NEGATIVE_INFINITY;
-    for (const [place, { returnAt }] of operations.entries()) {
-      if (returnAt === Number.POSITIVE_INFINITY) crashed.push(place);
+    for (const [position, { returnAt }] of operations.entries()) {
+      if (returnAt === Number.POSITIVE_INFINITY) crashed.push(position);
       else latest = Math.max(latest, returnAt);
-      this.#latestReturn[place] = latest;
+      this.#latestReturn[position] = latest;
     }
     this.#crashed = crashed;
   }
@@ -37,7 +37,7 @@ export class WindowPicker {
    */
   until(until: number, size: number): readonly Operation[] {
     const isOver = ({ returnAt }: Operation) => returnAt <= until;
-    const end = this.#calledUntil(until);
+    const end = this.#countCalledUntil(until);
     let since = Number.POSITIVE_INFINITY;
     let first = end;
     for (let left = size; first > 0 && left > 0; first--) {
@@ -48,25 +48,25 @@ export class WindowPicker {
     }
     while (first > 0 && (this.#latestReturn[first - 1] as number) >= since) first -= 1;
     const window: Operation[] = [];
-    for (const place of this.#crashed) {
-      if (place >= first) break;
-      window.push(this.#operations[place] as Operation);
+    for (const position of this.#crashed) {
+      if (position >= first) break;
+      window.push(this.#operations[position] as Operation);
     }
-    for (let place = first; place < end; place++) {
-      const operation = this.#operations[place] as Operation;
+    for (let position = first; position < end; position++) {
+      const operation = this.#operations[position] as Operation;
       const { callAt, returnAt, outcome } = operation;
       if (returnAt < since) continue;
       const isCertain = callAt >= since && isOver(operation);
       if (outcome === 'info' || isCertain) window.push(operation);
       else if (outcome === 'ok' && !this.#model.isPure(operation)) {
-        window.push(unfinished(operation));
+        window.push(toPending(operation));
       }
     }
     return window;
   }
 
   /** Returns the number of operations that were called at or before `moment`. */
-  #calledUntil(moment: number): number {
+  #countCalledUntil(moment: number): number {
     const all = this.#operations;
     return countLeading(all.length, (at) => (all[at] as Operation).callAt <= moment);
   }

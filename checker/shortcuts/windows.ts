@@ -1,4 +1,4 @@
-import { keepingAnswers, unfinished } from '../counterexample/history-until.ts';
+import { acceptPendingAnswers, toPending } from '../counterexample/history-until.ts';
 import type { Json } from '../history/event.ts';
 import { isList, type JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
@@ -59,7 +59,7 @@ export class Windows {
     states: readonly Json[] | null = null,
   ) {
     this.#states = states;
-    this.#model = keepingAnswers(model);
+    this.#model = acceptPendingAnswers(model);
     this.#operations = operations;
     this.#picker = new WindowPicker(operations, this.#model);
   }
@@ -107,7 +107,7 @@ export class Windows {
   #knowsStates(maxSteps: number): boolean {
     if (this.#states !== null || this.#model.growth !== undefined) return true;
     if (maxSteps <= this.#lookedFor) return false;
-    this.#states = reachableStates(this.#operations, this.#model, maxSteps);
+    this.#states = findReachableStates(this.#operations, this.#model, maxSteps);
     this.#lookedFor = maxSteps;
     return this.#states !== null;
   }
@@ -123,12 +123,12 @@ export class Windows {
     }
     const culprits = operations.filter(({ outcome }) => outcome !== 'info');
     const minimal = this.#stepsLeft > 0;
-    return { culprits, operations, model: this.#modelBeforeLast(operations) ?? model, minimal };
+    return { culprits, operations, model: this.#findModelBeforeLast(operations) ?? model, minimal };
   }
 
   #withoutAnswer(operations: readonly Operation[], one: Operation): readonly Operation[] {
     return operations.flatMap((other) => {
-      return other !== one ? other : this.#model.isPure(one) ? [] : unfinished(one);
+      return other !== one ? other : this.#model.isPure(one) ? [] : toPending(one);
     });
   }
 
@@ -136,14 +136,14 @@ export class Windows {
    * Returns the model with a start state that explains all answers but the last, or null if none is
    * found quickly. From other start states, an earlier answer would get the blame.
    */
-  #modelBeforeLast(operations: readonly Operation[]): Model | null {
+  #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
       answeredAt(other) > answeredAt(one) ? other : one,
     );
     const others = this.#withoutAnswer(operations, last);
-    for (const state of this.#startsFor(operations)) {
+    for (const state of this.#listStarts(operations)) {
       const { search } = searchPart(others, this.#model, STEPS_FOR_SHORT, [state]);
-      if (search.status === 'found') return this.#modelFrom(state);
+      if (search.status === 'found') return this.#startModelAt(state);
     }
     return null;
   }
@@ -157,23 +157,23 @@ export class Windows {
       this.#stepsLeft -= this.#states.length * operations.length;
       if (this.#stepsLeft <= 0) return null;
     }
-    const starts = this.#startsFor(operations);
-    const most = Math.min(maxSteps, this.#stepsLeft);
-    const { search, steps } = searchPart(operations, this.#model, most, starts);
+    const starts = this.#listStarts(operations);
+    const stepLimit = Math.min(maxSteps, this.#stepsLeft);
+    const { search, steps } = searchPart(operations, this.#model, stepLimit, starts);
     this.#stepsLeft -= steps;
     if (search.status !== 'refuted') return null;
-    return this.#modelFrom(starts[search.furthest.start] as Json);
+    return this.#startModelAt(starts[search.furthest.start] as Json);
   }
 
-  #modelFrom(state: Json): Model {
+  #startModelAt(state: Json): Model {
     // Drop `firstWrong`, because it always replays from the model's original initial state.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }
 
-  #startsFor(operations: readonly Operation[]): readonly Json[] {
+  #listStarts(operations: readonly Operation[]): readonly Json[] {
     if (this.#states !== null) {
-      return distinctStates(this.#states, operations, this.#model);
+      return pickDistinctStates(this.#states, operations, this.#model);
     }
     const starts = this.#model.growth?.startsFor(operations) ?? [];
     this.#stepsLeft -= starts.reduce<number>(
@@ -197,13 +197,13 @@ function measureState(state: Json): number {
  * Returns one state from each group of equivalent states. States are equivalent if each operation
  * treats them alike: it is refused in all, changes none, or leads from all to the same state.
  */
-function distinctStates(
+function pickDistinctStates(
   states: readonly Json[],
   operations: readonly Operation[],
   model: Model,
 ): readonly Json[] {
   const numbers = new Map<JsonKey, number>();
-  const numberOf = (key: JsonKey) => {
+  const intern = (key: JsonKey) => {
     const number = numbers.get(key) ?? numbers.size;
     numbers.set(key, number);
     return number;
@@ -215,7 +215,7 @@ function distinctStates(
       const next = model.step(state, operation);
       if (next === REFUSED) return 'refused';
       const key = model.keyOf(next);
-      return key === own ? 'same' : numberOf(key);
+      return key === own ? 'same' : intern(key);
     });
     const group = changes.join();
     if (!groups.has(group)) groups.set(group, state);
@@ -228,7 +228,7 @@ function distinctStates(
  *
  * @returns null if that takes more than `maxSteps` steps
  */
-function reachableStates(
+function findReachableStates(
   operations: readonly Operation[],
   model: Model,
   maxSteps: number,

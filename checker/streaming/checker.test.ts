@@ -13,7 +13,7 @@ test('push reports a violation as soon as it is certain, with the counterexample
   const history = historyOf('0 1 2 write 1 \n 1 3 4 read null \n 2 5 6 write 2 \n 2 7 8 read 2');
   const checker = new Checker('register');
   const statuses = history.map((event) => checker.push(event));
-  // The stale read returns with event 3. It is certain once time has gone on, with event 4.
+  // The stale read returns with event 3. It is certain once the clock advances, with event 4.
   expect(statuses.indexOf('violation')).toBe(4);
   const { verdict, violation, exhausted, results } = checker.verdict();
   expect({ verdict, exhausted }).toEqual({ verdict: 'violation', exhausted: null });

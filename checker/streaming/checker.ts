@@ -62,7 +62,7 @@ const DEFAULT_CUT_EVERY = 64;
  * and retired processes, and with the size of the states.
  *
  * `push` reports a violation as soon as it is certain: when all operations have completed that were
- * pending when the impossible answer came, and time has gone on. Later events are ignored. See
+ * pending when the impossible answer came, and the clock advanced. Later events are ignored. See
  * {@link StreamResult} for what `valid` means.
  *
  * @example
@@ -142,7 +142,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // This must come first, because queued events may be released as soon as time goes on.
+      // This must come first, because queued events may be released as soon as the clock advances.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
@@ -205,7 +205,7 @@ export class Checker {
       memoryLimitBytes: this.#memory.limitBytes,
       timeLimitMs: this.#timeLimitMs,
       hasTime: () => this.#hasTime(),
-      goOn: (share) => this.#nowMs() < startMs + share * budgetMs,
+      canContinue: (share) => this.#nowMs() < startMs + share * budgetMs,
     });
     this.#partitions.clear();
     return 'violation';

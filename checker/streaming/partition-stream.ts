@@ -5,7 +5,7 @@ import type { StreamContext } from './context.ts';
 import { EventQueue } from './event-queue.ts';
 import { Frontier } from './frontier/frontier.ts';
 import type { Invocation } from './invocations.ts';
-import type { Exhausted, StreamEngine } from './stream-engine.ts';
+import type { ExhaustedBudget, StreamEngine } from './stream-engine.ts';
 import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
@@ -14,7 +14,7 @@ const BYTES_PER_OPERATION = 400;
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
 /** The result for an object so far, or the budget that ran out. */
-export type PartitionStatus = 'undecided' | 'refuted' | Exhausted;
+export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 
 /** Checks the operations on one object while they are recorded. */
 export class PartitionStream {
@@ -76,7 +76,7 @@ export class PartitionStream {
     if (!this.engine.finish() && this.#switchToFrontier()) this.engine.finish();
   }
 
-  giveUp(reason: Exhausted): void {
+  giveUp(reason: ExhaustedBudget): void {
     if (this.status !== 'undecided') return;
     this.status = reason;
     this.clear();
@@ -171,7 +171,10 @@ interface Continuation {
   /** The correction to the count of explained answers: 0, or negative if the replay ended early. */
   readonly explained: number;
   /** The return at which the replay ended early, and why; null if it finished. */
-  readonly end: { readonly result: 'refuted' | Exhausted; readonly operation: Operation } | null;
+  readonly end: {
+    readonly result: 'refuted' | ExhaustedBudget;
+    readonly operation: Operation;
+  } | null;
 }
 
 /** Creates a frontier, and feeds it all events that the zones have not verified. */

@@ -2,7 +2,7 @@ import { modelOfKey } from '../models/index.ts';
 import type { StreamContext } from './context.ts';
 import type { Invocation } from './invocations.ts';
 import { PartitionStream } from './partition-stream.ts';
-import type { Exhausted } from './stream-engine.ts';
+import type { ExhaustedBudget } from './stream-engine.ts';
 
 /** The objects of a stream: one per key, or a single one if the model is not per key. */
 export class Partitions {
@@ -20,9 +20,9 @@ export class Partitions {
   #time = Number.NEGATIVE_INFINITY;
 
   /** @param maxKept how many operations all objects together may keep for a counterexample */
-  constructor(context: StreamContext, mostKept: number) {
+  constructor(context: StreamContext, maxKept: number) {
     this.#context = context;
-    this.#kept = new KeptOperations(mostKept);
+    this.#kept = new KeptOperations(maxKept);
   }
 
   get held(): { operations: number; configurations: number; states: number } {
@@ -51,7 +51,7 @@ export class Partitions {
   }
 
   addCall(invocation: Invocation): void {
-    const one = this.#partitionOf(invocation);
+    const one = this.#getPartition(invocation);
     one.addCall(invocation);
     this.#noteStatus(one);
     const forgetting = one.past === null ? null : this.#kept.add(one);
@@ -59,7 +59,7 @@ export class Partitions {
   }
 
   addCompletion(invocation: Invocation): void {
-    const one = this.#partitionOf(invocation);
+    const one = this.#getPartition(invocation);
     one.addCompletion(invocation);
     if (one.queue.hasReturns) this.#withReturns.add(one);
     this.#noteStatus(one);
@@ -74,7 +74,7 @@ export class Partitions {
   }
 
   /** Gives up all objects that are not decided. */
-  giveUp(reason: Exhausted): void {
+  giveUp(reason: ExhaustedBudget): void {
     for (const one of this.all) one.giveUp(reason);
     this.hasGivenUp = true;
   }
@@ -85,7 +85,7 @@ export class Partitions {
     this.#withReturns.clear();
   }
 
-  #partitionOf({ operation: { key } }: Invocation): PartitionStream {
+  #getPartition({ operation: { key } }: Invocation): PartitionStream {
     const name = this.#context.model.perKey ? key : null;
     const known = this.#byKey.get(name);
     if (known !== undefined) return known;
@@ -113,14 +113,14 @@ export class Partitions {
  * Objects are bucketed by their count, so finding the largest takes constant time.
  */
 export class KeptOperations<T> {
-  readonly #most: number;
+  readonly #maxKept: number;
   readonly #countOf = new Map<T, number>();
   /** `#groups[n]` has the objects that keep n operations. Trailing empty groups are removed. */
   readonly #groups: Set<T>[] = [new Set()];
   #total = 0;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(maxKept: number) {
+    this.#maxKept = maxKept;
   }
 
   /**
@@ -135,7 +135,7 @@ export class KeptOperations<T> {
     this.#groups[count]?.add(one);
     this.#countOf.set(one, count);
     this.#total += 1;
-    if (this.#total <= this.#most) return null;
+    if (this.#total <= this.#maxKept) return null;
     const largest = this.#groups.at(-1) as Set<T>;
     const [first] = largest;
     const forgetting = largest.has(one) ? one : (first as T);

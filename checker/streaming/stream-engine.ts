@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import type { SegmentStart } from './segment/segment.ts';
 
 /** Which budget ran out. */
-export type Exhausted = 'time' | 'memory' | 'allowance';
+export type ExhaustedBudget = 'time' | 'memory' | 'allowance';
 
 /**
  * An engine's result for one return.
@@ -11,7 +11,7 @@ export type Exhausted = 'time' | 'memory' | 'allowance';
  * - `refuted`: no order explains the answer.
  * - `undecidable`: the engine cannot decide this object. Another one must continue.
  */
-export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | Exhausted;
+export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | ExhaustedBudget;
 
 /** Decides the operations on one object while they are recorded. */
 export interface StreamEngine {

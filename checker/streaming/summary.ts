@@ -1,4 +1,4 @@
-import { enginesOf, NOTHING_ANSWERED } from '../check.ts';
+import { NOTHING_ANSWERED, summarizeEngines } from '../check.ts';
 import type { Model } from '../models/model.ts';
 import type { CheckVerdict } from '../result.ts';
 import type { PartitionStatus, PartitionStream } from './partition-stream.ts';
@@ -18,7 +18,7 @@ export function summarize(
   { violation, durationMs }: Pick<StreamResult, 'violation' | 'durationMs'>,
 ): StreamResult {
   const isStopped = violation !== null;
-  const results = streams.map((stream) => resultOf(stream, limits, isStopped));
+  const results = streams.map((stream) => summarizeObject(stream, limits, isStopped));
   const isUnanswered = !isStopped && results.every(({ explained }) => explained === 0);
   const firstExhausted = results.find((one) => one.exhausted !== null)?.exhausted ?? null;
   const exhausted = firstExhausted ?? (isUnanswered ? NOTHING_ANSWERED : null);
@@ -26,7 +26,7 @@ export function summarize(
   return {
     verdict: isStopped ? 'violation' : verdict,
     model: limits.model.name,
-    engine: enginesOf(results),
+    engine: summarizeEngines(results),
     partitions: results.length,
     operations: results.reduce((sum, one) => sum + one.operations, 0),
     exhausted: isStopped ? null : exhausted,
@@ -36,7 +36,7 @@ export function summarize(
   };
 }
 
-function resultOf(
+function summarizeObject(
   { key, engine, operations, explained, status }: PartitionStream,
   limits: StreamLimits,
   isStopped: boolean,
@@ -45,11 +45,11 @@ function resultOf(
   const verdict = status === 'refuted' ? 'violation' : isDecided ? 'valid' : 'inconclusive';
   const where = key === null ? '' : ` on key ${JSON.stringify(key)}`;
   const ordered = `${explained} answered operations${where}`;
-  const exhausted = isDecided ? null : `${reasonOf(status, limits)} after ordering ${ordered}`;
+  const exhausted = isDecided ? null : `${describeLimit(status, limits)} after ordering ${ordered}`;
   return { key, engine: engine.name, operations, explained, exhausted, verdict };
 }
 
-function reasonOf(
+function describeLimit(
   status: PartitionStatus,
   { timeLimitMs, memoryLimitBytes }: StreamLimits,
 ): string {

@@ -1,5 +1,5 @@
 import { describeUnexplained } from '../counterexample/explain.ts';
-import { historyUntil, keepingAnswers } from '../counterexample/history-until.ts';
+import { acceptPendingAnswers, takePrefix } from '../counterexample/history-until.ts';
 import type { Engine } from '../engines/engine.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
@@ -9,13 +9,13 @@ import { Memory } from '../memory.ts';
 import { modelOfKey } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { createWording } from '../models/wording.ts';
-import { resultOfObject } from '../partition/object-result.ts';
+import { buildObjectResult } from '../partition/object-result.ts';
 import { hasSearch, Partition, selectCandidates } from '../partition/partition.ts';
 import type { Counterexample } from '../result.ts';
 import type { PartitionStream } from './partition-stream.ts';
 import type { StreamViolation } from './result.ts';
 import type { SegmentStart } from './segment/segment.ts';
-import { stateOperationsOf } from './segment/segment.ts';
+import { getStateOperations } from './segment/segment.ts';
 
 /** The time is checked after this many steps of a search. */
 const STEPS_PER_SLICE = 10_000;
@@ -30,7 +30,7 @@ interface ViolationContext {
   /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
   /** True until this share (0 to 1) of the time for confirming and minimizing has passed. */
-  readonly goOn: (share: number) => boolean;
+  readonly canContinue: (share: number) => boolean;
 }
 
 /**
@@ -46,10 +46,10 @@ export function confirmViolation(
 ): StreamViolation {
   const { key, past, engine } = stream;
   const violatingOperation = stream.violatingOperation as Operation;
-  const model = keepingAnswers(modelOfKey(streamContext.model, key));
+  const model = acceptPendingAnswers(modelOfKey(streamContext.model, key));
   const context = { ...streamContext, model };
   const untilViolation = (operations: readonly Operation[]) =>
-    historyUntil(operations, violatingOperation.returnAt, model);
+    takePrefix(operations, violatingOperation.returnAt, model);
   const counterexample =
     past === null ? null : findCounterexample(key, untilViolation(past), context);
   if (counterexample !== null) {
@@ -84,20 +84,20 @@ function findCounterexample(
   operations: readonly Operation[],
   context: ViolationContext,
 ): Counterexample | null {
-  const { model, engines, clock, goOn, timeLimitMs, memoryLimitBytes } = context;
+  const { model, engines, clock, canContinue, timeLimitMs, memoryLimitBytes } = context;
   const subject = { key, operations: selectCandidates(operations, model), clock };
   const memory = new Memory(memoryLimitBytes);
   const partition = new Partition(subject, new ListRows(operations), { model, engines, memory });
-  while (partition.advance(STEPS_PER_SLICE) && goOn(0.5));
+  while (partition.advance(STEPS_PER_SLICE) && canContinue(0.5));
   partition.abandon();
   const limits = {
     timeLimitMs,
     memoryLimitBytes,
     isStopped: false,
     hasTime: context.hasTime,
-    goOn,
+    canContinue,
   };
-  const { verdict, counterexample } = resultOfObject(partition, limits);
+  const { verdict, counterexample } = buildObjectResult(partition, limits);
   if (verdict === 'valid') throw contradictionError(operations);
   return counterexample;
 }
@@ -109,8 +109,8 @@ function isRefutedFrom(
   key: string | null,
   context: ViolationContext,
 ): boolean {
-  const partition = partitionFrom(start, window, key, context);
-  while (partition.advance(STEPS_PER_SLICE) && context.goOn(1));
+  const partition = createPartitionFrom(start, window, key, context);
+  while (partition.advance(STEPS_PER_SLICE) && context.canContinue(1));
   partition.abandon();
   const { phase } = partition;
   if (phase.kind === 'ordered' || (hasSearch(phase) && phase.search.status === 'found')) {
@@ -124,7 +124,7 @@ function isRefutedFrom(
  * the state at the cut, it is prepended. The fast engines can then be used, and they narrow the
  * violation down to a few operations.
  */
-function partitionFrom(
+function createPartitionFrom(
   { state, linearized }: SegmentStart,
   window: readonly Operation[],
   key: string | null,
@@ -133,7 +133,7 @@ function partitionFrom(
   const memory = new Memory(memoryLimitBytes);
   const left = window.filter(({ id }) => !linearized.has(id));
   const isInitial = model.keyOf(state) === model.keyOf(model.init());
-  const leading = isInitial ? [] : (stateOperationsOf(model)?.reach(state) ?? null);
+  const leading = isInitial ? [] : (getStateOperations(model)?.reach(state) ?? null);
   if (leading === null || leading.length > 1) {
     const { relevant: _, simplify: __, ...plain } = model;
     const fromState: Model = { ...plain, init: () => state };

@@ -9,7 +9,7 @@ import {
   READ,
   repeats,
   type Step,
-  twinOf,
+  swapNumberAndString,
   WRITE,
 } from '../history/steps.ts';
 import { OK } from '../history/table/outcomes.ts';
@@ -106,7 +106,8 @@ export class Transactions {
   keyName(key: number): string {
     const { name } = this.keys[key] as Key;
     // Quote the key if both 1 and "1" exist, which happens if a client changes its type.
-    const hasTwin = typeof name === 'string' && this.#numbers.has(twinOf(name) ?? Number.NaN);
+    const hasTwin =
+      typeof name === 'string' && this.#numbers.has(swapNumberAndString(name) ?? Number.NaN);
     return hasTwin ? `key ${valueText(name)}` : keyText(nameOf(name));
   }
 

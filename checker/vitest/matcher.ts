@@ -14,7 +14,7 @@ export interface MatcherContext {
   readonly task?: VitestTask;
 }
 
-interface Limited {
+interface TimeLimitOption {
   readonly timeLimitMs?: number;
 }
 /** The part of vitest's running test that is used here. */
@@ -34,7 +34,7 @@ const MIN_SHARE = 0.25;
  *
  * @param promise returns the property for the message, such as `linearizable`
  */
-export function match<Options extends Limited, Result extends CheckResult>(
+export function match<Options extends TimeLimitOption, Result extends CheckResult>(
   context: MatcherContext | undefined,
   options: Options,
   run: (options: Options) => Result,

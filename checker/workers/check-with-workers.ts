@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { beginCheck, type CheckOptions, resultOf } from '../check.ts';
+import { beginCheck, type CheckOptions, combineResults } from '../check.ts';
 import { engines } from '../engines/index.ts';
 import type { ClockKind } from '../history/operation.ts';
 import { type History, paired } from '../history/operations.ts';
@@ -68,7 +68,7 @@ export async function checkWithWorkers(
   const objects = beginCheck(list, model, { ...options, ...same });
   const threads = chooseThreads(options, objects.model);
   const hard = tryAlone(objects, threads, options.aloneMs ?? DEFAULT_ALONE_MS);
-  return resultOf(objects, await decideInThreads(hard, threads, objects, list.clock));
+  return combineResults(objects, await decideInThreads(hard, threads, objects, list.clock));
 }
 
 /** Decides objects in the calling thread. Returns those left for workers: none, or at least two. */

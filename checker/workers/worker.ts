@@ -13,7 +13,7 @@ import type { Task, TaskResult } from './task.ts';
  */
 export default function decideObjects(task: Task): TaskResult {
   const { clock, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
-  const model = modelOfTask(task);
+  const model = restoreModel(task);
   const context = { model, engines, memory: new Memory(memoryLimitBytes) };
   const partitions = task.objects.map(({ key, operations }) => {
     const subject = { key, operations: selectCandidates(operations, model), clock };
@@ -34,7 +34,7 @@ export default function decideObjects(task: Task): TaskResult {
   return objects.results();
 }
 
-function modelOfTask({ model: name, initial }: Task): Model {
+function restoreModel({ model: name, initial }: Task): Model {
   let model = modelByName(name);
   if (initial.initialValue !== undefined) model = withInitialValue(model, initial.initialValue);
   if (initial.isInitialUnknown === true) model = withInitialValues(model, 'any');

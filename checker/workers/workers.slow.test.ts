@@ -108,7 +108,7 @@ test('no thread is started for an easy history or for a single object', async ()
 test('threads that do not stop are ended after the time limit', async () => {
   for (const code of [FOREVER, BUSY]) {
     const { url, hasStarted, isRunning } = workerRunning(code);
-    // On a busy machine, the time can be over before a thread has started. Then there is none to end.
+    // On a busy machine, time can run out before any thread has started.
     for (let timeLimitMs = 500; !hasStarted(); timeLimitMs *= 2) {
       const result = await checkWithWorkers(endless, 'cas-register', {
         ...{ worker: url, aloneMs: 20, threads: 2, timeLimitMs },

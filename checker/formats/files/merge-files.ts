@@ -1,4 +1,4 @@
-import { merged } from '../../history/merged.ts';
+import { mergeHistories } from '../../history/merged.ts';
 import type { Paired } from '../../history/pairing.ts';
 import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 
@@ -40,7 +40,7 @@ export function mergeFiles(files: readonly FilePart[]): MergedFiles {
     if (offset === undefined) throw new Error('internal error: a history without files');
     return offset.locate(event - offset.first);
   };
-  return { history: merged(parts), locate };
+  return { history: mergeHistories(parts), locate };
 }
 
 type Locate = FilePart['locate'];

@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { TOO_DEEP } from '../../history/event-shape.ts';
 import { jsonKey } from '../../history/json.ts';
 import type { Outcome } from '../../history/operation.ts';
-import { outcomeAfter } from '../../history/timed-operation.ts';
+import { inferOutcome } from '../../history/timed-operation.ts';
 import { findingIn, headOfError } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { EndingField } from './fields.ts';
@@ -68,7 +68,7 @@ export function readDeclaredEnding(
     const meaning = findMeaning(field, reading) ?? 'ok';
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
-      return { outcome: outcomeAfter(f, meaning), error: meaning };
+      return { outcome: inferOutcome(f, meaning), error: meaning };
     // Drop error text such as "not found", which would imply more than the declared outcome.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };

@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../history/event.ts';
-import { shapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
-import { eventsOf, outcomeAfter, type TimedOperation } from '../../history/timed-operation.ts';
+import { findShapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
+import { inferOutcome, type TimedOperation, toEvents } from '../../history/timed-operation.ts';
 import { findingIn } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
 import { type FormatName, isJepsenFormat } from '../records/format.ts';
@@ -150,7 +150,7 @@ export class Interpreter {
       return false;
     if (!this.finder.findLayout(record).isEvent) return false;
     record.index ??= this.#list.count;
-    return shapeProblem(record) === null;
+    return findShapeProblem(record) === null;
   }
 
   /**
@@ -261,7 +261,7 @@ export class Interpreter {
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
     const operation = { f, key, input, output, callAt, returnAt, process, outcome, error };
-    const events = eventsOf(operation as TimedOperation, this.#list.count) as unknown as Draft[];
+    const events = toEvents(operation as TimedOperation, this.#list.count) as unknown as Draft[];
     if (this.#reading.paths.get('time') === '') for (const event of events) event.time = undefined;
     return events;
   }
@@ -269,7 +269,7 @@ export class Interpreter {
   /** Derives a missing outcome from the error. An unknown error counts as a timeout. */
   #decide(f: string, { outcome, error }: Ending) {
     if (outcome !== undefined) return outcome;
-    const decided = outcomeAfter(f, error);
+    const decided = inferOutcome(f, error);
     if (error !== undefined && (decided === 'info' || findingIn(error) === null))
       countError(this.#timeouts, error);
     return decided;
@@ -284,7 +284,7 @@ export class Interpreter {
     }
     const { time } = event;
     const isText = typeof time === 'string';
-    const problem = shapeProblem(isText ? { ...event, time: undefined } : event);
+    const problem = findShapeProblem(isText ? { ...event, time: undefined } : event);
     if (problem === TOO_DEEP) throw new LimitError(problem);
     if (problem !== null) throw new SyntaxError(problem);
     if (!isText || isTimeText(time)) return;

@@ -1,6 +1,6 @@
 import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
-import { type Step, withoutAnswers } from '../steps.ts';
+import { type Step, stripAnswers } from '../steps.ts';
 
 /** Replaces a transaction's input when it can be rebuilt from the output, to save memory. */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
@@ -50,7 +50,7 @@ const BYTES_PER_ROW = 8 * DOUBLES + 4 * INTEGERS + 1;
  * Allocates columns for `rows` operations, and copies `old` into them. The typed arrays share one
  * buffer, because allocating buffers is slow and many histories are small.
  */
-export function columnsFor(rows: number, old?: Columns): Columns {
+export function allocateColumns(rows: number, old?: Columns): Columns {
   const memory = new ArrayBuffer(rows * BYTES_PER_ROW);
   const double = (number: number) => new Float64Array(memory, 8 * rows * number, rows);
   const integer = (number: number) =>
@@ -87,9 +87,9 @@ export function columnsFor(rows: number, old?: Columns): Columns {
   return columns;
 }
 
-export function inputOf({ inputs, outputs }: Columns, row: number): Json | undefined {
+export function readInput({ inputs, outputs }: Columns, row: number): Json | undefined {
   const input = inputs[row];
-  return input === IN_OUTPUT ? withoutAnswers(outputs[row] as readonly Step[]) : input;
+  return input === IN_OUTPUT ? stripAnswers(outputs[row] as readonly Step[]) : input;
 }
 
 /** Stores the log index and the term, if the node reported them. */
@@ -98,12 +98,12 @@ export function setLogPosition(
   row: number,
   { logIndex, term }: Pick<Operation, 'logIndex' | 'term'>,
 ): void {
-  if (logIndex !== undefined) put(logIndices, row, logIndex);
-  if (term !== undefined) put(terms, row, term);
+  if (logIndex !== undefined) setPadded(logIndices, row, logIndex);
+  if (term !== undefined) setPadded(terms, row, term);
 }
 
 /** Sets `list[row]`, padding the list with `undefined` if it is too short. */
-export function put<T>(list: (T | undefined)[], row: number, value: T): void {
+export function setPadded<T>(list: (T | undefined)[], row: number, value: T): void {
   // V8 would turn an array with a large hole into a slow dictionary.
   while (list.length < row) list.push(undefined);
   list[row] = value;

@@ -1,4 +1,4 @@
-const MAX_COMPARED = 4;
+const MAX_SCANNED_NAMES = 4;
 
 /** Assigns numbers to names, from 0. The first few are found by a scan, which beats a `Map`. */
 export class NameNumbers<T> {
@@ -12,9 +12,9 @@ export class NameNumbers<T> {
     for (const [number, name] of some.entries()) this.#numbers.set(name, number);
   }
 
-  numberOf(name: T): number {
+  intern(name: T): number {
     const { all } = this;
-    const few = Math.min(all.length, MAX_COMPARED);
+    const few = Math.min(all.length, MAX_SCANNED_NAMES);
     for (let number = 0; number < few; number++) if (all[number] === name) return number;
     return this.#numberAmongMany(name);
   }
@@ -23,7 +23,7 @@ export class NameNumbers<T> {
     const known = this.#numbers.get(name);
     if (known !== undefined) return known;
     this.#numbers.set(name, this.all.length);
-    return this.all.push(internalized(name)) - 1;
+    return this.all.push(internString(name)) - 1;
   }
 }
 
@@ -31,6 +31,6 @@ export class NameNumbers<T> {
  * Returns V8's interned copy of a string, by using it as a property name. Comparing an interned
  * string with a literal only compares pointers, which is not true of a slice of a line.
  */
-function internalized<T>(name: T): T {
+function internString<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;
 }

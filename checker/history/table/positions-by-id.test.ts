@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { positionsById } from './positions-by-id.ts';
+import { indexById } from './positions-by-id.ts';
 
 test.each([
   ['close together', 4, 9],
   ['far apart', 4, 9_000_000_000],
 ])('finds ids that are %s, and no others', (_, a, b) => {
-  const positionOf = positionsById(Float64Array.of(a, b));
+  const positionOf = indexById(Float64Array.of(a, b));
   expect([a, b, 0, 5, b + 1, -1, 4.5, Number.NaN].map(positionOf)).toEqual([
     ...[0, 1, -1, -1, -1, -1, -1, -1],
   ]);
 });
 
 test('finds nothing in an empty list', () => {
-  expect(positionsById(new Float64Array(0))(0)).toBe(-1);
+  expect(indexById(new Float64Array(0))(0)).toBe(-1);
 });
 
 test.each([
@@ -20,7 +20,7 @@ test.each([
   ['too far apart for a table', 50],
 ])('finds each of 2,000 ids %s, and no others', (_, apart) => {
   const ids = Array.from({ length: 2_000 }, (_, position) => 7 + position * apart);
-  const positionOf = positionsById(Float64Array.from(ids));
+  const positionOf = indexById(Float64Array.from(ids));
   const asked = Array.from({ length: 2_010 * apart }, (_, at) => at - 10);
   expect(asked.map(positionOf)).toEqual(asked.map((id) => positionIn(id, apart)));
   expect([7.5, Number.NaN, 1e12].map(positionOf)).toEqual([-1, -1, -1]);
@@ -32,6 +32,6 @@ function positionIn(id: number, apart: number): number {
 }
 
 test('finds ids that do not rise', () => {
-  const positionOf = positionsById(Float64Array.of(9, 4, 7));
+  const positionOf = indexById(Float64Array.of(9, 4, 7));
   expect([9, 4, 7, 8].map(positionOf)).toEqual([0, 1, 2, -1]);
 });

@@ -8,35 +8,35 @@ import type { Rows } from './rows.ts';
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
-export function positionsById(ids: Float64Array): (id: number) => number {
-  const [least, most] = findRange(ids);
+export function indexById(ids: Float64Array): (id: number) => number {
+  const [min, max] = findRange(ids);
   // The negated comparison also sends NaN to the `Map`.
-  if (!(most - least < MAX_ENTRIES_PER_OPERATION * ids.length)) {
+  if (!(max - min < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
     for (let position = 0; position < ids.length; position++)
       positions.set(ids[position] as number, position);
     return (id) => positions.get(id) ?? -1;
   }
   // An array lookup is ten times as fast as a `Map`. Entries are position + 1, so 0 means none.
-  const table = new Int32Array(most - least + 1);
+  const table = new Int32Array(max - min + 1);
   for (let position = 0; position < ids.length; position++) {
-    table[(ids[position] as number) - least] = position + 1;
+    table[(ids[position] as number) - min] = position + 1;
   }
-  return (id) => (table[id - least] ?? 0) - 1;
+  return (id) => (table[id - min] ?? 0) - 1;
 }
 
 /** Returns the operations with these ids in call order, without creating objects for the rest. */
 export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
-  const findPosition = positionsById(rows.ids.subarray(0, rows.length));
+  const findPosition = indexById(rows.ids.subarray(0, rows.length));
   return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;
 }
 
-function findRange(ids: Float64Array): [least: number, most: number] {
-  let [least, most] = [ids[0] ?? 0, ids[0] ?? 0];
+function findRange(ids: Float64Array): [min: number, max: number] {
+  let [min, max] = [ids[0] ?? 0, ids[0] ?? 0];
   for (let position = 0; position < ids.length; position++) {
     const id = ids[position] as number;
-    if (id < least) least = id;
-    else if (id > most) most = id;
+    if (id < min) min = id;
+    else if (id > max) max = id;
   }
-  return [least, most];
+  return [min, max];
 }

@@ -58,11 +58,11 @@ export class ListRows implements Rows {
   }
 
   pick(positions: Int32Array): Rows {
-    return new ListRows(this.#listOf(positions));
+    return new ListRows(this.#pickList(positions));
   }
 
   inOrder(positions: Int32Array): Iterable<Operation> {
-    return this.#listOf(positions);
+    return this.#pickList(positions);
   }
 
   [Symbol.iterator](): Iterator<Operation> {
@@ -70,11 +70,11 @@ export class ListRows implements Rows {
   }
 
   #makeColumns(): ListColumns {
-    this.#columns ??= columnsOf(this.list);
+    this.#columns ??= buildColumns(this.list);
     return this.#columns;
   }
 
-  #listOf(positions: Int32Array): Operation[] {
+  #pickList(positions: Int32Array): Operation[] {
     const picked: Operation[] = [];
     for (let at = 0; at < positions.length; at++) picked.push(this.at(positions[at] as number));
     return picked;
@@ -83,7 +83,7 @@ export class ListRows implements Rows {
 
 type ListColumns = Pick<Rows, 'ids' | 'callsAt' | 'returnsAt' | 'outcomes'>;
 
-function columnsOf(list: readonly Operation[]): ListColumns {
+function buildColumns(list: readonly Operation[]): ListColumns {
   const { length } = list;
   // The columns share one buffer, because allocating buffers is slow and many lists are short.
   const memory = new ArrayBuffer(length * 25);

@@ -1,6 +1,6 @@
 import type { Json } from '../event.ts';
 import type { Meaning, Operation, Outcome } from '../operation.ts';
-import { type Columns, IN_OUTPUT, inputOf, type Names } from './columns.ts';
+import { type Columns, IN_OUTPUT, type Names, readInput } from './columns.ts';
 import { NameNumbers } from './name-numbers.ts';
 import { FAIL, OUTCOMES, outcomeNumber } from './outcomes.ts';
 import type { Rows } from './rows.ts';
@@ -94,7 +94,7 @@ export class OperationTable implements Rows {
       if (meaning.outcome === 'info') own.returnsAt[row] = Number.POSITIVE_INFINITY;
       if (meaning.f !== undefined) {
         names ??= new NameNumbers(fs);
-        own.fs[row] = names.numberOf(meaning.f);
+        own.fs[row] = names.intern(meaning.f);
       }
       own.inputs[row] = 'input' in meaning ? meaning.input : operation.input;
     }
@@ -141,10 +141,10 @@ export class OperationTable implements Rows {
     ];
     const one: Operation = {
       id: columns.ids[row] as number,
-      process: processOf(columns.processes[row] as number, processes),
+      process: decodeProcess(columns.processes[row] as number, processes),
       f: fs[columns.fs[row] as number] as string,
       key: keys[columns.keys[row] as number] as string | null,
-      input: inputOf(columns, row),
+      input: readInput(columns, row),
       output: columns.outputs[row],
       outcome: OUTCOMES[columns.outcomes[row] as number] as Outcome,
       callAt: columns.callsAt[row] as number,
@@ -165,7 +165,7 @@ export class OperationTable implements Rows {
   }
 }
 
-function processOf(process: number, names: readonly string[]): number | string {
+function decodeProcess(process: number, names: readonly string[]): number | string {
   return process < 0 ? (names[~process] as string) : process;
 }
 
@@ -220,7 +220,7 @@ export class TableRow implements Operation {
   }
 
   get process(): number | string {
-    return processOf(this.#columns.processes[this.#row] as number, this.#names.processes);
+    return decodeProcess(this.#columns.processes[this.#row] as number, this.#names.processes);
   }
 
   get f(): string {
@@ -232,7 +232,7 @@ export class TableRow implements Operation {
   }
 
   get input(): Json | undefined {
-    return inputOf(this.#columns, this.#row);
+    return readInput(this.#columns, this.#row);
   }
 
   get output(): Json | undefined {

@@ -43,8 +43,8 @@ test.each([
   (verdict, isStale) => {
     const plan = { operations: 500, clients: 50, keys: 1, crashedPerMille: 10, seed: 5 };
     const history = isStale ? withStaleRead(syntheticHistory(plan)) : syntheticHistory(plan);
-    // With ten operations on one value no engine decides it, and there are too many orders for a search
-    // that does not know what answers wait for.
+    // With ten operations on one value, no engine can decide this, and a search without pruning
+    // has too many orders to try.
     const same = (value: number) => (value % 200 > 190 ? value - (value % 10) : value);
     const merged = (value: Json | undefined): Json =>
       isList(value) ? value.map(merged) : typeof value === 'number' ? same(value) : null;

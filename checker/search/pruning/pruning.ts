@@ -51,8 +51,8 @@ export class Pruning {
   /**
    * True if this operation can be skipped here, because an identical pending one returns earlier.
    */
-  canPostpone(position: number, at: Configuration): boolean {
-    return this.#identical.canPostpone(position, at);
+  canPostpone(position: number, current: Configuration): boolean {
+    return this.#identical.canPostpone(position, current);
   }
 
   /** False if the step from `state` to `next` leaves the remaining operations without an order. */
@@ -62,8 +62,8 @@ export class Pruning {
   }
 
   /** Linearizes pending writes that nobody reads, if this operation overwrites them. */
-  insertUnreadWrites(state: number, position: number, next: number, at: Configuration): void {
-    this.#requiredValues?.insertUnreadWrites(state, position, next, at);
+  insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
+    this.#requiredValues?.insertUnreadWrites(state, position, next, current);
   }
 }
 
@@ -97,11 +97,11 @@ class IdenticalOperations {
   }
 
   /** Whether another pending operation of the same kind returns before this one. */
-  canPostpone(position: number, at: Configuration): boolean {
-    const called = this.#timeline.calledBefore[at.event] as number;
+  canPostpone(position: number, current: Configuration): boolean {
+    const called = this.#timeline.calledBefore[current.event] as number;
     for (let other = this.#earlier[position] as number; other !== NONE; ) {
-      if ((this.#eventOf[other] as number) < at.event) return false;
-      if (other < called && !at.isLinearized(other)) return true;
+      if ((this.#eventOf[other] as number) < current.event) return false;
+      if (other < called && !current.isLinearized(other)) return true;
       other = this.#earlier[other] as number;
     }
     return false;

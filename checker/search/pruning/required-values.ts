@@ -50,8 +50,8 @@ export class RequiredValues {
     this.#timeline = timeline;
     this.#states = states;
     this.#kindOf = kindOf;
-    this.#required = examples.map((one) => this.#numberOf(holding.asksFor(one)));
-    this.#set = examples.map((one) => this.#numberOf(holding.sets(one)));
+    this.#required = examples.map((one) => this.#intern(holding.asksFor(one)));
+    this.#set = examples.map((one) => this.#intern(holding.sets(one)));
     this.#hasAnswer = examples.map(({ outcome }) => outcome === 'ok');
     this.#isNeeded = examples.map((one) => holding.isNeeded?.(holding.sets(one) ?? null) === true);
     this.#mayInsert = !examples.some(({ outcome }) => outcome === 'mismatch');
@@ -84,7 +84,7 @@ export class RequiredValues {
    * False if the operation would overwrite a value that is still needed and cannot be rewritten.
    */
   canReplace(state: number, position: number): boolean {
-    const value = this.#valueOf(state);
+    const value = this.#findValue(state);
     if (value === NONE || (this.#setters[value] as number) > 0) return true;
     const kind = this.#kindOf[position] as number;
     const isReader = this.#required[kind] === value && this.#hasAnswer[kind] === true;
@@ -98,18 +98,18 @@ export class RequiredValues {
    *
    * @param next the state after the operation
    */
-  insertUnreadWrites(state: number, position: number, next: number, at: Configuration): void {
+  insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     if (!this.#mayInsert || !this.#isWrite(position)) return;
     const { pureSlots, slots } = this.#timeline;
     let before = state;
-    for (let slot = at.nextOpen(pureSlots); slot < slots; slot = at.nextOpen(slot + 1)) {
-      const other = at.openIn(slot);
+    for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
+      const other = current.openIn(slot);
       if (other === position || !this.#canInsert(other)) continue;
       const after = this.#states.after(before, this.#kindOf[other] as number);
       if (after === NONE || this.#states.after(after, this.#kindOf[position] as number) !== next)
         continue;
       before = after;
-      at.linearize(other);
+      current.linearize(other);
     }
   }
 
@@ -128,7 +128,7 @@ export class RequiredValues {
   }
 
   /** The number of the state's value, or NONE if no operation requires or sets it. */
-  #valueOf(state: number): number {
+  #findValue(state: number): number {
     let value = this.#valueOfState[state];
     if (value === undefined) {
       value = this.#numbers.get(jsonKey(this.#states.at(state))) ?? NONE;
@@ -137,7 +137,7 @@ export class RequiredValues {
     return value;
   }
 
-  #numberOf(value: ReturnType<Holding['sets']>): number {
+  #intern(value: ReturnType<Holding['sets']>): number {
     if (value === undefined) return NONE;
     const key = jsonKey(value);
     const known = this.#numbers.get(key);

@@ -22,7 +22,7 @@ test('an infinite allowance is never used up', () => {
   expect(allowance.spend(1e15)).toBe(true);
 });
 
-/** For a frontier, 50 clients have too many possible orders for the allowance; 4 clients do not. */
+/** With a frontier, 50 clients exceed the allowance of configurations; 4 clients do not. */
 const plan = { operations: 200, clients: 50, keys: 1, crashedPerMille: 0, seed: 7 };
 const options = { engines: [], configurationsPerEvent: 32, keptOperations: 0 };
 
@@ -45,7 +45,7 @@ test('an object that needs more than its allowance is inconclusive, and the othe
   expect(verdict).toBe('violation');
   expect(results.map((one) => one.verdict)).toEqual(['inconclusive', 'violation']);
   expect(stream(easy, 'cas-register', options).verdict).toBe('violation');
-  // The operations of the hard object are forgotten, so all of the other can be kept.
+  // The operations of the hard object are dropped, so the other object can keep all of its own.
   const kept = stream([...hard, ...easy], 'cas-register', { ...options, keptOperations: 200 });
   expect(kept.violation?.counterexample).not.toBeNull();
 });

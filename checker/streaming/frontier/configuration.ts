@@ -24,7 +24,7 @@ export interface Configuration {
 }
 
 /** The ids of the operations, in the order in which they were linearized. */
-export function idsOf(steps: Step | null): number[] {
+export function listStepIds(steps: Step | null): number[] {
   const ids: number[] = [];
   for (let step = steps; step !== null; step = step.before) ids.push(step.operation.id);
   return ids.reverse();

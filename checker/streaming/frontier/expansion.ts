@@ -1,10 +1,10 @@
-import { valuesUsedFor } from '../../counterexample/values-used.ts';
+import { createValueLookup } from '../../counterexample/values-used.ts';
 import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../models/model.ts';
 import { ConfigurationSet } from '../../search/configuration-set.ts';
 import type { StreamContext } from '../context.ts';
-import type { Exhausted } from '../stream-engine.ts';
+import type { ExhaustedBudget } from '../stream-engine.ts';
 import type { Configuration } from './configuration.ts';
 import type { LiveStates } from './live-states.ts';
 import { flip, isSet, type PendingOperations } from './pending-operations.ts';
@@ -54,7 +54,7 @@ export class Expansion {
     this.#context = context;
     this.#pending = pending;
     this.#states = states;
-    this.#returningSlot = pending.bitOf(returning);
+    this.#returningSlot = pending.getBit(returning);
     this.#crashedClasses = findUsableClasses(pending, model);
     this.#expanded = new ConfigurationSet(slotWords, crashedWords, memory);
     this.#kept = new ConfigurationSet(slotWords, crashedWords, memory);
@@ -66,7 +66,7 @@ export class Expansion {
   }
 
   /** Returns the configurations after the return. The list is empty if no order explains it. */
-  run(before: readonly Configuration[]): Configuration[] | Exhausted {
+  run(before: readonly Configuration[]): Configuration[] | ExhaustedBudget {
     for (const one of before) this.#add(one);
     const exhausted = this.#examineAll();
     this.#expanded.clear();
@@ -76,7 +76,7 @@ export class Expansion {
     return exhausted ?? this.#after;
   }
 
-  #examineAll(): Exhausted | null {
+  #examineAll(): ExhaustedBudget | null {
     const { allowance, hasTime } = this.#context;
     let examined = 0;
     for (let used = 0; used < this.#todo.length; used++) {
@@ -121,9 +121,9 @@ export class Expansion {
       if (!this.#pending.isOpen(slot, one.mask)) continue;
       this.#try(one, operation, slot, 0);
     }
-    for (const members of this.#crashedClasses) {
-      const operation = this.#pending.nextOf(members, one.mask);
-      if (operation !== null) this.#try(one, operation, this.#pending.bitOf(operation), 1);
+    for (const crashedClass of this.#crashedClasses) {
+      const operation = this.#pending.findFirstUnused(crashedClass, one.mask);
+      if (operation !== null) this.#try(one, operation, this.#pending.getBit(operation), 1);
     }
   }
 
@@ -172,7 +172,7 @@ function findUsableClasses(
   if (all.length === 0 || !REGISTERS.has(model.name)) return all;
   const returning = pending.slots.filter((one) => one !== null);
   const candidates = [...returning, ...all.map(([first]) => first as Operation)];
-  const valuesUsed = valuesUsedFor(model, candidates);
+  const valuesUsed = createValueLookup(model, candidates);
   if (valuesUsed === null || returning.some(({ outcome }) => outcome === 'mismatch')) return all;
   const needed = new Set<JsonKey | undefined>(candidates.map((one) => valuesUsed(one).requires));
   return all.filter(([first]) => needed.has(valuesUsed(first as Operation).writes));

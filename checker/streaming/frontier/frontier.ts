@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { StreamContext } from '../context.ts';
 import { findSegmentProblem, type SegmentStart } from '../segment/segment.ts';
 import type { ReturnResult, StreamEngine } from '../stream-engine.ts';
-import { type Configuration, idsOf } from './configuration.ts';
+import { type Configuration, listStepIds } from './configuration.ts';
 import { Expansion } from './expansion.ts';
 import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
@@ -12,7 +12,7 @@ import { flip, isSet, PendingOperations } from './pending-operations.ts';
  * A cut is postponed while there are more configurations than this, because it has to verify the
  * order of each one.
  */
-const MAX_AT_CUT = 4;
+const MAX_CONFIGURATIONS_AT_CUT = 4;
 /** A cut is postponed for at most this many times the usual number of returns. */
 const POSTPONE_FACTOR = 16;
 
@@ -86,7 +86,8 @@ export class Frontier implements StreamEngine {
     this.#pending.remove(operation);
     this.#returnsSinceCut += 1;
     const { cutEvery } = this.#context;
-    const dueAfter = after.length <= MAX_AT_CUT ? cutEvery : cutEvery * POSTPONE_FACTOR;
+    const dueAfter =
+      after.length <= MAX_CONFIGURATIONS_AT_CUT ? cutEvery : cutEvery * POSTPONE_FACTOR;
     if (this.#returnsSinceCut >= dueAfter) this.#cut();
     return 'explained';
   }
@@ -128,7 +129,7 @@ export class Frontier implements StreamEngine {
    */
   #verify(one: Configuration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;
-    const order = idsOf(one.steps);
+    const order = listStepIds(one.steps);
     const end = this.#states.at(one.state);
     const segment = { start, operations: this.#window, order, end };
     const isPending = (operation: Operation) => this.#pending.has(operation);
@@ -139,7 +140,7 @@ export class Frontier implements StreamEngine {
     for (const operation of this.#window) {
       if (!isPending(operation)) continue;
       const isLinearized = start.linearized.has(operation.id) || inOrder.has(operation.id);
-      if (isLinearized !== isSet(one.mask, this.#pending.bitOf(operation))) {
+      if (isLinearized !== isSet(one.mask, this.#pending.getBit(operation))) {
         throw new Error(`internal error: the mask is wrong about operation ${operation.id}`);
       }
       if (isLinearized) linearized.add(operation.id);
@@ -151,17 +152,17 @@ export class Frontier implements StreamEngine {
   #forgetUsedCrashes(): void {
     const pending = this.#pending;
     const isUsedUp = (operation: Operation) =>
-      this.#configurations.every(({ mask }) => isSet(mask, pending.bitOf(operation)));
+      this.#configurations.every(({ mask }) => isSet(mask, pending.getBit(operation)));
     const usedUp = new Set(pending.crashed.filter(isUsedUp));
     if (usedUp.size === 0) return;
     const used = this.#configurations.map(({ mask }) =>
-      pending.crashed.filter((one) => !usedUp.has(one) && isSet(mask, pending.bitOf(one))),
+      pending.crashed.filter((one) => !usedUp.has(one) && isSet(mask, pending.getBit(one))),
     );
     pending.keepCrashed((operation) => !usedUp.has(operation));
     for (const [number, one] of this.#configurations.entries()) {
       const mask = new Int32Array(pending.slotWords + pending.crashedWords);
       mask.set(one.mask.subarray(0, pending.slotWords));
-      for (const operation of used[number] ?? []) flip(mask, pending.bitOf(operation));
+      for (const operation of used[number] ?? []) flip(mask, pending.getBit(operation));
       this.#configurations[number] = { ...one, mask, used: used[number]?.length ?? 0 };
     }
   }

@@ -5,7 +5,7 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import { StateNumbers } from '../../search/states.ts';
 
 /** Unused states are discarded only when the total number of states exceeds this. */
-const MAX_UNUSED = 256;
+const MAX_STATES_BEFORE_CLEANUP = 256;
 
 /** Numbers the states of the configurations, and can forget those that no configuration is in. */
 export class LiveStates {
@@ -16,7 +16,7 @@ export class LiveStates {
   constructor(model: Model, memory: Memory, first: Json) {
     this.#model = model;
     this.#numbers = new StateNumbers(model, memory);
-    this.#numbers.numberOf(first);
+    this.#numbers.intern(first);
   }
 
   /** True if a state could not be stored because the memory ran out. */
@@ -40,7 +40,7 @@ export class LiveStates {
     const before = this.at(state);
     const next = this.#model.step(before, operation);
     if (next === REFUSED) return -1;
-    return next === before ? state : this.#numbers.numberOf(next);
+    return next === before ? state : this.#numbers.intern(next);
   }
 
   /**
@@ -49,12 +49,12 @@ export class LiveStates {
    * @returns a map from old to new state numbers, or null if nothing was discarded
    */
   forgetUnused(live: Iterable<number>, liveCount: number): Map<number, number> | null {
-    if (this.size <= MAX_UNUSED || this.size <= liveCount * 4) return null;
+    if (this.size <= MAX_STATES_BEFORE_CLEANUP || this.size <= liveCount * 4) return null;
     const old = this.#numbers.clear();
     const renumbered = new Map<number, number>();
     for (const state of live) {
       if (!renumbered.has(state)) {
-        renumbered.set(state, this.#numbers.numberOf(old[state] as Json));
+        renumbered.set(state, this.#numbers.intern(old[state] as Json));
       }
     }
     return renumbered;

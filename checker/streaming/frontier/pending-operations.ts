@@ -31,7 +31,7 @@ export class PendingOperations {
   readonly #freeSlots: number[] = [];
   readonly #classes = new Map<string, Operation[]>();
   readonly #crashed: Operation[] = [];
-  readonly #placeInCrashed = new Map<Operation, number>();
+  readonly #crashedIndex = new Map<Operation, number>();
   readonly #byProcess: boolean;
 
   /**
@@ -51,14 +51,14 @@ export class PendingOperations {
   }
 
   has(operation: Operation): boolean {
-    return this.#slotOf.has(operation) || this.#placeInCrashed.has(operation);
+    return this.#slotOf.has(operation) || this.#crashedIndex.has(operation);
   }
 
   /** Returns the index of a pending operation's bit in the masks. */
-  bitOf(operation: Operation): number {
+  getBit(operation: Operation): number {
     const slot = this.#slotOf.get(operation);
     if (slot !== undefined) return slot;
-    return this.slotWords * WORD_BITS + (this.#placeInCrashed.get(operation) ?? 0);
+    return this.slotWords * WORD_BITS + (this.#crashedIndex.get(operation) ?? 0);
   }
 
   /** Adds an operation that will return. */
@@ -93,32 +93,33 @@ export class PendingOperations {
   }
 
   addCrashed(operation: Operation): void {
-    this.#placeInCrashed.set(operation, this.#crashed.length);
+    this.#crashedIndex.set(operation, this.#crashed.length);
     this.#crashed.push(operation);
     this.crashedWords = Math.ceil(this.#crashed.length / WORD_BITS);
-    const name = this.#classNameOf(operation);
-    const members = this.#classes.get(name);
-    if (members === undefined) this.#classes.set(name, [operation]);
-    else members.push(operation);
+    const name = this.#makeClassKey(operation);
+    const crashedClass = this.#classes.get(name);
+    if (crashedClass === undefined) this.#classes.set(name, [operation]);
+    else crashedClass.push(operation);
   }
 
   /** Keeps only the crashed operations that match `isKept`, and renumbers their bits. */
   keepCrashed(isKept: (operation: Operation) => boolean): void {
     const kept = this.#crashed.filter(isKept);
     this.#crashed.length = 0;
-    this.#placeInCrashed.clear();
+    this.#crashedIndex.clear();
     this.#classes.clear();
     this.crashedWords = 0;
     for (const operation of kept) this.addCrashed(operation);
   }
 
   /** The first operation of a class that is not linearized in the mask. */
-  nextOf(members: readonly Operation[], mask: Int32Array): Operation | null {
-    for (const operation of members) if (!isSet(mask, this.bitOf(operation))) return operation;
+  findFirstUnused(crashedClass: readonly Operation[], mask: Int32Array): Operation | null {
+    for (const operation of crashedClass)
+      if (!isSet(mask, this.getBit(operation))) return operation;
     return null;
   }
 
-  #classNameOf({ f, input, process, key }: Operation): string {
+  #makeClassKey({ f, input, process, key }: Operation): string {
     const value = input === undefined ? 'none' : jsonKey(input);
     return JSON.stringify(this.#byProcess ? [f, value, process, key] : [f, value]);
   }

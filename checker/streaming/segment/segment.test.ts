@@ -6,7 +6,7 @@ import { modelByName, namedModels } from '../../models/index.ts';
 import { hasAnswer } from '../../replay.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import { testOf } from '../../testing/histories/model-tests.ts';
-import { findSegmentProblem, stateOperationsOf } from './segment.ts';
+import { findSegmentProblem, getStateOperations } from './segment.ts';
 
 const register = modelByName('cas-register');
 const { operations } = toOperations(
@@ -19,7 +19,7 @@ const [write, read, pending, cas] = operations.map(({ id }) => id) as [
   number,
 ];
 
-/** The problem of a segment that starts in state 7 or another one. The second write is still pending. */
+/** Verifies a segment, by default from state 7. The second write is still pending. */
 function problemOf(order: readonly number[], end: Json, from: Json = 7, before: number[] = []) {
   const start = { state: from, linearized: new Set(before) };
   const hasReturned = (one: Operation) => hasAnswer(one) && one.id !== pending;
@@ -74,7 +74,7 @@ test.each(namedModels.map((model) => [model.name, model] as const))(
   '%s: a state is reached by its operations, and confirmed only by its own',
   (name, model) => {
     const { states } = testOf(name);
-    const stateOperations = stateOperationsOf(model);
+    const stateOperations = getStateOperations(model);
     for (const state of states) {
       for (const other of states) {
         const order = [

@@ -38,11 +38,11 @@ export function findSegmentProblem(
   model: Model,
   hasReturned: (operation: Operation) => boolean,
 ): string | null {
-  const mustHold: MustContain = (rows, place) => hasReturned(rows.at(place));
+  const mustHold: MustContain = (rows, position) => hasReturned(rows.at(position));
   const left = operations.filter(({ id }) => !start.linearized.has(id));
-  const states = stateOperationsOf(model);
+  const states = getStateOperations(model);
   if (states !== null && model.firstWrong !== undefined) {
-    return replay(left, order, between(model, states, start.state, end), mustHold);
+    return replay(left, order, anchorModel(model, states, start.state, end), mustHold);
   }
   const { firstWrong: _, ...plain } = model;
   const fromStart: Model = { ...plain, init: () => start.state };
@@ -50,12 +50,17 @@ export function findSegmentProblem(
 }
 
 /** Returns the model's `states`. Null for a custom model, which may have inherited wrong ones. */
-export function stateOperationsOf(model: Model): StateOperations | null {
+export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
 /** Makes a model whose `firstWrong` verifies an order from one state to the other. */
-function between(model: Model, { reach, confirm }: StateOperations, from: Json, to: Json): Model {
+function anchorModel(
+  model: Model,
+  { reach, confirm }: StateOperations,
+  from: Json,
+  to: Json,
+): Model {
   const [before, after] = [reach(from), confirm(to)];
   const firstWrong = (order: readonly Operation[]) =>
     model.firstWrong?.([...before, ...order, ...after]) ?? null;

@@ -72,7 +72,7 @@ export function makeBlock(first: Value): Block {
 }
 
 /** Returns the value's operations that are not in the order yet: the writer, then the reads. */
-export function unsettledOperationsOf({
+export function listUnsettledOperations({
   writer,
   isWriterSettled,
   reads,

@@ -1,6 +1,6 @@
 import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { type Block, makeBlock, makeValue, unsettledOperationsOf, type Value } from './block.ts';
+import { type Block, listUnsettledOperations, makeBlock, makeValue, type Value } from './block.ts';
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
@@ -95,7 +95,7 @@ export class Blocks {
     return this.#active.remove(isComplete).map(({ first, firstReturnAt, lastCallAt }) => {
       const operations: Operation[] = [];
       for (let value: Value | null = first; value !== null; value = value.next) {
-        for (const operation of unsettledOperationsOf(value)) operations.push(operation);
+        for (const operation of listUnsettledOperations(value)) operations.push(operation);
         this.#values.delete(value.key);
       }
       return { operations, firstReturnAt, lastCallAt, isPart: false };
@@ -111,7 +111,7 @@ export class Blocks {
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
     for (; block.first.closedAt < pendingSince; block.first = block.first.next as Value) {
-      for (const operation of unsettledOperationsOf(block.first)) settled.push(operation);
+      for (const operation of listUnsettledOperations(block.first)) settled.push(operation);
       this.#values.delete(block.first.key);
     }
     const { first } = block;

@@ -9,7 +9,7 @@ export interface Position {
   readonly held: Json;
 }
 
-interface Waiting {
+interface WaitingCas {
   /** The value that the cas compared with. */
   readonly value: Json;
   /** The end of the order when the cas returned; null if the cas fits into every order. */
@@ -23,7 +23,7 @@ interface Waiting {
  */
 export class FailedCas {
   /** In the order of their returns. */
-  readonly #waiting = new Map<Operation, Waiting>();
+  readonly #waiting = new Map<Operation, WaitingCas>();
 
   get count(): number {
     return this.#waiting.size;

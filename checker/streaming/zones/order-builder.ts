@@ -4,11 +4,11 @@ import type { Model } from '../../models/model.ts';
 import { hasAnswer } from '../../replay.ts';
 import { findSegmentProblem, type SegmentStart } from '../segment/segment.ts';
 import { FailedCas } from './failed-cas.ts';
-import { registerValuesOf } from './register-values.ts';
+import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /** If more operations than this wait behind a failed cas, the frontier engine takes over. */
-const MAX_WAITING = 500;
+const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
@@ -93,7 +93,7 @@ export class OrderBuilder {
       for (const operation of next.operations) {
         if (!canBegin(operation)) return false;
         this.#append(operation);
-        const { valueWritten } = registerValuesOf(operation) ?? {};
+        const { valueWritten } = readRegisterValues(operation) ?? {};
         if (valueWritten !== undefined) this.#held = valueWritten;
         this.#appendFailedCas();
       }
@@ -101,7 +101,7 @@ export class OrderBuilder {
     // A cut costs time linear in the window, so wait until it removes at least half of the window.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
-    return this.#queue.operations <= MAX_WAITING;
+    return this.#queue.operations <= MAX_WAITING_OPERATIONS;
   }
 
   /**

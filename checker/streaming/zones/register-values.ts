@@ -13,7 +13,12 @@ interface RegisterValues {
 }
 
 /** @returns null for an operation whose new value depends on the old one, such as an append */
-export function registerValuesOf({ f, input, output, outcome }: Operation): RegisterValues | null {
+export function readRegisterValues({
+  f,
+  input,
+  output,
+  outcome,
+}: Operation): RegisterValues | null {
   switch (f) {
     case 'read':
     case 'get':

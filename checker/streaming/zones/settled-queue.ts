@@ -35,7 +35,7 @@ export class SettledQueue {
   next(canBegin: (operation: Operation) => boolean): SettledOperations | null {
     const part = this.#waiting.findIndex(({ isPart }) => isPart);
     const candidates = part === -1 ? this.#waiting : this.#waiting.slice(0, Math.max(1, part));
-    const [earliest, second] = twoFirstReturns(candidates);
+    const [earliest, second] = findTwoEarliestReturns(candidates);
     let next: SettledOperations | null = null;
     for (const one of candidates) {
       const othersReturnAt = one.firstReturnAt === earliest ? second : earliest;
@@ -54,7 +54,7 @@ export class SettledQueue {
   }
 }
 
-function twoFirstReturns(candidates: readonly SettledOperations[]): [number, number] {
+function findTwoEarliestReturns(candidates: readonly SettledOperations[]): [number, number] {
   let [earliest, second] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   for (const { firstReturnAt } of candidates) {
     if (firstReturnAt < earliest) [earliest, second] = [firstReturnAt, earliest];

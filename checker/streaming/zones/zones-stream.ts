@@ -10,7 +10,7 @@ import type { SegmentStart } from '../segment/segment.ts';
 import type { ReturnResult, StreamEngine } from '../stream-engine.ts';
 import { Blocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
-import { registerValuesOf } from './register-values.ts';
+import { readRegisterValues } from './register-values.ts';
 
 /** The data that another engine needs to take over. */
 interface Handover {
@@ -31,8 +31,8 @@ interface HandoverEvent {
  * current, which is at most the history's concurrency. A value may be written again once nothing
  * can read its earlier write.
  *
- * The engine gives up on an earlier rewrite of a value, on a failed cas that does not fit its
- * order, and on an append. A `Frontier` then takes over, starting from the register's value after
+ * The engine gives up if a value is written again too soon, if a failed cas does not fit its order,
+ * or if there is an append. A `Frontier` then takes over, starting from the register's value after
  * the verified operations. This is sound because no pending operation can precede those: if the
  * history has a linearization, it has one that begins with them.
  */
@@ -67,7 +67,7 @@ export class ZonesStream implements StreamEngine {
   }
 
   call(operation: Operation): boolean {
-    const values = registerValuesOf(operation);
+    const values = readRegisterValues(operation);
     if (values === null) return false;
     const { valueRead, valueWritten } = values;
     if (valueWritten !== undefined) {
@@ -80,7 +80,7 @@ export class ZonesStream implements StreamEngine {
   }
 
   passReturn(operation: Operation): ReturnResult {
-    const { valueRead, valueWritten, valueNotHeld } = registerValuesOf(operation) ?? {};
+    const { valueRead, valueWritten, valueNotHeld } = readRegisterValues(operation) ?? {};
     if (valueNotHeld !== undefined) {
       const hasRoom = this.#blocks.hasRoomFor(operation, jsonKey(valueNotHeld));
       this.#order.addFailedCas(operation, valueNotHeld, hasRoom);
@@ -117,7 +117,7 @@ export class ZonesStream implements StreamEngine {
     // The sort is stable, so at equal times calls stay before returns.
     return {
       state: start.state,
-      events: [...calls, ...returns].sort((a, b) => timeOf(a) - timeOf(b)),
+      events: [...calls, ...returns].sort((a, b) => getEventTime(a) - getEventTime(b)),
     };
   }
 
@@ -127,7 +127,7 @@ export class ZonesStream implements StreamEngine {
   }
 }
 
-function timeOf({ kind, operation }: HandoverEvent): number {
+function getEventTime({ kind, operation }: HandoverEvent): number {
   return kind === 'call' ? operation.callAt : operation.returnAt;
 }
 

@@ -1,5 +1,5 @@
 import { check } from '../../check.ts';
-import { unitsOf, without } from '../../counterexample/units.ts';
+import { listUnits, removeUnits } from '../../counterexample/units.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../models/model.ts';
 import { expectEvidence } from '../brute-force/evidence.ts';
@@ -28,8 +28,8 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   if (!minimal) throw new Error('expected a minimal counterexample');
   const few = operations.filter(({ id }) => culprits.includes(id));
   const violationAt = operations.find(({ id }) => id === violatingOperation)?.returnAt ?? 0;
-  const superfluous = unitsOf(few, model).find((unit) => {
-    return !tryOrdersUpTo(without(few, [unit], model), violationAt, spec);
+  const superfluous = listUnits(few, model).find((unit) => {
+    return !tryOrdersUpTo(removeUnits(few, [unit], model), violationAt, spec);
   });
   if (superfluous !== undefined) {
     throw new Error(`the counterexample does not need ${JSON.stringify(superfluous)}`);
@@ -45,8 +45,8 @@ function expectUnits(
   spec: Spec,
 ): void {
   const called = operations.filter(({ callAt }) => callAt <= moment);
-  for (const unit of unitsOf(called, model)) {
-    if (tryOrdersUpTo(without(called, [unit], model), moment, spec)) continue;
+  for (const unit of listUnits(called, model)) {
+    if (tryOrdersUpTo(removeUnits(called, [unit], model), moment, spec)) continue;
     throw new Error(`removing the unit ${JSON.stringify(unit)} makes the history a violation`);
   }
 }

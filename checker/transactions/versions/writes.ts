@@ -1,7 +1,7 @@
 import { countLeading } from '../../engines/count-leading.ts';
 import type { Json } from '../../history/event.ts';
 import { type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
-import { APPEND, READ, twinOf } from '../../history/steps.ts';
+import { APPEND, READ, swapNumberAndString } from '../../history/steps.ts';
 import { FAIL } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
@@ -113,7 +113,7 @@ export class Writes {
   }
 
   #describeTwin(value: Json): string {
-    const twin = twinOf(value);
+    const twin = swapNumberAndString(value);
     const writer = twin === undefined ? undefined : this.findWriter(twin);
     if (writer === undefined) return '';
     return `. ${this.history.formatName(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
