@@ -1,4 +1,4 @@
-/** Counts the elements at the start of a sorted list that match, by binary search. */
+/** Counts the leading indexes that match, by binary search. All matches must come first. */
 export function countLeading(length: number, matches: (place: number) => boolean): number {
   let [from, to] = [0, length];
   while (from < to) {

@@ -5,19 +5,19 @@ import type { Rows } from '../history/table/rows.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectHistory } from '../models/wording.ts';
 
-/** The history of one object. */
+/** The input of an engine: the history of one object. */
 export interface Subject {
   readonly key: string | null;
-  /** In the order of their calls, without failed operations and unanswered reads. */
+  /** The operations in call order, without failed operations and unanswered reads. */
   readonly operations: readonly Operation[];
-  /** The same operations as rows, which is faster for engines that need no list. */
+  /** The same operations in columnar form, which is faster for engines that can use it. */
   readonly rows?: Rows;
   readonly clock: ClockKind;
 }
 
 /**
- * The decision of an engine. Both kinds are verified: an order is replayed, and the culprits are
- * refuted once more by the search.
+ * An engine's verdict with its evidence. The checker verifies both kinds: it replays the order, or
+ * has the search confirm that the culprits are not linearizable.
  */
 export type Decision = ValidDecision | ViolationDecision;
 
@@ -29,20 +29,22 @@ interface ValidDecision {
 
 export interface ViolationDecision {
   readonly verdict: 'violation';
-  /** The ids of a few operations that have no linearization by themselves. */
+  /** The ids of a few operations that are not linearizable even on their own. */
   readonly culprits: readonly number[];
-  /** The values that suffice to refute the culprits, if known: see the model's `restrict`. */
+  /**
+   * The set or list elements that suffice to show the violation, if known: see `Model.restrict`.
+   */
   readonly values?: readonly JsonKey[];
-  /** Reduces a culprit to these values. Default: the model's `restrict`. */
+  /** Projects a culprit onto `values`. Default: the model's `restrict`. */
   readonly restrict?: Model['restrict'];
   /**
-   * Null leaves the explanation to the model's `explain`. An engine that knows more hands its
-   * findings to the model's explainer. A user's own engine may give a finished sentence.
+   * How to explain the violation: a function that passes the engine's findings to the model's
+   * explainer, a finished sentence (for custom engines), or null to use the model's `explain`.
    */
   readonly explanation: Explain | string | null;
 }
 
-/** Words what an engine found. Called only if somebody reads the explanation. */
+/** Puts an engine's findings into words. It is called only if the explanation is needed. */
 export type Explain = (history: ObjectHistory) => string;
 
 /** A violation, and the name of the engine that found it. */
@@ -51,9 +53,9 @@ export interface EngineViolation {
   readonly decision: ViolationDecision;
 }
 
-/** Decides histories of certain models in nearly linear time. It must be pure. */
+/** A specialized algorithm that decides certain models in nearly linear time. It must be pure. */
 export interface Engine {
-  /** As it appears in results. */
+  /** The name that results show for this engine. */
   readonly name: string;
   /** The names of the models that it can decide. */
   readonly models: readonly string[];
@@ -61,15 +63,15 @@ export interface Engine {
    * Returns null if it cannot decide this history: then the next engine tries, and finally the
    * search.
    *
-   * @param initialValue what the object starts with, for registers. Default: null
+   * @param initialValue the initial value of a register. Default: null
    */
   decide(subject: Subject, initialValue?: Json): Decision | null;
 }
 
-/** This many culprits are refuted fast enough with all their values, so they are not restricted. */
+/** Up to this number of culprits are cheap to verify, so they are not projected onto `values`. */
 const MAX_UNRESTRICTED = 10;
 
-/** Reduces the culprits of an engine to the values that the violation is about. */
+/** Projects an engine's culprits onto the values that the violation involves. */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,
@@ -82,11 +84,11 @@ export function restrictCulprits(
 }
 
 /**
- * A violation of an object that holds many values.
+ * Creates the decision for a violation in a set or list.
  *
- * @param culprits with the operations on all values that they are about
- * @param values that show the violation, whatever else the object holds
- * @param restrict see `Decision`
+ * @param culprits the conflicting operations, plus the adds or appends of all values that they saw
+ * @param values the elements that suffice to show the violation
+ * @param restrict see `ViolationDecision`
  */
 export function violationOfValues(
   culprits: readonly Operation[],

@@ -8,7 +8,9 @@ import { askEngines, engines } from './index.ts';
 
 const CASES = randomCases(600, 8_000_000);
 
-/** Plans histories that are too long for brute force, with few wrong answers, so that some are valid. */
+/**
+ * Plans histories too long for brute force. Wrong answers are rare, so some histories are valid.
+ */
 function largerPlan(model: string, chance: Chance): RunPlan {
   return {
     ...{ model, operations: 20 + chance.int(60), clients: 2 + chance.int(4), timed: true },

@@ -28,15 +28,17 @@ compareWithBruteForce('fifo-queue', queueEngine, { undecided: [0, 0.2] });
 compareWithBruteForce('lock', lockEngine, { undecided: [0, 0] });
 compareWithBruteForce('counter', counterEngine, { undecided: [0, 20] });
 
-/** What must be decided without the search. Otherwise a test could pass because an engine never answers. */
+/** How much the engines must decide, so that a test cannot pass because an engine never answers. */
 interface Coverage {
-  /** How many percent of the histories the engine must leave to the search, at least and at most. */
+  /** The minimum and maximum percentage of histories that the engine leaves to the search. */
   readonly undecided: readonly [number, number];
-  /** How many percent of the streams zones must decide, at least. Only zones decide streams. */
+  /**
+   * The minimum percentage of streams that `zones` must decide. No other engine decides streams.
+   */
   readonly streamsByZones?: number;
 }
 
-/** Defines the tests in which everything that can decide a model's histories is compared with brute force. */
+/** Defines tests that compare every method of deciding a model with brute force. */
 function compareWithBruteForce(name: string, engine: Engine, coverage: Coverage): void {
   test(`${name}: check, the search, an engine and streams agree with brute force (${CASES.title})`, () => {
     const byEngine: ByEngine = new Map();
@@ -73,7 +75,7 @@ function expectBoth({ valid, violation }: Tally): void {
 function expectCoverage(engine: Engine, { undecided }: Coverage, tally: Tally): void {
   const { valid, violation, unknown } = tally;
   expect(valid).toBeGreaterThan(0.15 * CASES.runs);
-  // Zones leave every kv history with an append to the search.
+  // `zones` leaves every kv history with an append to the search.
   expect(violation).toBeGreaterThan((engine.name === 'zones' ? 0.05 : 0.1) * CASES.runs);
   const percent = (100 * unknown) / (valid + violation + unknown);
   expect(percent).toBeGreaterThanOrEqual(undecided[0]);

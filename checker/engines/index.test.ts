@@ -30,7 +30,7 @@ test("an engine's order counts only if it replays", () => {
 });
 
 test("an engine's violation counts only if the search refutes its culprits", () => {
-  // The checker also asks about beginnings of the history, which lack the culprits.
+  // The checker also passes prefixes of the history, which may lack the culprits.
   const ofWhole: Engine = {
     ...engine(null),
     decide: (subject) => (subject.operations.length < 2 ? null : violation(0, 2).decide(subject)),

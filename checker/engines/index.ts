@@ -11,8 +11,8 @@ import { witnessOf } from './witness.ts';
 
 /**
  * All engines except the search, in the order in which they are tried on each object. To add one,
- * create a folder here and add an entry to this list. Witnesses come last, because the others are
- * at least six times as fast, and decide violations too.
+ * create a folder here and add an entry to this list. The witness engines, which try the log's
+ * order, come last: the others are at least six times as fast, and also find violations.
  */
 export const engines: readonly Engine[] = [
   zones,
@@ -31,12 +31,13 @@ interface EngineDecision {
 }
 
 /**
- * Asks the engines that know the model, one after the other. For a user's own model only the order
- * of the log is tried, because it is verified with the model itself. Engines know models by name,
- * and a user's model may have the name of one of this package. If an object starts with another
- * value than usual, only zones take that into account.
+ * Tries each engine that supports the model, and returns the first decision.
  *
- * @returns null if none of them can decide this history, so that the search has to
+ * Engines match models by name, but a custom model may reuse a built-in name. So a custom model
+ * gets only the witness engine, which verifies its order with the model itself. A built-in model
+ * with another initial value also gets `zones`, the only fast engine that supports initial values.
+ *
+ * @returns null if no engine can decide this history, which leaves it to the search
  */
 export function askEngines(
   subject: Subject,

@@ -14,7 +14,7 @@ import { witnessOf } from './witness.ts';
 const CASES = randomCases(10_000, 20_260_821);
 const witness = witnessOf(casRegister);
 
-/** Gives each write of the order a log index, and each read that of the write before it. */
+/** Gives each write a log index, and each read the index of the preceding write. */
 function logOf(history: readonly HistoryEvent[], order: readonly number[]): Map<number, number> {
   const log = new Map<number, number>();
   let index = 1;
@@ -45,7 +45,7 @@ test(`accepts the log's order if it explains the history (${CASES.title})`, () =
     }),
     CASES,
   );
-  // Undecided are histories that need two crashed operations in a row, or one long before it is read.
+  // The engine gives up if it needs two crashed operations in a row, or one long before it is read.
   expect(tally.accepted).toBeGreaterThan(20 * tally.undecided);
 });
 

@@ -6,19 +6,20 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
-/** Limits how often a crashed operation is tried: this often per operation of the history. */
+/** The budget for inserting crashed operations: this many attempts per operation in the order. */
 const TRIES_PER_OPERATION = 20;
 
-/** Models with cheap steps. Only for these, crashed operations are inserted into the order. */
+/** Crashed operations are inserted only for these models, whose `step` is cheap. */
 const CHEAP: readonly Model[] = [register, casRegister, kv];
 
 /**
- * Makes an engine that tries the order in which the replicated log applied the operations. The log is
- * not trusted: its order counts only if it replays. If it does not, this engine decides nothing.
+ * Creates an engine that tries the order in which the replicated log applied the operations. The
+ * log is not trusted: its order counts only if it passes a replay. Otherwise the engine decides
+ * nothing.
  *
- * Several operations can have the same log index, because a read that bypassed the log has the index of
- * the entry that it waited for. So the write at an index comes first, then its reads, in the order of
- * their calls. A crashed operation has no index. It is inserted where an answer needs it.
+ * A read that bypassed the log has the index of the entry that it waited for. So at each log index
+ * the write comes first, followed by its reads in call order. A crashed operation has no index, and
+ * is inserted where an answer needs it.
  */
 export function witnessOf(model: Model): Engine {
   return {

@@ -14,7 +14,7 @@ function resultWithState(state: unknown): string {
   return resultOf(model);
 }
 
-/** The verdict, or the message of the error. */
+/** Returns the verdict, or the error message if the check throws. */
 function resultOf(model: Model): string {
   try {
     return check(history, model).verdict;

@@ -6,8 +6,8 @@ import { callText } from '../history/text.ts';
 import { type Model, REFUSED } from './model.ts';
 
 /**
- * A custom model breaks a rule on which every verdict depends, or threw an error. The message says
- * how to fix it; `cause` is the error that the model threw, if any.
+ * Thrown if a custom model throws an error, or breaks a rule on which verdicts depend. The message
+ * says how to fix the model. `cause` is the error that the model threw, if any.
  */
 export class ModelError extends Error {
   override readonly name = 'ModelError';
@@ -18,8 +18,8 @@ export class ModelError extends Error {
 }
 
 /**
- * Checks a custom model while it is used. The search relies on two rules: states never change, and
- * different states have different keys. Breaking one, or an error in `init` or `step`, becomes a
+ * Wraps a custom model in runtime checks. The search relies on two rules: states are immutable, and
+ * different states have different keys. A broken rule, or an error in `init` or `step`, becomes a
  * `ModelError`.
  *
  * Each step gets a copy of the state, which is compared with the original afterwards. Freezing
@@ -51,7 +51,7 @@ export function checkedModel(model: Model): Model {
   };
 }
 
-/** @param from the part of the model that runs, for the message */
+/** Calls model code and wraps any error in a `ModelError`. `from` names the call in the message. */
 function attempt<T>(model: string, from: () => string, action: () => T): T {
   try {
     return action();
@@ -89,7 +89,7 @@ function changedByPure(model: string, operation: Operation): ModelError {
   return new ModelError(model, `${what}. Return false for operations that can change a state.`);
 }
 
-/** Copies a model's members into a plain object, including those that it inherits from a class. */
+/** Copies a model's properties into a plain object, including methods inherited from a class. */
 function copyMembers(model: Model): Model {
   const parts: Record<string, unknown> = {};
   for (let at: object = model; Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
@@ -105,7 +105,7 @@ function copyMembers(model: Model): Model {
 /** Thrown for a part of a state that is not a JSON value. */
 class NotJson {
   readonly value: unknown;
-  /** What it is, such as `a Map`, and what to use instead. */
+  /** The kind of value, such as `a Map`. `instead` suggests a replacement. */
   readonly what: string;
   readonly instead: string;
 
@@ -121,7 +121,8 @@ class NotJson {
  * @throws NotJson if a part of it is not a JSON value
  */
 function copyState(state: unknown): Json {
-  // Allowed as a whole state, where it has a key of its own: a maximum often starts as -Infinity.
+  // Infinity is allowed as the whole state, because a maximum often starts at -Infinity. Inside a
+  // list or object, its key would be the same as that of null.
   if (state === Number.POSITIVE_INFINITY || state === Number.NEGATIVE_INFINITY) return state;
   return copyValue(state);
 }
@@ -141,7 +142,7 @@ function copyValue(value: unknown): Json {
   return members;
 }
 
-/** Whether a copy still equals its state. Much faster than comparing their keys. */
+/** True if the copy still deeply equals the state. Much faster than comparing their keys. */
 function isUnchanged(copy: unknown, state: Json): boolean {
   if (typeof state !== 'object' || state === null) return copy === state;
   if (typeof copy !== 'object' || copy === null) return false;

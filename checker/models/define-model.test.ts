@@ -56,7 +56,7 @@ test('every key is an object of its own by default', () => {
   expect(check(history, { ...maxRegister, perKey: false }).verdict).toBe('violation');
 });
 
-/** An interface has no index signature, which the type of any JSON value asks for. */
+/** An interface has no index signature, so it is not assignable to the type `Json`. */
 interface Account {
   readonly balance: number;
 }

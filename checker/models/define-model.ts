@@ -7,11 +7,11 @@ export type ModelDefinition<S> = Pick<Model<S>, 'name' | 'init' | 'step'> &
   Partial<Omit<Model<S>, 'name' | 'init' | 'step'>>;
 
 /**
- * Makes a model of your own data type. A state is a JSON value. `step` returns a new state and never changes
- * the one it got; a check reports a model that does.
+ * Defines a model for your own data type. A state is a JSON value. `step` must return a new state
+ * instead of changing the one it was given; a check reports a model that breaks this rule.
  *
- * By default every key is an object of its own, which `perKey: false` changes, and every operation may change
- * the state. Say with `isPure` which ones only look: this makes checks faster.
+ * By default each key is a separate object; set `perKey: false` if operations span keys. Use
+ * `isPure` to mark read-only operations, which makes checks faster.
  *
  * @example
  * ```ts
@@ -28,7 +28,7 @@ export type ModelDefinition<S> = Pick<Model<S>, 'name' | 'init' | 'step'> &
  * });
  * ```
  *
- * `init` gives the state its type. Where the first state does not show it, say so:
+ * The type of the state is inferred from `init`. If the initial state is too vague, annotate it:
  * `init: (): string[] => []`.
  */
 export function defineModel<S>(definition: ModelDefinition<S>): Model {
@@ -40,6 +40,6 @@ export function defineModel<S>(definition: ModelDefinition<S>): Model {
     objection: () => null,
     ...definition,
   };
-  // The checker gives a model back the states that it got from it, and no others.
+  // The cast is safe: the checker passes a model only states that the model itself returned.
   return model as unknown as Model;
 }

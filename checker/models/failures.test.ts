@@ -8,7 +8,7 @@ import { REFUSED } from './model.ts';
 
 type Line = readonly [f: string, value: Json, error?: string];
 
-/** Operations one after the other. Those with an error failed, and the others were answered with their value. */
+/** Builds a sequential history. An operation with an error fails; any other returns its value. */
 function oneByOne(...lines: readonly Line[]): HistoryEvent[] {
   const isRead = (f: string) => ['read', 'get', 'dequeue'].includes(f);
   return lines.flatMap(([f, value, error], n): HistoryEvent[] => [
@@ -19,7 +19,7 @@ function oneByOne(...lines: readonly Line[]): HistoryEvent[] {
   ]);
 }
 
-/** The verdict of a history as events, as operations with times, and as a stream. */
+/** Checks a history in three forms: as events, as timed operations, and as a stream. */
 function verdictOf(history: readonly HistoryEvent[], model: string): string {
   const { verdict } = check(history, model);
   const { operations } = toOperations(history);
@@ -49,13 +49,13 @@ test.each<[string, Line, Line]>([
 ])('%s: after %j, the failure %j says something impossible', (model, first, failed) => {
   expect(verdictOf(oneByOne(first, failed), model)).toBe('violation');
   const [f, value] = failed;
-  // The same failure without that reason says nothing, and neither does one for another reason.
+  // The same failure reveals nothing if it has no error, or an unrelated error.
   for (const error of ['timeout', 'connection pool exhausted', 'node not found']) {
     expect(verdictOf(oneByOne(first, [f, value, error]), model)).toBe('valid');
   }
 });
 
-/** An operation, the value of its call, and what the store answered. */
+/** An operation's name, its argument and its answer. */
 type Answered = readonly [f: string, sent: Json, answer: Json];
 
 function answered(...lines: readonly Answered[]): HistoryEvent[] {

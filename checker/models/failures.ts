@@ -2,24 +2,27 @@ import type { Operation } from '../history/operation.ts';
 
 /** What the error of a failed operation says about the object. */
 export type Finding =
-  /** There was nothing to dequeue. */
+  /** The queue was empty. */
   | 'empty'
   /** There was no such key or element. */
   | 'not found'
-  /** There already was one. */
+  /** The key or element already existed. */
   | 'exists'
-  /** The key had another version than expected. */
+  /** The key's version was not the expected one. */
   | 'other version'
-  /** A cas found another value than expected. */
+  /** A cas did not find the expected value. */
   | 'other value'
-  /** It may have happened, although it failed. */
+  /** The operation may have taken effect despite the error. */
   | 'maybe'
   /** Somebody held the lock, or no permit was left. */
   | 'locked'
   /** The process did not hold the lock. */
   | 'not held';
 
-/** As clients and Jepsen's tests write them, in lower case and with hyphens. `KeyNotFound` is read alike. */
+/**
+ * Error names that clients and Jepsen tests use. Matching ignores case, spaces, hyphens and
+ * underscores, so `KeyNotFound` matches `key-not-found`.
+ */
 const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   ['empty', 'empty'],
   ['queue-empty', 'empty'],
@@ -30,10 +33,10 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   ['no-such-key', 'not found'],
   ['errnokey', 'not found'],
   ['key-does-not-exist', 'not found'],
-  // In HTTP.
+  // HTTP 404 Not Found.
   ['404', 'not found'],
   ['mismatch', 'other value'],
-  // In HTTP, and as S3, DynamoDB and Azure call it.
+  // HTTP 412 Precondition Failed, and its names in S3, DynamoDB and Azure.
   ['412', 'other value'],
   ['precondition-failed', 'other value'],
   ['conditional-check-failed', 'other value'],
@@ -57,15 +60,15 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
   ['not-lock-owner', 'not held'],
 ]);
 
-/** Libraries put these into a sentence: `Request failed with status code 412`. */
+/** Matches a failed precondition inside a longer message: `Request failed with status code 412`. */
 const FAILED_CONDITION =
   /precondition.?failed|conditional.?check.?failed|\b(?:http|status|code)\W{1,3}412\b/i;
 
 const BY_LETTERS = new Map([...FINDINGS].map(([text, finding]) => [lettersOf(text), finding]));
 
 /**
- * What a failed operation says about the object, or one whose answer is `false` or 0: that it changed nothing. Null if
- * it only says that it did not happen, as after a lost connection.
+ * Returns what an unsuccessful operation reveals about the object. An operation is unsuccessful if
+ * it failed, or returned `false` or 0. Null if it reveals nothing, as after a lost connection.
  */
 export function findingOf(operation: Operation): Finding | null {
   const { outcome, output, error } = operation;
@@ -74,25 +77,25 @@ export function findingOf(operation: Operation): Finding | null {
 }
 
 /**
- * What the error of a `fail` says about the object. Maelstrom ignores a `precondition-failed`, so a node that passes its
- * tests may send one without having compared anything.
+ * Returns what the error of a `fail` event reveals about the object. `precondition-failed` reveals
+ * nothing here: Maelstrom ignores this error, so a node may send it without comparing anything.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);
 }
 
 function findingInAnswer({ f, input, output }: Operation): Finding | null {
-  // It may repeat the value of the call.
+  // The answer may simply echo the argument, as in `add(0)` returning 0.
   if (input === output) return null;
   if (f === 'delete' || f === 'remove') return 'not found';
   if (f === 'add') return 'exists';
   return f === 'cas' && output === false ? 'other value' : null;
 }
 
-/** What an error says about the object; null if it says nothing. */
+/** Returns what an error message reveals about the object; null if it reveals nothing. */
 export function findingIn(error: string): Finding | null {
   const letters = lettersOf(headOfError(error));
-  // Languages add what it is: `ErrKeyNotFound`, `KeyNotFoundException`.
+  // Strip the usual prefixes and suffixes, as in `ErrKeyNotFound` and `KeyNotFoundException`.
   const bare = letters.replace(/^err(?:or)?|(?:error|exception)$/g, '');
   return (
     BY_LETTERS.get(letters) ??
@@ -101,7 +104,7 @@ export function findingIn(error: string): Finding | null {
   );
 }
 
-/** The word that says what an error is, without its details. */
+/** Extracts the error's name from a message that also has details. */
 export function headOfError(error: string): string {
   // Jepsen often writes a list of a keyword and details: `[:not-found "x"]`.
   // gRPC writes `rpc error: code = NotFound desc = …`.

@@ -2,19 +2,25 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** Whether the value after this operation is certain, whatever it was before. */
+/** True if the value is known after this operation, regardless of the value before it. */
 export function fixesValue({ f, outcome }: Operation): boolean {
   return outcome === 'ok' && f !== 'append' && f !== 'add';
 }
 
-/** The operations that can depend on the initial value: those called before the first answer that fixes the value. */
+/**
+ * Returns the operations that can depend on the initial value: all that were called before the
+ * first operation that fixes the value returned.
+ */
 export function untilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
   for (const one of operations) if (fixesValue(one)) knownAt = Math.min(knownAt, one.returnAt);
   return operations.filter(({ callAt }) => callAt <= knownAt);
 }
 
-/** The values that answers show or a cas compares, lists that can grow into them, and others that cannot. */
+/**
+ * Returns representative values for a key before these operations: null, every value that is read
+ * or compared, the prefixes that can grow into such a list, and values that match nothing.
+ */
 export function valuesBefore(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
     if (f === 'get' || f === 'read') return [output];
@@ -29,9 +35,10 @@ export function valuesBefore(operations: readonly Operation[]): readonly Json[] 
 }
 
 /**
- * States from which some lists may have come about by appending, and a longer one, from which none can.
+ * Returns the prefixes from which appends can produce one of the `seen` lists, plus one list that
+ * is too long to be a prefix of any.
  *
- * @param appended how many elements may have been appended at most
+ * @param appended the maximum number of appended elements
  */
 export function listsBefore(seen: readonly (readonly Json[])[], appended: number): readonly Json[] {
   const states = new Map<JsonKey, Json>();
@@ -46,7 +53,9 @@ export function listsBefore(seen: readonly (readonly Json[])[], appended: number
   return [...states.values(), [...longest, null]];
 }
 
-/** The same for texts. @param appended how many characters */
+/**
+ * Like `listPrefixStates`, for strings. `appended` is the maximum number of appended characters.
+ */
 export function textsBefore(seen: readonly string[], appended: number): readonly string[] {
   const states = new Set<string>();
   let longest = '';

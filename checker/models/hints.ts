@@ -4,22 +4,21 @@ import type { Operation } from '../history/operation.ts';
 import type { StateOperations } from './state-operations.ts';
 
 /**
- * What built-in models tell the checker beyond their definition. All of it is optional, and a new
- * model can start without any. A wrong hint can cause a wrong verdict, so the tests compare every
- * built-in model with brute force.
+ * Optional hints that make a model faster to check, or enable extra features. The built-in models
+ * use them, but your model needs none. A wrong hint can cause a wrong verdict.
  */
 export interface ModelHints<S = Json> {
   // Reading a history
 
-  /** The values of `f` that the model takes. For any other, an error names models that take it. */
+  /** The values of `f` that the model supports. Used to suggest other models in error messages. */
   readonly operationNames?: readonly string[];
 
-  /** Whether `interpret` changes only failed operations, and those answered with `false` or 0. */
+  /** True if `interpret` changes only operations that failed, or returned `false` or 0. */
   readonly interpretsOnlyErrors?: boolean;
 
   /**
-   * The sub-operations that a recorded operation stands for; null if it is a single one. They take
-   * effect one by one, in this order, between its call and its return. The checker gives them ids.
+   * Splits a compound operation, such as a drain, into sub-operations; null for an ordinary one.
+   * They take effect one by one, in this order, within its interval. The checker assigns their ids.
    */
   expand?(operation: Operation): readonly Operation[] | null;
 
@@ -29,7 +28,7 @@ export interface ModelHints<S = Json> {
    * A second implementation of the object, which verifies the orders that were found with `step`.
    *
    * @param order can be iterated more than once, but need not be an array
-   * @param value what `init` got
+   * @param value the initial value that was passed to `init`
    * @returns the first operation whose answer is impossible, or null
    */
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
@@ -46,18 +45,18 @@ export interface ModelHints<S = Json> {
   readonly onlyValuesCount?: boolean;
 
   /**
-   * Leaves out `info` operations that cannot influence the verdict of the history or of any prefix.
+   * Drops `info` operations that cannot affect the verdict of the history or of any prefix of it.
    *
    * @param operations the operations on one object, without `fail` and without pure `info`
    */
   relevant?(operations: readonly Operation[]): readonly Operation[];
 
   /**
-   * Rewrites the operations so that they have the same ids and orders, but are easier to search.
-   * They may have other values than the recorded ones. Null if there is no such form.
+   * Rewrites the operations into a form that is easier to search; null if there is none. Their
+   * values may change, but their ids and their valid orders must stay the same.
    *
    * @param operations as for `relevant`
-   * @param initial the state before them
+   * @param initial the state before the first operation
    */
   simplify?(operations: readonly Operation[], initial: S): Simplified | null;
 
@@ -65,34 +64,33 @@ export interface ModelHints<S = Json> {
   readonly growth?: Growth<S>;
 
   /**
-   * For an object that holds many values: what remains of the operation if only these values are
-   * looked at; null if nothing does. For any choice of values, what remains of a linearizable
-   * history must be linearizable. Every operation except `read` must be about the value in its
-   * input only.
+   * For an object that holds many values, such as a set: projects an operation onto the given
+   * values, or returns null if it involves none of them. Every projection of a linearizable history
+   * must be linearizable. Every operation except `read` must affect only the value in its input.
    */
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * The value that each operation requires and sets; null if some operation does not fit this
-   * pattern. A cas that failed its comparison does neither.
+   * For a register-like object: describes the value that each operation requires and sets. Null if
+   * some operation does not fit this pattern. A cas that failed its comparison does neither.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
   /**
-   * What the remaining operations demand of the state; null if that would not help.
+   * Creates a look-ahead that lets the search abandon dead ends early; null if it would not help.
    *
-   * @param operations those that the search orders, in the order of their calls
+   * @param operations the operations to be ordered, in call order
    */
   outlook?(operations: readonly Operation[]): Outlook<S> | null;
 
   // Starting with another value
 
-  /** Enables `withInitialValue`: why this value is invalid, as `expected …, got …`, or null. */
+  /** Enables `withInitialValue`. Returns `expected …, got …` for an invalid value, or else null. */
   objectionToInitial?(value: Json): string | null;
 
   /**
-   * Enables `withInitialValues(model, 'any')`: initial values that stand for all others. If the
-   * operations have an order from any value, they have one from one of these.
+   * Enables `withInitialValues(model, 'any')`. Returns representative initial values: if the
+   * operations are linearizable from any value, they must be linearizable from one of these.
    *
    * @returns null if more than `max` would be needed
    */
@@ -104,22 +102,20 @@ export interface ModelHints<S = Json> {
   /** Set by `withInitialValues`, by key. */
   readonly initialValues?: Readonly<Record<string, Json>>;
 
-  /**
-   * Set by `withInitialValues`: an order may begin with any value, not only with that of `init`.
-   */
+  /** Set by `withInitialValues(model, 'any')`: the object may start with any value. */
   readonly isInitialUnknown?: boolean;
 }
 
 /**
- * For states that grow by appending, such as texts and lists: a state must be a prefix of what the
- * next read saw. The search drops orders in which it is not.
+ * A hint for states that grow by appending, such as strings and lists. The state must be a prefix
+ * of the next read's result, so the search drops orders in which it is not.
  */
 export interface Growth<S = Json> {
   /** Whether the operation may replace the state instead of appending to it, like a put. */
   replaces(operation: Operation): boolean;
   /** The state after an operation that replaces it. */
   becomes(operation: Operation): S;
-  /** Whether appending alone can turn the state into the one that the answered `seen` read. */
+  /** True if appends alone can turn the state into the result of the read `seen`. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
    * Whether `leadsTo` still holds after the operation, without computing the next state. Called
@@ -127,7 +123,7 @@ export interface Growth<S = Json> {
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
-   * States that stand for all others: whatever the state was before these operations, one of the
+   * Returns representative start states. Whatever the state was before these operations, one of the
    * returned states allows the same orders.
    */
   startsFor(operations: readonly Operation[]): readonly S[];
@@ -139,35 +135,35 @@ export interface Holding {
   asksFor(operation: Operation): Json | undefined;
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
-  /** Whether some operation may need the value without asking for it. Default: false. */
+  /** True if an operation may depend on the value although `asksFor` omits it. Default: false. */
   isNeeded?(value: Json): boolean;
 }
 
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The return of the last answer that this form depends on. */
+  /** The return time of the last answer that the rewrite relied on. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
-  /** The ids of these operations, and of the recorded ones that their form depends on. */
+  /** Returns the given ids, plus the ids of the operations that their rewrite relied on. */
   withSources(ids: readonly number[]): readonly number[];
 }
 
 /**
- * Follows a search while it linearizes operations one by one, and refuses a step after which the
- * remaining operations have no order. Used only if an object turns out to be hard.
+ * A look-ahead for the search. It tracks which operations are linearized, and refuses a step that
+ * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The latest return among the answers that caused a step to be refused. */
+  /** The latest return time among the answers that caused a step to be refused. */
   readonly refusedForAt: number;
-  /** Whether no order exists at all, as far as is known. Default: false. */
+  /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;
   /** Must be called when an operation is linearized (1), and when that is undone (-1). */
   count(index: number, change: 1 | -1): void;
   /**
-   * Whether the operation may be linearized now, with the state `next` after it. False only if no
-   * order of the remaining operations can follow. Called before `count`.
+   * Returns false only if linearizing this operation now, which leads to the state `next`, leaves
+   * the remaining operations without a valid order. Called before `count`.
    */
   allows(next: S, index: number): boolean;
 }

@@ -16,7 +16,7 @@ import { set } from './set/set.ts';
 import { startAnywhere } from './unknown-start.ts';
 import { versionedKv } from './versioned-kv/versioned-kv.ts';
 
-/** Every model that has a name. A new model is one folder here and one entry in this list. */
+/** The built-in models, such as `register`, `set` and `lock`. `namedModels` adds the presets. */
 export const models: readonly Model[] = [
   register,
   casRegister,
@@ -33,21 +33,21 @@ export const models: readonly Model[] = [
   counter,
 ];
 
-/** The models and the presets: whatever `--model` takes. */
+/** Every model that `--model` accepts: `models`, plus presets that imitate other checkers. */
 export const namedModels: readonly Model[] = [...models, ...presets];
 
-/** Those that `withInitialValue` and `withInitialValues` made. */
+/** The variants of built-in models that `withInitialValue` and `withInitialValues` created. */
 const startedElsewhere = new WeakSet<Model>();
 
-/** Whether the model is one of this package, not a user's own, which may have the same name. */
+/** True for a built-in model. Compares identity, because a custom model may reuse a name. */
 export function isBuiltIn(model: Model): boolean {
   return namedModels.includes(model) || startedElsewhere.has(model);
 }
 
 /**
- * The model of a name, or the user's own, which is checked while it is used.
+ * Looks up a model by name, or wraps a custom model in runtime checks.
  *
- * @throws RangeError if there is no model of the name
+ * @throws RangeError if no model has this name
  */
 export function modelOf(model: string | Model): Model {
   if (typeof model === 'string') return modelByName(model);
@@ -55,7 +55,8 @@ export function modelOf(model: string | Model): Model {
 }
 
 /**
- * A model whose objects start with this value, for a store that was not empty when the test began.
+ * Returns a variant of the model whose objects start with this value. Use it if the store was not
+ * empty when the test began.
  *
  * @example
  * check(events, withInitialValue('cas-register', 42));
@@ -91,8 +92,8 @@ export function withInitialValue(model: string | Model, value: Json): Model {
  * check(events, withInitialValues('cas-register', { left: 1, right: 2 }));
  * check(events, withInitialValues('cas-register', 'any'));
  *
- * @param values by key; other keys start as `model` says. With `'any'`, each key starts with one unknown value,
- *   whatever `model` says
+ * @param values the initial value of each key; other keys start as usual for `model`. With `'any'`,
+ *   every key starts with an unknown value
  * @throws RangeError if there is no such model, or it cannot start with these values
  */
 export function withInitialValues(
@@ -116,14 +117,14 @@ export function withInitialValues(
   return markStarted({ ...others, initialValues: { ...others.initialValues, ...values } });
 }
 
-/** The model of one object. */
+/** Returns the model for one key, with that key's own initial value if it has one. */
 export function modelOfKey(model: Model, key: string | null): Model {
   const { initialValues: values } = model;
   if (values === undefined || key === null || !Object.hasOwn(values, key)) return model;
   return withInitialValue(model, values[key] as Json);
 }
 
-/** The built-in model, without any initial value that was chosen for it before. */
+/** Returns the built-in model without any initial value. Throws if it lacks the hint `needed`. */
 function modelToStart(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;
   if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);
@@ -139,9 +140,9 @@ function markStarted(model: Model): Model {
 }
 
 /**
- * The built-in model of this name.
+ * Returns the built-in model with this name.
  *
- * @throws RangeError if there is none; it lists all models, the nearest name first
+ * @throws RangeError if there is none. The message lists all models, the most similar name first
  */
 export function modelByName(name: string): Model {
   const found = namedModels.find((model) => model.name === name);
@@ -153,7 +154,7 @@ export function modelByName(name: string): Model {
   );
 }
 
-/** How many letters must be added, removed or replaced to turn one name into the other. */
+/** The Levenshtein distance between two names. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (const [i, letter] of [...a].entries()) {

@@ -7,7 +7,7 @@ export function interpret(model: Model, operation: Operation): Operation {
   if (meaning === operation) return operation;
   const { f, outcome, output } = meaning;
   const input = 'input' in meaning ? meaning.input : operation.input;
-  // What may have happened at any time is open to the end.
+  // An operation with an unknown outcome stays pending until the end of the history.
   const returnAt = outcome === 'info' ? Number.POSITIVE_INFINITY : operation.returnAt;
   return { ...operation, f: f ?? operation.f, input, outcome, output, returnAt };
 }

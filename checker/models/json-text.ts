@@ -1,6 +1,6 @@
 /**
- * JSON text with sorted properties; `null` for undefined. The models' `firstWrong` compare values
- * by this instead of `jsonKey`, so that a mistake in `jsonKey` cannot verify itself.
+ * Serializes a value as JSON with sorted properties; undefined becomes `null`. Each `firstWrong`
+ * compares values with this function instead of `jsonKey`, so that it can catch a bug in `jsonKey`.
  */
 export function toJsonText(value: unknown): string {
   // The replacer below is slow, and most values do not need it.

@@ -6,7 +6,7 @@ import type { ModelHints } from './hints.ts';
 /** What `step` returns if the operation is impossible in this state with this answer. */
 export const REFUSED: unique symbol = Symbol('refused');
 
-/** An object without a linearization, as `explain` gets it. */
+/** The argument of `Model.explain`: an object's history that is not linearizable. */
 export interface Violation {
   /** Every operation on the object, including failed ones, in the order of their calls. */
   readonly operations: readonly Operation[];
@@ -18,52 +18,57 @@ export interface Violation {
 }
 
 /**
- * How an object behaves with one client at a time.
+ * The sequential specification of an object: how it behaves with one client at a time.
  *
- * An author writes `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure`
- * makes checks faster, `objection` refuses malformed histories, `interpret` gives errors a meaning,
- * and `explain` improves the message. Everything else is for tuning: see {@link ModelHints}.
+ * You write `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure` makes
+ * checks faster, `objection` rejects malformed operations, `interpret` gives errors a meaning, and
+ * `explain` improves the message for a violation. Everything else is tuning: see {@link
+ * ModelHints}.
  *
- * A model must be deterministic, and `step` must neither change the state that it is given nor keep
- * state elsewhere. Custom models are checked for this while they are used, as far as possible.
+ * A model must be deterministic. `step` must not change the state that it is given, or keep state
+ * elsewhere. The checker detects some of these mistakes and throws a `ModelError`.
  */
 export interface Model<S = Json> extends ModelHints<S> {
   readonly name: string;
 
-  /** The state of a new object. @param value see `withInitialValue`; other models ignore it */
+  /**
+   * Returns the state of a new object. `value` comes from `withInitialValue`; you can ignore it.
+   */
   init(value?: Json): S;
 
   /**
-   * The state after the operation, or REFUSED if the operation is impossible in this state with the
-   * answer that it got. An `info` operation has no answer; refuse it only if it would have no
+   * Returns the state after the operation, or REFUSED if the operation cannot give its recorded
+   * answer in this state. An `info` operation has no answer: refuse it only if it would have no
    * effect.
    */
   step(state: S, operation: Operation): S | typeof REFUSED;
 
-  /** One line for the list of models. */
+  /** A one-line description, shown in the list of models. */
   readonly describe: string;
 
   /** True if operations on different keys never influence one another: each key is one object. */
   readonly perKey: boolean;
 
-  /** A key for `Map`: equal states have equal keys, and different states have different keys. */
+  /**
+   * Returns a `Map` key for the state. Two states must have the same key exactly if they are equal.
+   */
   keyOf(state: S): JsonKey;
 
-  /** Whether the operation can never change the state, whatever the state is. */
+  /** True if the operation never changes any state, like a read. */
   isPure(operation: Operation): boolean;
 
-  /** Why the operation is malformed, as `expected …, got …`; null if it is fine. */
+  /** Validates an operation. Returns `expected …, got …` if it is malformed, or else null. */
   objection(operation: Operation): string | null;
 
   /**
-   * What an operation means to this model. For example, a dequeue that failed with the error
-   * `empty` found the queue empty. Called before anything else. Returns the operation itself if
-   * nothing changes.
+   * Translates an operation before it is checked. For example, a dequeue that failed with the error
+   * `empty` becomes a dequeue that returned null. Return the operation itself to leave it as it is.
    */
   interpret?(operation: Operation): Meaning;
 
   /**
-   * Why the violating operation is impossible, as a sentence without its period; null if unknown.
+   * Says why the violating operation is impossible, in a sentence without the final period. Return
+   * null to get the default message.
    */
   explain?(violation: Violation): string | null;
 }

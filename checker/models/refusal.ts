@@ -4,11 +4,11 @@ import { interpret } from './interpret.ts';
 import type { Model } from './model.ts';
 
 /**
- * Says why a model refuses an operation. If it does not know the operation, this names the models
- * that take it, for users who chose the wrong model or none.
+ * Formats the error for an operation that a model rejects. If the model does not support the
+ * operation at all, the message lists the models that do, in case the user chose the wrong one.
  *
  * @param operation as it was recorded
- * @param problem the model's objection
+ * @param problem the result of `model.objection`
  */
 export function describeRefusal(model: Model, operation: Operation, problem: string): string {
   const isUnknown = model.operationNames?.includes(interpret(model, operation).f) === false;

@@ -1,7 +1,10 @@
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** The `restrict` of a model whose reads return all values, and whose other operations are about one. */
+/**
+ * Implements `Model.restrict` for sets and lists: filters a read's result, and keeps any other
+ * operation only if its argument is one of the values.
+ */
 export function restrictToValues(
   operation: Operation,
   values: ReadonlySet<JsonKey>,

@@ -3,7 +3,7 @@ import { check } from '../check.ts';
 import type { HistoryEvent, Json, RecordedEvent } from '../history/event.ts';
 import { Checker } from '../streaming/checker.ts';
 
-/** The message with which a history is refused, which is the same while it is recorded. */
+/** Returns the error message for a rejected history, which must be the same for a stream. */
 function refusalOf(history: readonly RecordedEvent[], model: string): string {
   let message = '';
   try {

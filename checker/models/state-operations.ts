@@ -2,24 +2,24 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Expresses states as operations. `Model.firstWrong` verifies orders without `Model.step`, but only from a new
- * object on. With these operations before and after it, it can verify an order between any two states.
+ * Expresses states as operations. `Model.firstWrong` always starts from a new object. With `reach`
+ * before an order and `confirm` after it, it can verify an order between any two states.
  */
 export interface StateOperations {
-  /** Makes operations that bring a new object into the state. */
+  /** Returns operations that bring a new object into the state. */
   reach(state: Json): Operation[];
-  /** Makes operations whose answers are right in this state and in no other. */
+  /** Returns operations whose answers are valid in this state and in no other. */
   confirm(state: Json): Operation[];
 }
 
-/** An answered operation before all others. */
+/** Creates a synthetic `ok` operation that precedes all recorded operations. */
 export function operation(f: string, input?: Json, output?: Json): Operation {
   const at = Number.NEGATIVE_INFINITY;
   const id = -1;
   return { id, process: 0, f, key: null, input, output, outcome: 'ok', callAt: at, returnAt: at };
 }
 
-/** The states of an object that holds a single value. */
+/** Returns the `StateOperations` of a register-like object, given the names of its operations. */
 export function singleValue(write: string, read: string): StateOperations {
   return {
     reach: (state) => [operation(write, state)],

@@ -16,7 +16,9 @@ import { operation } from './state-operations.ts';
 const SEED = 7_100_000;
 const RUNS = 150;
 
-/** Far more values than can matter: all that appear anywhere, their beginnings, and some others. */
+/**
+ * Lists more initial values than can matter: every value in the history, its prefixes, and others.
+ */
 function valuesToTry(name: string, operations: readonly Operation[]): Json[] {
   const seen = operations
     .flatMap(({ input = null, output = null }) => [input, output])
@@ -34,14 +36,14 @@ function partsOf(value: Json): Json[] {
   return typeof value === 'string' ? beginnings : [...beginnings, ...value.flatMap(partsOf)];
 }
 
-/** Brute force, with an operation before all others that sets each value in turn. */
+/** Runs brute force once per initial value, which an extra first operation writes. */
 function hasOrderFromSomeValue(name: string, events: readonly HistoryEvent[]): boolean {
   const operations = toOperations(events).operations.map((one) =>
     interpret(modelByName(name), one),
   );
   const f = name === 'counter' ? 'add' : 'put';
   const values = new Map(valuesToTry(name, operations).map((one) => [JSON.stringify(one), one]));
-  // That of Knossos takes null for 0.
+  // The Knossos register treats null as 0.
   const { spec } = testOf(name === 'knossos-cas-register' ? 'cas-register' : name);
   return [...values.values()].some((value) =>
     tryOrders([operation(f, value), ...operations], spec),

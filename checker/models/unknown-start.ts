@@ -4,11 +4,12 @@ import { fixesValue } from './growing-states.ts';
 import type { Model, Violation } from './model.ts';
 import { operation } from './state-operations.ts';
 
-/** More initial values than this are left to the search, which has a limit of memory for them. */
+/** The default limit of initial values. The search can try more, within its memory budget. */
 const MAX_STARTS = 1_000;
 
 /**
- * The states from which an order of these operations may begin: the model's first state, or several if that is unknown.
+ * Returns the states that a linearization may start from: the model's initial state, or several
+ * candidates if the initial value is unknown.
  *
  * @returns null if there are more than `max`
  */
@@ -21,9 +22,9 @@ export function possibleStarts(
   return model.possibleInitialValues?.(operations, max) ?? null;
 }
 
-/** @param model a built-in one with `possibleInitialValues` */
+/** Returns a variant of a built-in model whose initial value is unknown. */
 export function startAnywhere(model: Model): Model {
-  // These depend on one first state.
+  // These two hints assume a single known initial state.
   const { states: _, simplify: __, ...rest } = model;
   return {
     ...rest,
@@ -36,12 +37,12 @@ export function startAnywhere(model: Model): Model {
   };
 }
 
-/** An initial value with which every answer in this order is right; undefined if there is none. */
+/** Finds an initial value that makes this order valid; undefined if there is none. */
 export function findInitialValue(model: Model, order: Iterable<Operation>): Json | undefined {
   const first: Operation[] = [];
   for (const { f, input, output, outcome } of order) {
     const at = first.length;
-    // In an order, nothing overlaps, and everything has happened.
+    // The order is sequential, and every operation in it took effect.
     const happened = outcome === 'info' ? 'ok' : outcome;
     const one: Operation = {
       ...operation(f, input, output),
@@ -56,13 +57,16 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
   return values.find((value) => model.firstWrong?.(order, value) === null);
 }
 
-/** A proof for a single value holds for all others, if that value suits the wrong answer best. */
+/**
+ * Explains a violation by assuming the initial value most favorable to the violating operation. A
+ * proof for that value holds for every other value.
+ */
 function explainFromAnyValue(model: Model, violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // A cas that failed its comparison is suited by any other value.
+  // For a cas that failed its comparison, any value other than the expected one is favorable.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

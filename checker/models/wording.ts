@@ -1,6 +1,6 @@
 /**
- * Phrases for the explainers. Each model has one, in its `explain.ts`. An explainer returns a
- * sentence without its period, so that `counterexample/explain.ts` can continue it.
+ * Shared phrases for the explainers, which are in each model's `explain.ts`. An explainer returns a
+ * sentence without the final period, so that `counterexample/explain.ts` can extend it.
  */
 import type { Json } from '../history/event.ts';
 import { isList, jsonKey } from '../history/json.ts';
@@ -16,19 +16,26 @@ export interface ObjectHistory {
   readonly operations: readonly Operation[];
 }
 
-/** Phrases for one sentence about one object. */
+/** Formats the object's name and the times within one sentence of an explanation. */
 export interface Wording {
-  /** The object's key; `the queue` or the like if the history has no keys. */
+  /** The object's key, or a noun such as `the queue` if the history has no keys. */
   readonly where: string;
-  /** `1.204 s`, or `event 12`. */
+  /** Formats a time: `1.204 s`, or `event 12` if the history has no times. */
   at(moment: number): string;
-  /** `(called at 1.201 s, answered at 1.204 s)`. @param answer is shown after `answered` */
+  /**
+   * Formats an interval: `(called at 1.201 s, answered at 1.204 s)`.
+   *
+   * @param answer is inserted after `answered`
+   */
   when(operation: Operation, answer?: string): string;
 }
 
 /**
- * @param noun names the object if it has no key: `the queue`
- * @param about the operations and moments in the sentence. Times get enough digits to differ.
+ * Creates the `Wording` for one sentence.
+ *
+ * @param noun the object's name if it has no key, such as `the queue`
+ * @param about the operations and times in the sentence. Times are printed with enough digits to
+ *   distinguish them
  */
 export function createWording(
   { key, clock }: Pick<ObjectHistory, 'key' | 'clock'>,
@@ -59,12 +66,12 @@ export function wordViolation(
   ]);
 }
 
-/** `write(9) by process 2`. */
+/** Describes a call, for example `write(9) by process 2`. */
 export function describeCall(operation: Operation): string {
   return `${callText(operation)} by process ${operation.process}`;
 }
 
-/** `600 values with 5 and without 7`, for a list that is too long to show. */
+/** Summarizes a list that is too long to show, for example `600 values with 5 and without 7`. */
 export function summarizeList(list: readonly Json[], relevant: readonly Json[]): string {
   const known = new Set(list.map(jsonKey));
   const parts = relevant.map(
@@ -74,10 +81,10 @@ export function summarizeList(list: readonly Json[], relevant: readonly Json[]):
 }
 
 /**
- * `7 was never written`. Adds advice if the value was written with another type, because database
- * drivers often return text for numbers.
+ * Returns a phrase such as `7 was never written`. Adds advice if the value was written with another
+ * type, because database drivers often return numbers as strings.
  *
- * @param operations all on the object
+ * @param operations all operations on the object
  */
 export function describeUnwritten(
   value: Json,

@@ -1,21 +1,21 @@
 import type { Operation } from '../../history/operation.ts';
 import { findCommonDivisor } from '../../models/counter/possible-sums.ts';
 
-/** The operations of a counter to which every add adds the same amount. */
+/** The operations on a counter whose adds all have the same amount. */
 export interface AddsAndReads {
   readonly adds: readonly Operation[];
-  /** Sorted by how many adds they saw. */
+  /** The reads, sorted by how many adds they saw. */
   readonly reads: readonly Operation[];
-  /** How many adds each of the reads saw. */
+  /** For each read, the number of adds that it saw: its result divided by the amount. */
   readonly counts: readonly number[];
 }
 
-/** A read of a value to which no number of adds can sum. */
+/** A read whose result is not the sum of any number of adds. */
 interface ImpossibleRead {
   readonly impossible: Operation;
 }
 
-/** Separates adds from reads; null if the adds add different amounts, or 0. */
+/** Separates adds from reads; null if the amounts differ, or are 0. */
 export function separate(operations: readonly Operation[]): AddsAndReads | ImpossibleRead | null {
   const adds = operations.filter(({ f }) => f === 'add');
   const delta = Number(adds[0]?.input ?? 1);
@@ -28,7 +28,7 @@ export function separate(operations: readonly Operation[]): AddsAndReads | Impos
   return { adds, reads, counts: reads.map(countOf) };
 }
 
-/** The first read of a value that is not a multiple of what divides every amount, or null. */
+/** Finds the earliest read whose result is not a multiple of the GCD of all amounts, or null. */
 export function findIndivisible(operations: readonly Operation[]): Operation | null {
   const divisor = findCommonDivisor(operations);
   if (divisor <= 1) return null;

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
-/** Windows, from the `first` to the `last` n, for which there are too few or too many adds. */
+/** The windows `first` to `last` (see `Windows`) have too few adds to fill them, or too many. */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
   readonly first: number;
@@ -9,12 +9,12 @@ export interface WrongCount {
 }
 
 /**
- * Decides which add is the n-th, for each n. An add can be the n-th if its interval and the window
- * of n overlap. Both bounds of the windows rise with n, so an add fits a range of consecutive n,
- * and taking the add that returns first finds an assignment if there is one (Glover 1967). Adds
- * that are left over happen after the last n; only crashed ones can be left out.
+ * Chooses which add takes effect n-th, for each n. An add can be the n-th if its interval overlaps
+ * window n. The windows' bounds increase with n, so each add fits a range of consecutive windows.
+ * Greedily taking the add that returns first therefore finds a matching if one exists (Glover
+ * 1967). Leftover adds take effect after the last read, or never if they crashed.
  *
- * @returns positions in `adds`, in the order in which the adds happen
+ * @returns indexes into `adds`, in the order in which the adds take effect
  */
 export function assignAdds(adds: readonly Operation[], windows: Windows): number[] | WrongCount {
   const end = windows.from.length - 1;
@@ -43,7 +43,7 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
   return assigned;
 }
 
-/** The n up to `last` whose adds fit nowhere after `last`, so that one more add has no room. */
+/** Finds the windows up to `last` that are filled by adds which fit no later window. */
 function findOverfullRange(
   assigned: readonly number[],
   lastFit: (add: number) => number,
@@ -55,7 +55,7 @@ function findOverfullRange(
   return { first: first + 1, last };
 }
 
-/** For each add, the first n whose window does not end before the add's call. */
+/** Returns, for each add, the first window that is still open when the add is called. */
 function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
   return Int32Array.from(adds, ({ callAt }) => {
     let [from, until] = [1, to.length];
@@ -68,7 +68,7 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
   });
 }
 
-/** The last n whose window does not begin after the return; 0 if there is none. */
+/** Returns the last window that has opened by `returnAt`; 0 if there is none. */
 function findLastFit(returnAt: number, { from }: Windows): number {
   let [least, most] = [0, from.length - 1];
   while (least < most) {
@@ -79,7 +79,7 @@ function findLastFit(returnAt: number, { from }: Windows): number {
   return least;
 }
 
-/** A binary heap of numbers, the one with the smallest key first. */
+/** A binary min-heap of numbers, ordered by `key`. */
 class Heap {
   readonly #items: number[] = [];
   readonly #key: (item: number) => number;

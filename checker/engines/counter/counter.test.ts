@@ -36,7 +36,9 @@ test('many adds without an answer may take effect between two reads, as after a 
   expect([verdict, engine]).toEqual(['valid', 'counter']);
 });
 
-/** 2,000 operations, each of a process of its own. Half of the adds without an answer take effect. */
+/**
+ * Generates 2,000 operations, each by a different process. Half of the crashed adds take effect.
+ */
 function severalAmounts(chance: Chance): string {
   let sum = 0;
   const lines = Array.from({ length: 2_000 }, (_, number) => {

@@ -7,12 +7,12 @@ import { orderAmounts } from './order-amounts.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
 /**
- * Decides counters to which every add adds the same amount, in O(n log n). The reads show when the
- * n-th add can have happened. The adds differ only in their times, so each n needs any one of them.
+ * Decides counters whose adds all have the same amount, in O(n log n). The reads determine a time
+ * window for the n-th increment, and any add that overlaps this window can fill it.
  *
- * If the amounts differ, it finds an order of most histories that have one. Of the others, it
- * decides those with a read that is further off than all adds with an unknown outcome can explain,
- * or whose value is not a multiple of what divides every amount.
+ * If the amounts differ, the engine is incomplete. A heuristic finds a linearization for most valid
+ * histories. A violation is found only if a read is outside the range of possible sums, or is not a
+ * multiple of the GCD of the amounts.
  */
 export const counterEngine: Engine = {
   name: 'counter',
@@ -25,7 +25,7 @@ export const counterEngine: Engine = {
     const most = counts.at(-1) ?? 0;
     const last = reads.at(-1);
     if (last !== undefined && most > adds.length) {
-      // Decided before the windows are made: a wrong value may be as large as 2^53.
+      // Check this before allocating one window per add: a wrong result can be as large as 2^53.
       return violation(withPossibleAdds([last], adds));
     }
     const windows = windowsOf(operations, most);
@@ -44,7 +44,7 @@ function decideDifferentAmounts(operations: readonly Operation[]): Decision | nu
   return order === null ? refuteRead(operations) : { verdict: 'valid', order };
 }
 
-/** Finds the first read of a value to which the adds cannot sum. */
+/** Reports the earliest read that is outside its range of possible sums; null if there is none. */
 function refuteRead(operations: readonly Operation[]): Decision | null {
   const ranges = possibleSums(operations);
   const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
@@ -61,7 +61,7 @@ function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   return n < 0 ? null : { kind: 'too many', first: n + 1, last: n - 1 };
 }
 
-/** The reads, two at most, between which there are too few or too many adds. */
+/** Returns the one or two reads that bound the windows with too few or too many adds. */
 function readsAround(
   { reads }: AddsAndReads,
   windows: Windows,
@@ -74,7 +74,7 @@ function readsAround(
   return places.flatMap((place) => reads[place ?? -1] ?? []);
 }
 
-/** The reads and every add that they can have seen: without one, the sums would differ. */
+/** Returns the reads plus every add that they may have seen. Omitting one would change the sums. */
 function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
   const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);
   return [...reads, ...adds.filter(({ callAt }) => callAt <= end)];
@@ -85,7 +85,8 @@ function violation(culprits: readonly Operation[]): Decision {
 }
 
 /**
- * Each add happens at the earliest moment that fits, and is followed by the reads that saw it last.
+ * Builds the linearization. Each add takes effect as early as its window allows, and the n-th add
+ * is followed by the reads that saw exactly n adds.
  */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,

@@ -1,21 +1,21 @@
 import type { Operation } from '../../history/operation.ts';
 import { amountOf } from './levels.ts';
 
-/** How many adds of each amount were used. */
+/** Maps an amount to the number of crashed adds of that amount that are already used. */
 export type Used = ReadonlyMap<number, number>;
 
-/** How many amounts to look at for a sum of two adds. */
+/** The maximum number of amounts to try when looking for two adds with a given sum. */
 const MAX_TRIES = 8;
-/** And for a sum of more. After a pause of all clients, many may have taken effect. */
+/** The maximum number of steps when looking for a larger subset with a given sum. */
 const MAX_PICKS = 64;
 
 /**
- * The adds with an unknown outcome. Each may take effect at any time after its call, or never. So those of one
- * amount are used in the order of their calls.
+ * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Adds
+ * of the same amount are therefore used in call order.
  */
 export class CrashedAdds {
   readonly #byAmount = new Map<number, Operation[]>();
-  /** The largest first. */
+  /** The distinct amounts, in descending order. */
   readonly #amounts: readonly number[];
 
   constructor(adds: readonly Operation[]) {
@@ -27,7 +27,7 @@ export class CrashedAdds {
     this.#amounts = [...this.#byAmount.keys()].sort((a, b) => b - a);
   }
 
-  /** Finds a few unused adds that had been called by then and have this sum; null if it finds none. */
+  /** Finds unused adds with this sum that were called by `calledBy`. May miss a solution. */
   find(sum: number, used: Used, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);
     if (single !== null) return [single];

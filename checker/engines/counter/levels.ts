@@ -1,19 +1,24 @@
 import type { Operation } from '../../history/operation.ts';
 
-/** A value that reads saw. A rising counter passes all of these, one after the other. */
+/**
+ * A level is a value that at least one read returned. A monotonic counter passes through all levels
+ * in order.
+ */
 export interface Level {
   readonly value: number;
-  /** The reads that saw it, in the order of their calls. */
+  /** The reads that returned this value, in call order. */
   readonly reads: readonly Operation[];
-  /** The counter cannot leave the value before this moment, when the last of its reads is called. */
+  /**
+   * The counter cannot leave this level before `from`: the last call of a read up to this level.
+   */
   readonly from: number;
-  /** The counter must have reached the value at this moment, when the first of its reads returns. */
+  /** The counter must reach this level by `to`: the first return of a read from this level on. */
   readonly to: number;
-  /** The answered adds that were called until `to`, but not until that of the level before. */
+  /** The answered adds that were called after the previous level's `to`, and by this level's. */
   readonly called: readonly Operation[];
-  /** How much of the value comes from adds that return after `from`, or have an unknown outcome. */
+  /** The value minus the adds that returned before `from`. Pending or crashed adds supply it. */
   readonly room: number;
-  /** The least room of this level and all later ones. */
+  /** The minimum `room` of this level and all later levels. */
   readonly leastRoom: number;
 }
 
@@ -28,9 +33,9 @@ export function sumOf(adds: readonly Operation[]): number {
 }
 
 /**
- * Sorts the reads into levels. Values and amounts must have the same sign.
+ * Groups the reads into levels. All results and amounts must have the same sign.
  *
- * @param answered the adds with an answer, in the order of their calls
+ * @param answered the adds that returned `ok`, in call order
  */
 export function levelsOf(reads: readonly Operation[], answered: readonly Operation[]): Level[] {
   const byValue = new Map<number, Operation[]>();

@@ -2,32 +2,32 @@ import type { Operation } from '../../history/operation.ts';
 import { type CrashedAdds, type Used, withUsed } from './crashed-adds.ts';
 import { amountOf, type Level, sumOf } from './levels.ts';
 
-/** Limits in how many ways an order is continued, and how long it looks for them. */
+/** Limits for extending one order: how many extensions to collect, and how many adds to try. */
 const MAX_WAYS = 16;
 const MAX_TRIES = 800;
 
-/** An order of the operations up to a level. */
+/** A linearization of the operations up to some level. */
 export interface Order {
-  /** Answered adds that were called and have to follow, sorted by their returns. */
+  /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
-  /** Answered adds that took effect and had not returned when the level was left. */
+  /** Linearized answered adds that were still pending at the level's `from`. */
   readonly ahead: readonly Operation[];
-  /** The adds with an unknown outcome that took effect, and their sum. */
+  /** The crashed adds that are linearized. The next two fields are their sum and their number. */
   readonly used: Used;
   readonly usedSum: number;
   readonly usedCount: number;
-  /** When the last operation took effect. */
+  /** The time at which the last operation took effect. */
   readonly at: number;
   readonly path: Path | null;
 }
 
-/** The adds that led to a level, and those before. */
+/** A linked list, last level first, of the adds that lead from each level to the next. */
 export interface Path {
   readonly adds: readonly Operation[];
   readonly before: Path | null;
 }
 
-/** Continues an order to a level in several ways. */
+/** Returns several ways to extend an order to the level `levels[number]`. */
 export function nextOrders(
   order: Order,
   levels: readonly Level[],
@@ -36,7 +36,7 @@ export function nextOrders(
 ): Order[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // The level before was left too late for this one, or for an add.
+  // Dead end: the order is already past this level's deadline, or past the return of an open add.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumOf(urgent);
@@ -80,7 +80,8 @@ export function nextOrders(
       const amount = amountOf(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(place + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Of equal amounts the one that returns first is best, unless others would have to wait for its call.
+      // Among adds of equal amount, the first to return is the best choice, so skip the others.
+      // This does not hold if its call is so late that it would delay the order.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
@@ -93,7 +94,7 @@ export function nextOrders(
   return found;
 }
 
-/** Whether the next levels are not passed by what took effect already and what must follow until then. */
+/** True unless the adds linearized so far, plus those that must follow, overshoot a later level. */
 function hasRoom(
   ahead: readonly Operation[],
   usedSum: number,

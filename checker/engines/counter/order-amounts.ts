@@ -5,22 +5,22 @@ import { CrashedAdds } from './crashed-adds.ts';
 import { type Level, levelsOf } from './levels.ts';
 import { nextOrders, type Order, type Path } from './next-orders.ts';
 
-/** How many orders are followed at first, and at most. */
+/** The beam width: how many orders are kept per level, initially and at most. */
 const WIDTH = { first: 2, most: 128 };
-/** How many levels the search goes back at least, and at most. */
+/** The minimum and maximum number of levels to backtrack at a dead end. */
 const BACK = { least: 24, most: 64 };
-/** Limits how many orders are continued in all: this often per level, and some more. */
+/** The total budget of orders to extend: `perLevel` times the number of levels, plus `more`. */
 const MAX_CONTINUED = { perLevel: 20, more: 20_000 };
 
 /**
- * Looks for an order of a counter to which the adds add different amounts, all of one sign.
+ * Looks for a linearization of a counter whose adds have different amounts, all of the same sign.
  *
- * Such a counter passes the values that reads saw one after the other, and some adds make up the difference
- * between two of them. There are many choices, and most of them lead on. So only a few orders are followed:
- * those that use the fewest adds with an unknown outcome. If none of them leads on, the search goes back and
- * follows more.
+ * Such a counter passes through the values that were read in order, and a subset of the adds must
+ * make up each difference. There are many subsets, and most of them work. So this is a beam search
+ * that keeps the orders with the fewest crashed adds. At a dead end it backtracks and widens the
+ * beam.
  *
- * @returns ids; null if it finds no order, which proves nothing
+ * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
 export function orderAmounts(operations: readonly Operation[]): number[] | null {
   const adds = operations.filter(({ f }) => f === 'add');
@@ -38,13 +38,13 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   );
   if (last === null) return null;
   const order = idsOf(last, levels, answered);
-  // An add of 0 may have to come between two reads of one value.
+  // Verify the order: it can be wrong if an add of 0 must come between two reads of one value.
   return replay(operations, order, counter) === null ? order : null;
 }
 
 function followLevels(levels: readonly Level[], crashed: CrashedAdds): Order | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
-  /** By level: the orders that lead to it. Those too far back are forgotten. */
+  /** For each level, the orders that lead to it. Levels beyond backtracking range are cleared. */
   const orders: (readonly Order[])[] = [[{ ...start, at: Number.NEGATIVE_INFINITY, path: null }]];
   let left = levels.length * MAX_CONTINUED.perLevel + MAX_CONTINUED.more;
   let width = WIDTH.first;
@@ -70,7 +70,7 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): Order | n
   return orders[levels.length]?.[0] ?? null;
 }
 
-/** Those that used the fewest adds with an unknown outcome, or one more. */
+/** Keeps up to `width` orders with the fewest crashed adds, and up to `width` with one more. */
 function selectBest(orders: readonly Order[], width: number): Order[] {
   const least = orders.reduce(
     (count, { usedCount }) => Math.min(count, usedCount),
@@ -80,7 +80,7 @@ function selectBest(orders: readonly Order[], width: number): Order[] {
   for (const count of [least, least + 1]) {
     const different = new Map<string, Order>();
     const some = orders.filter(({ usedCount }) => usedCount === count);
-    // Many small adds leave more choices than a few large ones.
+    // Prefer orders with many open adds, which leave more choices for later levels.
     for (const one of some.sort((a, b) => b.open.length - a.open.length)) {
       if (different.size === width) break;
       const name = one.open.map(({ id }) => id).join(' ');

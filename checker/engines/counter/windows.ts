@@ -2,20 +2,20 @@ import type { Operation } from '../../history/operation.ts';
 import type { AddsAndReads } from './adds-and-reads.ts';
 
 /**
- * When the n-th add of a counter can take effect, for n from 1 to one more than any read saw: after
- * the call of every read that saw fewer than n, and before the return of every read that saw n or
- * more. Both bounds rise with n. All arrays are indexed by n.
+ * Window n is the time span in which the counter's n-th add can take effect. It opens at the last
+ * call of a read that saw fewer than n adds, and closes at the first return of a read that saw n or
+ * more. All arrays are indexed by n, from 1 to one more than any read saw.
  */
 export interface Windows {
   readonly from: Float64Array;
   readonly to: Float64Array;
-  /** The place in `reads` of the read that sets `from`; -1 if there is none. */
+  /** The index in `reads` of the read that determines `from`; -1 if there is none. */
   readonly fromRead: Int32Array;
-  /** The place in `reads` of the read that sets `to`; -1 if there is none. */
+  /** The index in `reads` of the read that determines `to`; -1 if there is none. */
   readonly toRead: Int32Array;
 }
 
-/** @param most the largest number of adds that a read saw */
+/** @param maxCount the largest number of adds that a read saw */
 export function windowsOf({ reads, counts }: AddsAndReads, most: number): Windows {
   const windows: Windows = {
     from: new Float64Array(most + 2).fill(Number.NEGATIVE_INFINITY),

@@ -7,20 +7,22 @@ import { listSeen } from '../../models/list-append/list-append.ts';
 export interface AppendsAndReads {
   /** The append of each value. */
   readonly appends: ReadonlyMap<JsonKey, Operation>;
-  /** The answered reads, the shortest list first. */
+  /** The answered reads, sorted by the length of their result. */
   readonly reads: readonly Operation[];
-  /** The longest list that a read returned. It has all appends that any read saw, in their order. */
+  /**
+   * The longest list that a read returned. In a valid history, all other reads are its prefixes.
+   */
   readonly longest: readonly Json[];
 }
 
-/** Separates appends from reads; null if a value is appended more than once, or there is anything else. */
+/** Separates appends from reads; null if a value is appended twice or another operation occurs. */
 export function separate(operations: readonly Operation[]): AppendsAndReads | null {
   const appends = new Map<JsonKey, Operation>();
   const reads: Operation[] = [];
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // Where nothing was appended, a key of a key-value store has no value, and no empty list.
+      // A `kv` key without appends is null, not `[]`, so a get of `[]` does not fit this engine.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

@@ -9,9 +9,7 @@ import { listSeen } from '../../models/list-append/list-append.ts';
 import { countLeading } from '../count-leading.ts';
 import { type AppendsAndReads, isPrefix } from './appends-and-reads.ts';
 
-/**
- * Finds a contradiction among the values that were read, whatever the times; null if there is none.
- */
+/** Finds a contradiction in the results of the reads, ignoring time; null if there is none. */
 export function findConflictInReads({
   appends,
   reads,
@@ -45,7 +43,7 @@ export function shortestReadWith(reads: readonly Operation[], position: number):
   return read;
 }
 
-/** The conflict's operations, and every append that its reads saw. */
+/** Returns the conflict's operations, plus the append of every element that its reads saw. */
 export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): Operation[] {
   const culprits = new Set<Operation>();
   for (const operation of listOperations(conflict)) {
@@ -59,7 +57,7 @@ export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndR
   return [...culprits];
 }
 
-/** The values that show the conflict, whatever else is in the list. */
+/** Returns the elements that suffice to show the conflict. */
 export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
@@ -67,7 +65,7 @@ export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): 
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
-  // A read is before the append of the first element that it lacks.
+  // A read is represented by the first element that it lacks, whose append must follow the read.
   return [conflict.first, conflict.second].map((operation) => {
     const isAppend = operation.f === 'append';
     return jsonKey((isAppend ? operation.input : longest[listSeen(operation).length]) ?? null);
@@ -88,8 +86,8 @@ export function findInversion(
 }
 
 /**
- * Of the operations before this position that were called too late, the one that returned first.
- * Reads are preferred, because an append needs a read that shows it.
+ * Among the operations before `position` that were called after `second` returned, finds the first
+ * to return. Reads are preferred, because blaming an append takes an extra read as evidence.
  */
 function firstAnswered(
   order: readonly Operation[],

@@ -20,10 +20,11 @@ import {
 } from './conflict.ts';
 
 /**
- * Decides lists to which every value is appended once, in O(n log n) plus the total length of all
- * reads. The longest read shows the order of all appends that any read saw. A read comes right
- * after the last append that it saw, and appends that no read saw come after all reads. So there is
- * one order, except that neighbors may be interchangeable, and real time either allows it or not.
+ * Decides lists with unique elements, in O(n log n) plus the total length of all reads.
+ *
+ * The longest read gives the order of all observed appends. Each read comes right after the last
+ * append that it saw, and unobserved appends come after all reads. This fixes the order, apart from
+ * interchangeable neighbors, so it only remains to check that order against real time.
  */
 export const listAppendEngine: Engine = {
   name: 'list-append',
@@ -47,7 +48,9 @@ function violation(operations: AppendsAndReads, conflict: ListConflict): Decisio
   return violationOfValues(collectCulprits(conflict, operations), values, explain, restrictList);
 }
 
-/** Without any element, a key of a key-value store has no value. */
+/**
+ * Like `restrictToValues`, but also for `kv`, where a get returns null instead of an empty list.
+ */
 function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null {
   const isGet = operation.f === 'get';
   const left = restrictToValues(isGet ? { ...operation, f: 'read' } : operation, values);
@@ -55,7 +58,10 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
   return { ...left, f: 'get', output: listSeen(left).length === 0 ? null : left.output };
 }
 
-/** Each append that a read saw, followed by the reads that saw it last; then the other appends. */
+/**
+ * Builds the only possible order: each observed append, followed by the reads that end with its
+ * element, and finally the unobserved appends.
+ */
 function onlyOrder(
   { appends, reads, longest }: AppendsAndReads,
   operations: readonly Operation[],
@@ -88,9 +94,7 @@ function byCall(a: Operation, b: Operation): number {
   return a.callAt - b.callAt;
 }
 
-/**
- * The shortest read that shows the order of two appends; null if one of the two is a read itself.
- */
+/** Finds the shortest read that shows the order of two appends; null unless both are appends. */
 function readThatOrders(
   { reads, longest }: AppendsAndReads,
   first: Operation,

@@ -1,18 +1,18 @@
 import type { Operation } from '../../history/operation.ts';
 
-/** An acquire and its release; null if the lock is never released. */
+/** An acquire and its release. `release` is null if the lock is never released. */
 export interface CriticalSection {
   readonly acquire: Operation;
   readonly release: Operation | null;
 }
 
-/** The critical sections of a lock, or the reason why there are none. */
+/** The critical sections of a lock, or the operations that cannot be paired into sections. */
 type CriticalSections =
   | {
       readonly sections: readonly CriticalSection[];
       /**
-       * The first called of the crashed acquires that were left out. Its lock would never be
-       * released.
+       * The earliest crashed acquire that no section uses. If it took effect, the lock stays held
+       * forever.
        */
       readonly spare: Operation | null;
     }
@@ -20,9 +20,9 @@ type CriticalSections =
   | { readonly notAlternating: readonly Operation[] };
 
 /**
- * Pairs the n-th acquire of each process with its n-th release. That is no restriction: the
- * acquires of one process differ only in their times, and these increase. A crashed operation is
- * included if an answered one needs it, or if it does no harm. Refused operations are ignored.
+ * Pairs the n-th acquire of each process with its n-th release. This loses no linearization,
+ * because a process's acquires are identical and sequential. A crashed operation is included if an
+ * answered one needs it, or if it is harmless. Refused operations are ignored.
  *
  * @returns null if a process continued after a crashed operation
  */
@@ -66,8 +66,8 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * The times between which the lock was certainly held. They are equal if it was held for an
- * instant.
+ * The lock was certainly held from a section's first return to its last call. The two times can be
+ * equal.
  */
 export interface SectionTimes {
   readonly section: CriticalSection;
@@ -76,15 +76,15 @@ export interface SectionTimes {
   readonly lastCall: number;
 }
 
-/** The sections in an order that real time allows, or two that must each come before the other. */
+/** The sections in an order that real time allows, or two sections that certainly overlap. */
 type SectionOrder =
   | { readonly order: SectionTimes[] }
   | { readonly conflict: readonly [SectionTimes, SectionTimes] };
 
 /**
- * Orders critical sections by real time. The lock was certainly held from the first return to the
- * last call of a section, so no other section can lie strictly inside. A process does one operation
- * at a time, so the first return is never later than the last call. Sections that take the same
+ * Orders critical sections by real time. The lock was certainly held from a section's first return
+ * to its last call, so no other section can lie strictly inside that span. The span is never
+ * negative, because a process runs one operation at a time. Zero-length sections at the same
  * instant can come in any order.
  *
  * Source: Gibbons and Korach, "Testing shared memories", 1997, for the clusters of a register.
@@ -104,12 +104,12 @@ export function orderSections(sections: readonly CriticalSection[]): SectionOrde
   return { order };
 }
 
-/** When the release returned; Infinity if it did not. */
+/** Returns the time at which the release returned; Infinity if it never did. */
 export function releasedBy({ release }: CriticalSection): number {
   return release?.returnAt ?? Number.POSITIVE_INFINITY;
 }
 
-/** Also compares Infinity with itself. */
+/** Unlike `a - b`, this also works if both numbers are Infinity. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : Number(a > b);
 }

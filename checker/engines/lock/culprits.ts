@@ -3,10 +3,10 @@ import { type CriticalSection, findCriticalSections, releasedBy } from './critic
 import type { Hold, RefusedOperations, Unexplained } from './hold.ts';
 
 /**
- * Finds a few operations of one process that cannot alternate: its first two acquires in a row, or
- * its first surplus release with the pair before it, and the operations that touch them.
+ * Finds a short run of one process's operations in which acquires and releases cannot alternate.
+ * The run contains the first double acquire or surplus release, and the operations that touch it.
  *
- * @returns null if these few do not prove it by themselves
+ * @returns null if the run alone does not prove the violation
  */
 export function firstNotAlternating(own: readonly Operation[]): Operation[] | null {
   let held = 0;
@@ -23,7 +23,7 @@ export function firstNotAlternating(own: readonly Operation[]): Operation[] | nu
   return null;
 }
 
-/** The section's operations, with those of the same process that it cannot be separated from. */
+/** Returns the section's operations, extended within its process to the nearest cut points. */
 export function operationsAround(
   operations: readonly Operation[],
   section: CriticalSection,
@@ -40,15 +40,14 @@ export function operationsAround(
   );
 }
 
-export function operationsOf({ acquire, release }: CriticalSection): Operation[] {
+function operationsOf({ acquire, release }: CriticalSection): Operation[] {
   return release === null ? [acquire] : [acquire, release];
 }
 
 /**
- * The places at which a process's operations can be cut in two: it holds nothing there, and the
- * next operation touches neither of its neighbors. Operations that touch can take effect in either
- * order, so a release could belong to either of two acquires, and the operations before it would
- * matter.
+ * Returns the indexes at which a process's operations can be split into independent parts. At such
+ * an index the process holds nothing, and the operation touches neither neighbor. Operations that
+ * touch can take effect in either order, so a release could belong to either of two acquires.
  */
 function cutsOf(own: readonly Operation[]): number[] {
   let held = 0;
@@ -59,15 +58,15 @@ function cutsOf(own: readonly Operation[]): number[] {
   });
 }
 
-/** Whether the operation was called at the very time at which the previous one returned. */
+/** True if the operation touches the previous one: it was called the instant that one returned. */
 function touchesPrevious(own: readonly Operation[], place: number): boolean {
   const [before, operation] = [own[place - 1], own[place]];
   return before !== undefined && operation !== undefined && before.returnAt >= operation.callAt;
 }
 
 /**
- * The refused operations that have no explanation, and those that leave no room for them: the
- * section after them, and the ones before them that ended too early.
+ * Collects the culprits for unexplained refusals: the refused operations themselves, the next
+ * critical section, and the earlier sections that ended too soon to explain them.
  */
 export function culpritsAround(
   operations: readonly Operation[],
@@ -80,7 +79,9 @@ export function culpritsAround(
   };
   if (next !== null) add(operationsAround(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
-  /** The last call of the section right before a refused acquire. */
+  /**
+   * The walk back through earlier sections includes those whose last call is at or after `since`.
+   */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
@@ -94,7 +95,7 @@ export function culpritsAround(
     }
     add(operationsAround(operations, section));
     if (until > lastCall || until === releasedBy(section)) continue;
-    // Something made the release take effect as early as possible.
+    // The release was forced to take effect as early as possible. Include what forced it.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -108,9 +109,9 @@ export function culpritsAround(
 }
 
 /**
- * When it is certain that there is no explanation: when the refused operation returns. But if
- * another acquire is pending then, it could have taken effect, until the next section shows that it
- * did not.
+ * Returns the time at which the refusal is proven wrong, which is normally its return. If an
+ * acquire is pending then, that acquire might explain the refusal, so the proof also needs the
+ * return of the next section's acquire.
  */
 function provenAt(
   operations: readonly Operation[],

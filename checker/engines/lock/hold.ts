@@ -7,21 +7,21 @@ import {
   timesOf,
 } from './critical-sections.ts';
 
-/** A critical section with the moments at which its operations take effect. */
+/** A critical section with the times at which its acquire and its release take effect. */
 export interface Hold extends SectionTimes {
   readonly from: number;
   readonly until: number;
 }
 
-/** When the lock is held, in the order of these times. */
+/** The periods in which the lock is held, in time order. */
 interface Holds {
   readonly holds: readonly Hold[];
 }
 
-/** Refused operations that no choice of the times explains. */
+/** Refused operations that are impossible however the critical sections are timed. */
 export interface Unexplained {
   readonly unexplained: readonly Operation[];
-  /** What was held before them. */
+  /** The periods in which the lock was held before the refused operations. */
   readonly before: readonly Hold[];
   /**
    * The section that begins too late for a refused acquire, or ends too late for a refused release.
@@ -30,19 +30,19 @@ export interface Unexplained {
 }
 
 /**
- * Chooses when the lock is acquired and released, so that every refused acquire finds it held, and
- * every refused release finds that its process does not hold it.
+ * Chooses when each acquire and release takes effect, so that every refused acquire finds the lock
+ * held, and every refused release finds that its process is not the holder.
  *
- * Everything takes effect as late as possible:
+ * Each operation takes effect as late as possible, which is the earliest of these times:
  *
- * - an acquire when it returns, or already when a refused acquire returns that has not found the lock held yet
- * - a release when it returns, or already when the next section must begin, or when a refused release of its
- *   process returns
+ * - for an acquire: its return, or the return of a refused acquire that is still unexplained
+ * - for a release: its return, the latest start of the next section, or the return of a refused
+ *   release by the same process
  *
- * That is exact. The longer a section holds the lock, the fewer refused acquires are left to the
- * next ones.
+ * This greedy choice is optimal: the longer a section holds the lock, the fewer refused acquires
+ * remain for later sections to explain.
  *
- * @param order is changed if sections take the same instant
+ * @param order the sections; zero-length sections at the same instant may be reordered in place
  * @param spare a crashed acquire that may take effect after all sections
  */
 export function findHolds(
@@ -63,7 +63,8 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // It could come right before the acquire if that did not have to take effect earlier.
+      // If `waiting` had not forced an early acquire, the refused release could have come before
+      // it.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -83,9 +84,9 @@ export function findHolds(
 }
 
 /**
- * Sections that take the same instant are in the order of their releases, because the last of them
- * can hold the lock longest. If the lock must be held before that instant, the first section that
- * can begin by then comes next.
+ * Picks the section for position `at`. Zero-length sections at the same instant are sorted by
+ * release, so that the last one holds the lock longest. But if the lock must be held by `holdBy`,
+ * before that instant, the first section that can begin in time is moved to the front.
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;
@@ -101,12 +102,12 @@ function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionT
   return first;
 }
 
-/** Finds refused operations by their times. */
+/** An index of the refused acquires and releases, for lookups by time. */
 export class RefusedOperations {
-  /** In the order of their calls. */
+  /** All refused operations, in call order. */
   readonly all: readonly Operation[];
   readonly #acquires: readonly Operation[];
-  /** For each refused acquire: which of it and those called later returned first. */
+  /** Entry i is the first to return among `#acquires[i]` and all acquires called after it. */
   readonly #firstReturns: readonly Operation[];
   readonly #releases = new Map<Operation['process'], Operation[]>();
 
@@ -127,7 +128,7 @@ export class RefusedOperations {
     }
   }
 
-  /** Of the refused acquires that were called after the moment, the one that returned first. */
+  /** Returns the first to return among the refused acquires that were called after `moment`. */
   acquireAfter(moment: number): Operation | undefined {
     return this.#firstReturns[countCalledBy(this.#acquires, moment)];
   }

@@ -5,9 +5,8 @@ import { culpritsAround, firstNotAlternating, operationsAround } from './culprit
 import { findHolds, type Hold, RefusedOperations } from './hold.ts';
 
 /**
- * Decides locks, in O(n log n). Only refused operations can happen between an acquire and its
- * release, so the critical sections are ordered first. Then the times at which they begin and end
- * are chosen so that they explain the refused operations.
+ * Decides locks, in O(n log n). Critical sections cannot overlap, so they are ordered first. Then
+ * their start and end times are chosen so that every refused operation is justified.
  */
 export const lockEngine: Engine = { name: 'lock', models: ['lock'], decide };
 
@@ -21,7 +20,7 @@ function decide({ operations }: Subject): Decision | null {
     ({ acquire, release }) => release !== null && release.returnAt < acquire.callAt,
   );
   if (early !== undefined) {
-    // Only all operations of the process show which release belongs to which acquire.
+    // Blame all operations of the process: it takes all of them to pair releases with acquires.
     const { process } = early.acquire;
     const own = operations.filter((one) => one.process === process && one.outcome !== 'mismatch');
     return violation(own);
@@ -46,9 +45,9 @@ function violation(culprits: readonly Operation[]): Decision {
 }
 
 /**
- * Puts all operations into one order, each refused one as early as its call and its answer allow.
+ * Builds the linearization. Each refused operation is inserted as early as it is valid.
  *
- * @param refused in the order of their calls
+ * @param refused in call order
  */
 function buildLinearization(
   holds: readonly Hold[],

@@ -6,22 +6,22 @@ import type { Item, Items } from './items.ts';
 interface LostItem {
   readonly item: Item;
   readonly goneBy: number;
-  /** Shows that it was gone: an item behind it that was dequeued, or a dequeue that found nothing. */
+  /** The proof that it was gone: a later item that was dequeued, or an empty dequeue. */
   readonly reason: Item | Operation;
 }
 
-/** More items were lost by some moment than crashed dequeues can have taken. */
+/** More items had vanished by some time than the crashed dequeues can account for. */
 export interface TooManyLost {
   readonly lost: readonly LostItem[];
-  /** The crashed dequeues that had been called by then. */
+  /** The crashed dequeues that were called by that time. */
   readonly crashed: readonly Operation[];
 }
 
 /**
- * Gives each lost item a crashed dequeue that can have taken it. The dequeue that was called first gets
- * the item that had to be gone first.
+ * Assigns each lost item to a crashed dequeue that may have taken it. The item with the earliest
+ * deadline gets the dequeue that was called first.
  *
- * @returns all items; the lost ones have a dequeue now
+ * @returns all items, with `dequeue` filled in for the lost items
  */
 export function assignCrashedDequeues({
   items,
@@ -44,7 +44,7 @@ export function assignCrashedDequeues({
   });
 }
 
-/** Sorted by when they had to be gone. */
+/** Finds the lost items, sorted by the time by which they must have left the queue. */
 function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): LostItem[] {
   const firstDequeuedBehind = firstToEnd(
     items.filter(({ dequeue }) => dequeue !== null),
@@ -70,14 +70,14 @@ function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): 
   return lost.sort((a, b) => a.goneBy - b.goneBy);
 }
 
-/** Makes a function that finds, among the intervals that begin after a moment, the first to end. */
+/** Builds a lookup: given a time, it returns the first interval to end of all that begin later. */
 function firstToEnd<T>(
   list: readonly T[],
   begin: (one: T) => number,
   end: (one: T) => number,
 ): (moment: number) => T | null {
   const sorted = list.toSorted((a, b) => begin(a) - begin(b));
-  /** For each place in `sorted`, the first to end from there on. */
+  /** Entry i is the interval that ends first among `sorted[i]` and its successors. */
   const first: T[] = [];
   for (let place = sorted.length - 1; place >= 0; place--) {
     const one = sorted[place] as T;

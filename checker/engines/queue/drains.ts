@@ -3,8 +3,8 @@ import { partIndex } from '../../history/sub-operations.ts';
 import type { Item } from './items.ts';
 
 /**
- * The items that each drain took, in its order, by the id of the recorded drain. Items of repeated
- * values are left out, because it is not known which operations belong to them.
+ * Groups items by the id of the drain that took them, in the order of its result. Items of repeated
+ * values are omitted, because their operations are not known for certain.
  */
 export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readonly Item[]> {
   const drains = new Map<number, Item[]>();
@@ -20,7 +20,7 @@ export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readon
   return drains;
 }
 
-/** Finds an item that was enqueued before another one, but that a drain took after it. */
+/** Finds two items that one drain returned in the opposite order of their enqueues. */
 export function findReversed(items: readonly Item[]): { first: Item; second: Item } | null {
   for (const taken of groupByDrain(items).values()) {
     let latest: Item | null = null;
@@ -34,7 +34,10 @@ export function findReversed(items: readonly Item[]): { first: Item; second: Ite
   return null;
 }
 
-/** Considers that an item cannot leave the queue before those that the same drain took first. */
+/**
+ * Raises each drained item's `dequeueFrom`, so that no item leaves before its drain's earlier
+ * items.
+ */
 export function delayDrained(items: readonly Item[]): readonly Item[] {
   const delayed = new Map<Item, Item>();
   for (const taken of groupByDrain(items).values()) {

@@ -6,12 +6,12 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * Finds the first moment of each empty dequeue at which no item is certainly in the queue. An item
- * certainly is between the latest moment of its enqueue and the earliest moment of its dequeue.
- * Such moments are compatible with any order of the items: what had to be dequeued before the
- * moment comes before what was enqueued after it.
+ * Finds, for each empty dequeue, the first moment in its interval at which the queue can be empty.
+ * An item is certainly in the queue between its `enqueueTo` and its `dequeueFrom`. The moments do
+ * not constrain the order of the items: whatever must be dequeued before such a moment already
+ * precedes whatever is enqueued after it.
  *
- * @returns one moment for each of the dequeues, in their order
+ * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */
 export function findEmptyMoments(
   emptyDequeues: readonly Operation[],
@@ -19,7 +19,7 @@ export function findEmptyMoments(
 ): number[] | NeverEmpty<Item> {
   const certain = items.filter(({ enqueueTo, dequeueFrom }) => enqueueTo < dequeueFrom);
   certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
-  /** For each place in `certain`, the item up to there that stays longest. */
+  /** Entry i is the item that stays in the queue longest among `certain[0]` to `certain[i]`. */
   const longest: Item[] = [];
   for (const one of certain) {
     const before = longest.at(-1);

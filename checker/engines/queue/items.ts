@@ -5,11 +5,11 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 
 import { countLeading } from '../count-leading.ts';
 
-/** An item of the queue, as this engine pairs it. */
+/** An enqueue paired with its dequeue. */
 export interface Item extends QueueItem {
   /**
-   * All operations on the item's value if it is enqueued more than once, else null. Which two of
-   * them belong to this item is guessed by `pairRepeated`.
+   * Null if the item's value is enqueued only once. Otherwise all operations on that value;
+   * `pairRepeated` guesses which two of them belong to this item.
    */
   readonly repeated: RepeatedValue | null;
 }
@@ -18,7 +18,7 @@ export interface Items {
   readonly items: readonly Item[];
   /** The dequeues that found the queue empty. */
   readonly emptyDequeues: readonly Operation[];
-  /** Each of them may have taken an item that no answered dequeue returned. */
+  /** Each crashed dequeue may have taken an item that no answered dequeue returned. */
   readonly crashedDequeues: readonly Operation[];
 }
 
@@ -28,12 +28,10 @@ interface Draft {
   repeated: RepeatedValue | null;
 }
 
-/**
- * The operations on a value that is enqueued more than once, each list in the order of the calls.
- */
+/** The operations on a value that is enqueued more than once. Both lists are in call order. */
 interface RepeatedValue {
   readonly enqueues: Operation[];
-  /** The answered ones. */
+  /** The dequeues that returned the value. */
   readonly dequeues: Operation[];
 }
 
@@ -81,7 +79,7 @@ function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {
 }
 
 /**
- * Adds an answered dequeue to the draft of its value; returns what is wrong if that is impossible.
+ * Records an answered dequeue in the draft of its value. Returns a conflict if it is impossible.
  */
 function addDequeue(
   drafts: ReadonlyMap<JsonKey, Draft>,
@@ -116,10 +114,10 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * The items of a value that is enqueued more than once. It is not known which operation takes
- * effect as the n-th, but it does so between the n-th call and the n-th return. So a contradiction
- * between these times is a real one. Without one there may still be no order, because two items may
- * need the same operation.
+ * Creates the items of a value that is enqueued more than once. We do not know which enqueue (or
+ * dequeue) takes effect n-th, but it does so between the n-th call and the n-th return. A conflict
+ * between these bounds is therefore a real violation. The absence of a conflict proves nothing,
+ * because two items may need the same operation.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -145,7 +143,7 @@ function createRepeatedItems(repeated: RepeatedValue): Item[] {
 }
 
 /**
- * Finds a dequeue by whose return the value was dequeued more often than it can have been enqueued.
+ * Finds the first point at which a value was dequeued more often than it can have been enqueued.
  */
 function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDequeue | null {
   const byReturn = dequeues.toSorted((a, b) => a.returnAt - b.returnAt);
@@ -164,11 +162,11 @@ function sortReturns(operations: readonly Operation[]): number[] {
 }
 
 /**
- * Guesses which enqueue each dequeue of a repeated value belongs to: one that overtakes no item
- * whose value is enqueued once. Where operations of unknown outcome may have removed items, the
- * n-th enqueue need not belong to the n-th dequeue.
+ * Guesses an enqueue for each dequeue of a repeated value, such that the pair keeps FIFO order with
+ * all items of unique values. Pairing the n-th enqueue with the n-th dequeue is not enough, because
+ * crashed dequeues may have removed items.
  *
- * @returns the items, each with operations of its own; null if no enqueue was found for a dequeue
+ * @returns the items, no two of which share an operation; null if a dequeue has no matching enqueue
  */
 export function pairRepeated(items: readonly Item[]): Item[] | null {
   const paired = items.filter(({ repeated }) => repeated === null);
@@ -191,8 +189,8 @@ export function pairRepeated(items: readonly Item[]): Item[] | null {
 }
 
 /**
- * When an item must have been enqueued if a dequeue took it, by the items that left before and
- * after.
+ * Builds a lookup from a dequeue to the time span in which its item must have been enqueued. By
+ * FIFO order, that is after the items dequeued earlier and before the items dequeued later.
  */
 function indexEnqueueWindows(
   items: readonly Item[],

@@ -3,13 +3,10 @@ import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 
-/** A dequeue that found the queue empty, although too few others can have taken what was in it. */
+/** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /**
-   * As few of the values as it takes. They were enqueued more often than others can have taken
-   * them.
-   */
+  /** A smallest set of values that proves it: they have more enqueues than possible dequeues. */
   readonly values: readonly Json[];
 }
 
@@ -21,11 +18,11 @@ interface Count {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although something must have been in it.
- * Before its call, enqueues had returned. What they enqueued can only have been taken by dequeues
- * that were called before its return: answered ones with the same values, and crashed ones.
+ * Finds the first dequeue that found the queue empty although an item must have been left. Every
+ * enqueue that precedes it needs a dequeue that was called before it returned: either a dequeue
+ * that returned the same value, or a crashed dequeue.
  *
- * @param operations in the order of their calls
+ * @param operations in call order
  */
 export function findLeftOver(operations: readonly Operation[]): LeftOver | null {
   const empties = operations.filter(foundEmpty).sort((a, b) => a.returnAt - b.returnAt);
@@ -53,7 +50,8 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
         count.taken += 1;
       }
     }
-    // The calls of these dequeues are nearly in the order of their returns.
+    // `empties` is sorted by return, not by call, so this cursor may have to move in both
+    // directions.
     while ((enqueues[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < dequeue.callAt) {
       const { count } = enqueues[returned] as (typeof enqueues)[number];
       if (count.enqueued >= count.taken) left += 1;

@@ -4,11 +4,11 @@ import type { Item } from './items.ts';
 import { sortItems } from './overtaking.ts';
 
 /**
- * Orders the operations of a queue in which no item overtakes another. Between two moments at which the
- * queue is empty, items are enqueued and dequeued as early as possible.
+ * Builds the linearization of a queue in which no item overtakes another. Between two moments at
+ * which the queue is empty, items are enqueued and dequeued as early as possible.
  *
- * @param items each with its own operations
- * @param moments when the queue is empty for each of the empty dequeues
+ * @param items no two of them may share an operation
+ * @param moments the time at which each empty dequeue takes effect
  */
 export function orderOperations(
   items: readonly Item[],
@@ -32,13 +32,15 @@ export function orderOperations(
   return order;
 }
 
-/** What happens until the queue is empty, and the dequeues that find it empty then. */
+/**
+ * The items that pass through before the queue is next empty, and the dequeues that see it empty.
+ */
 interface Phase {
   readonly items: Item[];
   readonly emptyDequeues: Operation[];
 }
 
-/** Adds the enqueue and the dequeue of each item to the order. At equal moments, enqueues come first. */
+/** Appends each item's enqueue and dequeue to the order. At equal times, enqueues come first. */
 function addItems(order: number[], items: readonly Item[], start = Number.NEGATIVE_INFINITY): void {
   const sorted = sortItems(items);
   const enqueueAt = new Float64Array(sorted.length);
@@ -65,7 +67,7 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
   dequeueUntil(Number.POSITIVE_INFINITY);
 }
 
-/** The place of the first moment that is not before the given one. */
+/** Returns the index of the first entry of the sorted `moments` that is at least `moment`. */
 function firstNotBefore(moments: readonly number[], moment: number): number {
   return countLeading(moments.length, (place) => (moments[place] as number) < moment);
 }

@@ -2,14 +2,15 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * Finds an item that was enqueued before another one and dequeued after it.
+ * Finds a FIFO violation: an item that was enqueued before another item but dequeued after it.
  *
- * If there is none, the items can be ordered, because "enqueued before" (E) and "dequeued before"
- * (D) have no cycle together. Proof: take the shortest cycle. Two steps of one kind in a row could
- * be replaced by one, so the kinds alternate: a E b D c E d. Both relations compare intervals, so a
- * E b and c E d imply a E d or c E b. The first would make the cycle shorter, the second
- * contradicts b D c. The order in which a drain took items belongs to D. It adds no other cycles,
- * because all its dequeues end at the same time, and `delayDrained` lets them begin in their order.
+ * If there is none, the items can be ordered, because the union of "enqueued before" (E) and
+ * "dequeued before" (D) is acyclic. Proof: take a shortest cycle. Both relations are transitive, so
+ * its steps alternate: `a E b D c E d`. E is an interval order, so `a E b` and `c E d` imply
+ * `a E d` or `c E b`. The first gives a shorter cycle, and the second is a violation with `b D c`.
+ *
+ * The order within a drain is part of D. It adds no cycles, because a drain's dequeues all end at
+ * the same time, and `delayDrained` makes them begin in order.
  */
 export function findOvertaking(items: readonly Item[]): { first: Item; second: Item } | null {
   const byReturn = items.toSorted((a, b) => a.enqueueTo - b.enqueueTo);
@@ -49,8 +50,8 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = nextInDrains(items);
   /**
-   * Per item: in how many of the two orders, and of the drains, nothing that is left comes before
-   * it.
+   * An item must wait for its predecessors in three orders: enqueues, dequeues, and its drain. This
+   * counts, per item, the orders in which it has no predecessor left. At 3 it is ready.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const number of nextInDrain.values()) firstIn[number] = 0;
@@ -76,7 +77,7 @@ export function sortItems(items: readonly Item[]): Item[] {
   return order;
 }
 
-/** The number of the item that a drain took next, by the number of an item. */
+/** Maps the index of a drained item to the index of the next item in the same drain. */
 function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
   const next = new Map<number, number>();
   const drains = groupByDrain(items);
@@ -91,8 +92,8 @@ function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
 }
 
 /**
- * One interval per item, ordered by time: an interval comes before another if it ends before the
- * other begins. Finds the items whose interval comes after no other one that is left.
+ * A partial order of the items: one precedes another if its interval ends before the other's
+ * begins. As items are removed, `advance` reports those that have no predecessor left.
  */
 class IntervalOrder {
   readonly #byBegin: Uint32Array;
@@ -119,7 +120,7 @@ class IntervalOrder {
     this.#isRemoved = new Uint8Array(items.length);
   }
 
-  /** Reports each item once: as soon as no interval that is left ends before its own begins. */
+  /** Calls `onFirst` once for each item, as soon as no remaining item precedes it. */
   advance(onFirst: (number: number) => void): void {
     while (this.#isRemoved[this.#byEnd[this.#ended] ?? -1] === 1) this.#ended += 1;
     const first = this.#byEnd[this.#ended];
@@ -136,11 +137,11 @@ class IntervalOrder {
   }
 }
 
-/** The places of the times, the earliest time first. */
+/** Returns the indexes of `times`, sorted by ascending time. */
 function placesInOrder(times: Float64Array): Uint32Array {
   const places = new Uint32Array(times.length);
   for (let place = 0; place < places.length; place++) places[place] = place;
-  // Subtracting would not do: infinity minus infinity is not a number.
+  // `x - y` would be NaN if both times are Infinity.
   return places.sort((a, b) => {
     const x = times[a] ?? 0;
     const y = times[b] ?? 0;

@@ -71,7 +71,7 @@ test('a dequeue found a queue empty in which a repeated value must have been lef
   const reason =
     'process 1 found x empty (called at 0.011 s, answered at 0.012 s), but 2 enqueues of 1 had finished before, and only 1 dequeue that can have taken them had been called by 0.012 s.';
   expect(explain(empty)).toBe(reason);
-  // What is wrong later does not hide it.
+  // A later violation must not hide this one.
   expect(explain(`${empty} \n ${late}`)).toBe(reason);
   expect(verdictOf(`${empty} \n 2 9 30 dequeue info`)).toBe('valid');
 });

@@ -11,18 +11,21 @@ import { orderOperations } from './order.ts';
 import { findOvertaking } from './overtaking.ts';
 
 /**
- * Decides first-in-first-out queues, in O(n log n). If every value is enqueued once, only three
- * things can be wrong: a dequeue of a value that was not there, a value that overtakes another
- * (also within a drain), and a dequeue that finds the queue empty while something is certainly in
- * it. If a value is enqueued more than once, its n-th enqueue and n-th dequeue must pass the same
- * tests, but there may be no order nevertheless.
+ * Decides FIFO queues, in O(n log n). With unique values there are only three kinds of violation:
  *
- * Two things are guessed: which item a crashed dequeue took, and which enqueue of a repeated value
- * belongs to which dequeue. If that leads to no order, the history is left to the search.
+ * - a dequeue returns a value that was not in the queue
+ * - a value overtakes another, possibly within a drain
+ * - a dequeue finds the queue empty while an item is certainly in it
  *
- * Source of the patterns: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
- * proofs", CONCUR 2013. That there are no others is argued at each of them, and fuzzed against
- * brute force.
+ * For a repeated value, the n-th enqueue and the n-th dequeue must pass the same tests, but passing
+ * does not prove that an order exists.
+ *
+ * The engine guesses which item a crashed dequeue took, and how the operations on a repeated value
+ * pair up. If the guesses lead to no order, it leaves the history to the search.
+ *
+ * The three patterns are from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
+ * proofs", CONCUR 2013. The function for each pattern argues why it is complete, and the engine is
+ * fuzzed against brute force.
  */
 export const queueEngine: Engine = {
   name: 'fifo-queue',
@@ -38,10 +41,10 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // If the history was cut off at some moment, a dequeue can have an output but no return. It took
-    // that value and no other, which this engine does not take into account.
+    // In a prefix of the history, a pending dequeue can already have an output. It can then take
+    // only that value, a constraint that this engine does not support.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
-    // A crashed dequeue may have taken any of the other items, at an unknown time.
+    // If dequeues crashed, only unique items with an answered dequeue have reliable times.
     const certain =
       crashedDequeues.length === 0
         ? items
@@ -59,7 +62,7 @@ export const queueEngine: Engine = {
   },
 };
 
-/** Returns null if the guesses of what belongs together lead to no order. */
+/** Builds the linearization; null if the guessed pairs of enqueues and dequeues allow none. */
 function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]): Decision | null {
   const ordered = delayDrained(items);
   if (findReversed(ordered) !== null || findOvertaking(ordered) !== null) return null;
@@ -68,7 +71,7 @@ function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]):
   return { verdict: 'valid', order: orderOperations(ordered, emptyDequeues, moments) };
 }
 
-/** Returns a violation; if there is none, the moment at which each empty dequeue found nothing. */
+/** Returns a violation, or else the time at which each empty dequeue can take effect. */
 function findProblem(
   items: readonly Item[],
   emptyDequeues: readonly Operation[],
@@ -94,7 +97,7 @@ function findProblem(
   return violation(culprits, cover.every(isUnique) ? moments : null);
 }
 
-/** The enqueues of what must be left, and the dequeues that may have taken some of it. */
+/** Returns the empty dequeue, the enqueues of the leftover values, and their possible dequeues. */
 function blameLeftOver(
   { dequeue, values }: LeftOver,
   operations: readonly Operation[],
@@ -116,7 +119,7 @@ function blameLost({ lost, crashed }: TooManyLost): Operation[] {
   return [...crashed, ...others];
 }
 
-/** All operations on the value if it is not known which of them belong to the item. */
+/** Returns the item's enqueue and dequeue, or all operations on its value if that is repeated. */
 function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
   if (repeated !== null) return [...repeated.enqueues, ...repeated.dequeues];
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
@@ -127,7 +130,7 @@ function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }
 
-/** @returns null if it is not known which operations belong to the items */
+/** Converts lost items to a conflict for the explainer; null if a repeated value is involved. */
 function toLostConflict({ lost, crashed }: TooManyLost): QueueConflict | null {
   const reason = lost.at(-1)?.reason;
   if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;

@@ -4,26 +4,23 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * A block is a write, the cas that replaced its value, the cas that replaced that one, and so on,
- * with the reads of all these values. Nothing else can happen in between. The first block begins
- * with the first `null` instead of a write.
+ * A block is a write, the chain of cas operations that builds on it, and the reads of all their
+ * values. For example: `write(1)`, `read 1`, `cas(1, 2)`, `read 2`. A block is contiguous in every
+ * linearization. The first block starts with the initial value instead of a write.
  *
- * Both arrays are indexed by version and are set for the first version of each block.
+ * Both arrays are indexed by the first version of a block (see `Writers`).
  */
 export interface Blocks {
-  /**
-   * The operation of the block that returned first; NONE for the first block, which was always
-   * there.
-   */
+  /** The block's operation that returned first; NONE for the block of the initial value. */
   readonly firstReturned: Int32Array;
-  /** The operation of the block that was called last; NONE if nothing read the first `null`. */
+  /** The block's operation that was called last; NONE if the initial value's block is empty. */
   readonly lastCalled: Int32Array;
 }
 
 /**
  * Finds all blocks.
  *
- * @returns 'cas cycle' if there are cas that no block leads to
+ * @returns 'cas cycle' if some cas belongs to no block
  */
 export function findBlocks(
   register: Register,
@@ -50,14 +47,13 @@ export function findBlocks(
 }
 
 /**
- * Finds a cycle of cas operations, by going from each cas to the writer of the value that it read
- * until it comes back to a cas of the same path.
+ * Finds a cycle of cas operations by following each cas to the writer of the value that it read.
  *
  * @throws Error if there is no cycle: then every cas is in a block
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** By operation: the `start` of the path that visited it, plus 1. */
+  /** For each operation: 1 + the `start` of the path that visited it, or 0 if it is unvisited. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -83,10 +79,10 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
 }
 
 class BlockWalker {
-  /** Of the block that was walked last; see `Blocks`. */
+  /** `firstReturned` and `lastCalled` describe the most recently walked block: see `Blocks`. */
   firstReturned = NONE;
   lastCalled = NONE;
-  /** How many cas there are in all blocks so far. */
+  /** The number of cas operations in all blocks walked so far. */
   casCount = 0;
   readonly #calledAtReturn: Int32Array;
   readonly #writers: Register['writers'];
@@ -125,7 +121,7 @@ class BlockWalker {
     return null;
   }
 
-  /** Whether the operation returned before one was called that must come before it. */
+  /** True if the operation precedes, in real time, an operation that is earlier in the block. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

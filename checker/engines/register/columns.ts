@@ -11,18 +11,15 @@ export const OK = 1;
 /** In `answers`: the operation is a cas whose comparison failed. */
 export const MISMATCH = 2;
 
-/** The number of a register's first value, which is `null` unless the model says otherwise. */
+/** The id of the register's initial value, which is usually `null`. */
 export const NULL_VALUE = 0;
 
-/**
- * Integers below this multiple of the expected count are looked up in an array instead of a `Map`.
- */
+/** `ValueIds` stores integers below `ARRAY_FACTOR * expected` in an array instead of a `Map`. */
 const ARRAY_FACTOR = 3;
 
 /**
- * The operations on one register as columns of numbers, with one entry per operation. An operation
- * is named by its position in the order of the calls, a value by its number. Number 0 is the
- * register's first value.
+ * The operations on one register as numeric columns, with one entry per operation. An operation is
+ * identified by its index in call order, and a value by an integer id. The initial value has id 0.
  */
 export interface Columns {
   readonly operations: Rows;
@@ -35,17 +32,16 @@ export interface Columns {
    */
   readonly valueWritten: Int32Array;
   /**
-   * How many operations had been called when this one returned, including those called at that very
-   * moment. So a precedes b if and only if `calledAtReturn[a] <= b`, and times are not needed any
-   * more.
+   * The number of operations that were called at or before this operation's return. It replaces
+   * timestamps: a precedes b if and only if `calledAtReturn[a] <= b`.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;
 }
 
 /**
- * @returns null if the operations are not in the order of their calls, or if one of them is neither a
- *   read nor a write nor a cas
+ * Converts the operations to columns. Returns null if they are not in call order, or include
+ * anything other than reads, writes and cas.
  */
 export function buildColumns(operations: Rows, initialValue: Json): Columns | null {
   const count = operations.length;
@@ -84,8 +80,8 @@ function isSortedByCall({ callsAt, length }: Rows): boolean {
 }
 
 /**
- * Counts, for each operation, how many had been called when it returned, including those called at
- * that very moment. An operation that never returned counts them all.
+ * Counts, for each operation, the calls at or before its return. For an operation that never
+ * returned, that is all calls.
  *
  * To avoid a binary search over all calls, the time from the first call to the last is divided into
  * as many equal buckets as there are calls. Most buckets then hold only a few calls.
@@ -113,9 +109,8 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
 }
 
 /**
- * Buckets per unit of time. Returns 0, which makes one single bucket, if the quotient is not
- * finite: the calls are all at one moment, or too close together or too far apart for floating
- * point.
+ * Returns the number of buckets per unit of time. If that is not finite, for example because all
+ * calls have the same time, it returns 0, which puts everything into one bucket.
  */
 function bucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);
@@ -123,16 +118,16 @@ function bucketsPerUnit(firstAt: number, lastAt: number, length: number): number
 }
 
 /**
- * Rounding is harmless because it is monotonic: a call in an earlier bucket than a return is before
- * it.
+ * Returns the bucket of a time. Rounding errors are harmless, because the mapping is monotonic: a
+ * time in an earlier bucket is always earlier.
  */
 function findBucket(moment: number, firstAt: number, perUnit: number): number {
   return perUnit === 0 ? 0 : Math.floor((moment - firstAt) * perUnit);
 }
 
 /**
- * For each bucket, the position of the first call in it or after it; with one more entry for the
- * end.
+ * Returns, for each bucket, the index of the first call in that bucket or a later one. An extra
+ * entry marks the end.
  */
 function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
   const starts = new Int32Array(length + 1);
@@ -146,11 +141,11 @@ function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number
 }
 
 /**
- * Numbers the distinct values of a history from 0. Most histories write small integers, which are
- * fastest.
+ * Assigns consecutive ids, from 0, to the distinct values of a history. Small integers, the most
+ * common values, have a fast path.
  */
 export class ValueNumbers {
-  /** How many values have a number, including the first one. */
+  /** The number of ids assigned so far. */
   count = 0;
   #null = NONE;
   /**
@@ -158,12 +153,12 @@ export class ValueNumbers {
    */
   readonly #strings = new Map<string, number>();
   readonly #others = new Map<JsonKey, number>();
-  /** By small integer: its number + 1, or 0 if it has none yet. */
+  /** Indexed by a small integer value: its id + 1, or 0 if it has no id yet. */
   readonly #small: Int32Array;
 
   /**
-   * @param expected about how many integers there will be; more are possible
-   * @param first gets the number 0
+   * @param expected an estimate of the number of distinct integers
+   * @param first the value that gets id 0
    */
   constructor(expected = 0, first: Json = null) {
     this.#small = new Int32Array(Math.ceil(ARRAY_FACTOR * expected));

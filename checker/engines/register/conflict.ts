@@ -1,10 +1,10 @@
-/** Two operations of one block that put it both before and after another block. */
+/** Two operations of a block that force it to come both before and after another block. */
 export interface BlockEnds {
   /** The block's first version. */
   readonly first: number;
-  /** Returned before the other block's `late` was called. NONE for the first `null`. */
+  /** An operation that precedes the other block's `late`. NONE stands for the initial value. */
   readonly early: number;
-  /** Was called after the other block's `early` had returned. */
+  /** An operation that the other block's `early` precedes. */
   readonly late: number;
 }
 
@@ -18,19 +18,19 @@ export interface ConflictingBlocks {
 /** Two operations of one block whose order contradicts real time. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
-  /** Must come first, but was called after `second` had returned. */
+  /** The block requires this operation to come first, but it was called after `second` returned. */
   readonly first: number;
   readonly second: number;
 }
 
-/** Two cas that both replaced a value which was written only once. */
+/** Two cas operations both replaced a value that was written only once. */
 export interface ReplacedTwice {
   readonly kind: 'replaced twice';
   readonly one: number;
   readonly other: number;
 }
 
-/** Cas operations that each read what the previous one wrote, and the first what the last one wrote. */
+/** A cycle of cas operations, each of which read the value that the previous one wrote. */
 export interface CasCycle {
   readonly kind: 'cas cycle';
   readonly members: readonly number[];
@@ -43,7 +43,7 @@ export interface NeverWritten {
 }
 
 /**
- * Why a register has no linearization. Operations are named by their place in the order of the calls.
- * All of them are required: they were answered, or a required operation read what they wrote.
+ * The reason why a register history is not linearizable. Operations are identified by their index
+ * in call order. All of them certainly took effect: see `findRequired`.
  */
 export type Conflict = ConflictingBlocks | WrongOrder | ReplacedTwice | CasCycle | NeverWritten;

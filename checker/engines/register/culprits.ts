@@ -3,11 +3,10 @@ import type { BlockEnds, Conflict, ConflictingBlocks } from './conflict.ts';
 import type { Register } from './register.ts';
 
 /**
- * The operations of a conflict, with those that they need to contradict each other without the rest
- * of the history: the writers of the values that they read, and a reader of what a crashed
- * operation wrote.
+ * Extends a conflict to a self-contained set of operations. It adds the writer of every value that
+ * they read and, for every crashed operation, a reader that proves that it took effect.
  *
- * @returns their positions in ascending order
+ * @returns the operations' indexes, in ascending order
  */
 export function collectCulprits(
   { columns, writers, required }: Register,
@@ -43,9 +42,8 @@ function listOperations(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Finds a conflict with as few culprits as possible: between the same two blocks, or between one of
- * them and another block. The simplest is a write that came after a value was there and before it
- * was read again.
+ * Finds a variant of the conflict with the fewest culprits, which involves at least one of the same
+ * blocks. The simplest variant is a stale read: write a, then write b, then read a.
  */
 export function simplifyConflict(
   register: Register,
@@ -80,7 +78,9 @@ function* candidatesFor(
 }
 
 /**
- * Other operations of the block as its ends: writes, which are culprits anyway, or the other end.
+ * Lists other choices of `early` and `late` for the block. It uses only operations that are
+ * culprits anyway: the two ends, the block's first write, and the writer of the value that `late`
+ * read.
  */
 function alternativesTo(
   { columns, writers }: Register,
@@ -95,7 +95,7 @@ function alternativesTo(
   return earlies.flatMap((start) => lates.map((end) => ({ first, early: start, late: end })));
 }
 
-/** The first write (not a cas) of another block that lies between the two ends. */
+/** Finds the first plain write of another block that follows `early` and precedes `late`. */
 function findWriteBetween(
   { columns, required, writers }: Register,
   ends: BlockEnds,

@@ -2,12 +2,13 @@ import { MISMATCH, NONE } from './columns.ts';
 import type { Register } from './register.ts';
 
 /**
- * Inserts the failed cas into an order of the other operations. Each goes to the first gap that
- * real time allows and in which the register does not hold the value that the cas compared with.
+ * Inserts the cas operations whose comparison failed into a linearization of the other operations.
+ * Each goes into the first gap between two operations where real time allows it and the register
+ * does not hold the expected value.
  *
- * @param order an order that explains the other operations
- * @returns null if a cas has no such gap, or if it compared with a value that several operations wrote.
- *   A different order, or one with another crashed write, may still explain the history.
+ * @param order a linearization of the other operations
+ * @returns null if a cas fits no gap, or expected a value that has several writers. This proves
+ *   nothing: another order, or an extra crashed write, may still explain the history
  */
 export function insertMismatches(register: Register, order: Int32Array): Int32Array | null {
   const { columns, writers } = register;
@@ -23,7 +24,7 @@ export function insertMismatches(register: Register, order: Int32Array): Int32Ar
   return gaps && merge(order, mismatches, gaps);
 }
 
-/** Finds a gap for each failed cas. Gap n is behind the first n operations of the order. */
+/** Finds a gap for each failed cas. Gap n comes after the first n operations of the order. */
 function findGaps(
   { columns, writers }: Register,
   order: Int32Array,
@@ -37,7 +38,7 @@ function findGaps(
     (a, b) => calledAtReturnOf(columns, mismatches, a) - calledAtReturnOf(columns, mismatches, b),
   );
   let returned = 0;
-  /** The last gap of a failed cas that returned before the current one was called. */
+  /** The highest gap assigned to a failed cas that precedes the current cas. */
   let lowest = 0;
   for (const [one, at] of mismatches.entries()) {
     for (; returned < byReturn.length; returned++) {
@@ -61,7 +62,7 @@ function calledAtReturnOf(
   return calledAtReturn[mismatches[one] as number] as number;
 }
 
-/** The version that the register holds in each gap of the order. */
+/** Returns the register's version after each prefix of the order. */
 function versionsHeld(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);
   order.forEach((at, index) => {
@@ -71,7 +72,7 @@ function versionsHeld(versionWritten: Int32Array, order: Int32Array): Int32Array
   return held;
 }
 
-/** For each gap, the next one in which the register holds something else; past the last if none. */
+/** Returns, for each gap, the next gap with a different version; `held.length` if there is none. */
 function nextChangesOf(held: Int32Array): Int32Array {
   const next = new Int32Array(held.length).fill(held.length);
   for (let gap = held.length - 2; gap >= 0; gap--) {
@@ -80,12 +81,14 @@ function nextChangesOf(held: Int32Array): Int32Array {
   return next;
 }
 
-/** Between which gaps of an order real time allows an operation. */
+/**
+ * Finds the range of gaps (positions in an order) where real time allows inserting an operation.
+ */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
-  /** By gap: the earliest return among the operations behind it. */
+  /** For each gap, the earliest return among the operations after it. */
   readonly #returnBehind: Int32Array;
-  /** By gap: the latest call among the operations before it. */
+  /** For each gap, the latest call among the operations before it. */
   readonly #callBefore: Int32Array;
 
   constructor(calledAtReturn: Int32Array, order: Int32Array) {
@@ -105,12 +108,12 @@ class GapLimits {
     }
   }
 
-  /** The first gap behind everything that had returned before the operation was called. */
+  /** Returns the first gap that comes after all operations that precede operation `at`. */
   first(at: number): number {
     return firstWhere(this.#returnBehind.length, (gap) => (this.#returnBehind[gap] as number) > at);
   }
 
-  /** The last gap before everything that was called after the operation had returned. */
+  /** Returns the last gap that comes before all operations that operation `at` precedes. */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;
     const isTooLate = (gap: number) => (this.#callBefore[gap] as number) >= returned;
@@ -133,7 +136,7 @@ function firstWhere(limit: number, matches: (number: number) => boolean): number
   return low;
 }
 
-/** Failed cas in the same gap stay in the order of their calls. */
+/** Inserts each failed cas at its gap. Several in the same gap stay in call order. */
 function merge(order: Int32Array, mismatches: readonly number[], gaps: Int32Array): Int32Array {
   const result = new Int32Array(order.length + mismatches.length);
   const byGap = Array.from(gaps.keys()).sort(

@@ -5,18 +5,18 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks by real time. Block X must come before Y if an operation of X returned before
- * one of Y was called: if X's first return is before Y's last call.
+ * Orders the blocks by real time. Block X must come before block Y if X's first return is before
+ * Y's last call.
  *
- * The zone of a block lies between its first return and its last call (Gibbons and Korach 1997). It
- * is forward if the return comes first: then the register certainly held the block's values all
- * that time. Otherwise it is backward. The blocks can be ordered unless two forward zones overlap,
- * or a backward zone lies inside a forward one. Then these two blocks contradict each other.
+ * A block's zone is the span between its first return and its last call (Gibbons and Korach 1997).
+ * The zone is forward if the return comes first: the register then certainly held the block's
+ * values throughout. Otherwise it is backward. The blocks can be ordered unless two forward zones
+ * overlap, or a backward zone lies inside a forward zone.
  *
- * Zones begin and end at positions in the order of the calls. No two zones of one kind begin at the
- * same position unless they conflict, so one pass over the positions sorts them.
+ * Zones begin and end at indexes in call order. Two zones of the same kind begin at the same index
+ * only if they conflict, so one pass over the indexes sorts them.
  *
- * @returns the first version of each block, in the order of the blocks
+ * @returns the first version of each block, in linearization order, or two conflicting blocks
  */
 export function orderBlocks(
   { columns, writers }: Register,
@@ -24,9 +24,9 @@ export function orderBlocks(
 ): Int32Array | ConflictingBlocks {
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
-  /** By position: the block whose forward zone begins before the call at this position. */
+  /** For each call, the block whose forward zone begins just before that call. */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** By position: the block whose backward zone begins with the call at this position. */
+  /** For each call, the block whose backward zone begins with that call. */
   const backward = new Int32Array(count).fill(NONE);
   const endsOf = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },

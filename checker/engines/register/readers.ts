@@ -6,7 +6,7 @@ import type { Register } from './register.ts';
 export interface Readers {
   /** The read that was called first; NONE if there is none. */
   readonly firstCalled: Int32Array;
-  /** By read: the read of the same value that was called next; NONE after the last. */
+  /** Indexed by read: the next read of the same value in call order, or NONE. */
   readonly next: Int32Array;
   /** The read that was called last. */
   readonly lastCalled: Int32Array;
@@ -14,11 +14,11 @@ export interface Readers {
   readonly firstReturned: Int32Array;
   /** The cas that replaced the value. */
   readonly replacedBy: Int32Array;
-  /** How many cas are required. */
+  /** The number of cas operations that certainly took effect. */
   readonly casCount: number;
 }
 
-/** @returns two cas that replaced the same value, if there are any */
+/** Finds the readers of each value, or two cas operations that replaced the same value. */
 export function findReaders({ columns, writers, required }: Register): Readers | ReplacedTwice {
   const { valueRead, valueWritten, calledAtReturn } = columns;
   const { isRequired } = required;

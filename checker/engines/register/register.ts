@@ -10,24 +10,22 @@ export interface Register {
 }
 
 /**
- * Which operation wrote what. Each write makes a version. The first write of a value makes the
- * version with the value's own number; a second write of it, or a write of `null`, makes a version
- * with a new number. So a version has one writer.
+ * Maps between writes and versions. Every write creates a version, so each version has one writer.
+ * The first write of a value uses the value's id as its version. A repeated write, or a write of
+ * the initial value, gets a fresh version number.
  */
 export interface Writers {
-  /**
-   * By version: the operation that wrote it; NONE for the first `null` and for unwritten values.
-   */
+  /** For each version, the operation that wrote it; NONE for initial and unwritten values. */
   readonly writerOf: Int32Array;
-  /** By operation: the version that it wrote, or NONE. */
+  /** For each operation, the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
-  /** By value: 1 if several operations wrote it, or if it is a `null` that was written. */
+  /** For each value, 1 if it has several sources. Being the initial value counts as one source. */
   readonly isRepeated: Uint8Array;
 }
 
-/** Which operations must have happened. */
+/** The operations that certainly took effect, which are called required. */
 interface RequiredOperations {
-  /** By operation: 1 if every linearization contains it. */
+  /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
   /** For each required operation that crashed: a required operation that read its value. */
   readonly provenBy: ReadonlyMap<number, number>;
@@ -70,11 +68,10 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
 }
 
 /**
- * Finds the operations that must have happened: all with an `ok`, and a crashed one if a required
- * operation read its value. A crashed write that nothing read can be left out of every
- * linearization.
+ * Finds the operations that certainly took effect: every `ok` operation, and every crashed write
+ * whose value a required operation read. Other crashed writes can be omitted from a linearization.
  *
- * @returns null if a value was read that several operations wrote
+ * @returns null if a value that was read has several writers
  */
 export function findRequired(columns: Columns, writers: Writers): RequiredOperations | null {
   const { answers, valueRead, valueCount } = columns;

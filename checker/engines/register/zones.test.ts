@@ -12,7 +12,7 @@ import { zones } from './zones.ts';
 
 const SEED = 20_260_811;
 
-/** Compares the engine with brute force on 4,000 histories. @param distort changes what the engine gets */
+/** Compares the engine with brute force on 4,000 histories. `distort` alters the engine's input. */
 function compare(engine: Engine, distort?: Parameters<typeof decideRegisters>[2]): Decisions {
   const decisions = { valid: 0, violation: 0, nothing: 0 };
   const trial = decideRegisters(engine, decisions, distort);
@@ -27,7 +27,7 @@ test(`zones agree with brute force on 4,000 histories of several registers (from
   expect(decisions.nothing).toBeGreaterThan(200);
 });
 
-/** Makes the mistake of changing the operations before zones decide them. */
+/** Plants a bug: changes the operations before the engine sees them. */
 function withMistake(change: (subject: Subject) => Subject['operations']): Engine {
   return {
     ...zones,

@@ -14,21 +14,21 @@ import { buildLinearization, orderBlocks } from './order-blocks.ts';
 import { findReaders } from './readers.ts';
 import { findRequired, findWriters, type Register } from './register.ts';
 
-/** Each value costs a pass over the history. */
+/** The maximum number of initial values to try. Each costs a pass over the history. */
 const MAX_VALUES = 64;
 
-/** Histories that repeat values mostly do so from the beginning. */
+/** How many operations `hasAmbiguousReads` examines. Repeated values usually show up early. */
 const MAX_EXAMINED = 64;
 
 /**
- * Decides registers in linear time if every read shows which write it saw: each value that was read
- * was written only once, and is not a `null` that was written. Supports cas and crashed operations.
- * After Gibbons and Korach, "Testing Shared Memories" (1997), and Golab, Li and Shah, "Analyzing
- * Consistency Properties for Fun and Profit" (2011).
+ * Decides registers in linear time if every read identifies the write that it saw. That is, each
+ * value that is read was written once, or is the initial value and was never written. Supports cas
+ * and crashed operations. Based on Gibbons and Korach, "Testing Shared Memories" (1997), and Golab,
+ * Li and Shah, "Analyzing Consistency Properties for Fun and Profit" (2011).
  *
- * A cas whose comparison failed is left out at first. If the other operations have no
- * linearization, the whole history has none. If they have one, the failed cas are inserted into it.
- * If there is no room for them, this engine does not decide the history.
+ * Cas operations whose comparison failed are ignored at first. If the rest is not linearizable,
+ * neither is the whole history. Otherwise they are inserted into the linearization. If they do not
+ * fit, the engine leaves the history undecided.
  */
 export const zones: Engine = {
   name: 'zones',
@@ -75,8 +75,7 @@ function violation(register: Register, conflict: Conflict): Decision {
 }
 
 /**
- * Lets zones decide a register whose initial value is unknown, with each value that it may have
- * had.
+ * Decides a register whose initial value is unknown, by running `zones` with each candidate value.
  */
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
@@ -87,7 +86,8 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
     if (decision !== null) violations.push(decision);
   }
   if (violations.length < values.length) return null;
-  // The culprits for one value may have an order with another.
+  // Culprits found for one initial value may be linearizable from another, so check them against
+  // all.
   const holdsForAll = (decision: Decision) => {
     const ids = new Set(decision.verdict === 'violation' ? decision.culprits : []);
     const culprits = subject.operations.filter(({ id }) => ids.has(id));
@@ -97,14 +97,13 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
 }
 
 /**
- * Whether one of the first operations read a value that two of them write. Then the read does not
- * show which write it saw, and zones cannot decide the history. This quick test knows only integers
- * from 0 to 31 and allocates nothing, so that many short histories with few values go to the search
- * quickly.
+ * True if, among the first operations, a value that is read has two writers. This engine cannot
+ * decide such a history. The test covers only integers from 0 to 31 and allocates nothing, so that
+ * short histories with few values reach the search quickly.
  */
 function hasAmbiguousReads(operations: Rows): boolean {
   const count = Math.min(operations.length, MAX_EXAMINED);
-  // Sets of values, one bit each.
+  // Three sets of values, as bit masks.
   let written = 0;
   let repeated = 0;
   let read = 0;

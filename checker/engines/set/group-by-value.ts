@@ -5,7 +5,7 @@ import type { Operation } from '../../history/operation.ts';
 export interface ValueOperations {
   readonly add: Operation | null;
   readonly remove: Operation | null;
-  /** The `contains` that answered true, and those that answered false. */
+  /** The `contains` operations that returned true. `missed` has those that returned false. */
   readonly found: readonly Operation[];
   readonly missed: readonly Operation[];
 }

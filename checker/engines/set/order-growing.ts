@@ -5,23 +5,25 @@ import { leastBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
 import { type SortedReads, valuesOf } from './reads.ts';
 
-/** When a value can have been added: after `from` was called, and before `to` returned. */
+/**
+ * The span in which a value's add can take effect: from the call of `from` to the return of `to`.
+ */
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
-  /** The place of the first read that saw the value; the number of reads if none did. */
+  /** The index of the first sorted read that saw the value; `reads.length` if none did. */
   readonly place: number;
   readonly from: Operation;
   readonly to: Operation;
 }
 
-/** Why no order of the adds explains the reads. */
+/** The reason why a grow-only set is not linearizable. */
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Orders the operations of a set from which nothing is removed. Values that were first seen by the
- * same read are a group: they were added after the previous read and before this one. Each value is
- * added as early as its window and the earlier groups allow.
+ * Linearizes a grow-only set. Values that the same read saw first form a group, whose adds take
+ * effect between the previous read and that read. Each add takes effect as early as its window and
+ * the earlier groups allow.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,
@@ -58,7 +60,7 @@ function orderGroups(
   windows: readonly Window[],
   points: LinearizationPoint[],
 ): LinearizationPoint[] | GrowthConflict {
-  /** The window that starts last, among those of this group and the earlier ones. */
+  /** The window that opens last, among the groups processed so far. */
   let latest: Window | null = null;
   let next = 0;
   for (let place = 0; place <= reads.length; place++) {
@@ -102,11 +104,11 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
   };
 }
 
-/** What the reads say about a value that is first seen at each place. */
+/** The reads that bound the add of a value, indexed by the first sorted read that saw the value. */
 interface Bounds {
-  /** The read called last among those before the place. */
+  /** Entry i is the read that was called last among the reads before index i. */
   readonly lastBefore: readonly (Operation | null)[];
-  /** The read that returned first among those from the place on. */
+  /** Entry i is the read that returned first among the reads from index i on. */
   readonly firstFrom: readonly (Operation | null)[];
 }
 

@@ -14,10 +14,12 @@ interface ValueConflict {
 }
 
 /**
- * Orders the operations on one value of a set that is never read whole. The value is added at most
- * once and removed at most once. If the add comes first, no `contains` that missed the value may
- * lie strictly between the latest moment of the add and the earliest moment of the remove. If the
- * remove comes first, every `contains` that missed the value comes before the add.
+ * Linearizes the operations on one value of a set. The value is added at most once and removed at
+ * most once, and the set is never read as a whole. There are two cases:
+ *
+ * - Add, then remove: no `contains` that returned false may lie strictly between the latest
+ *   possible time of the add and the earliest possible time of the remove.
+ * - Remove, then add: every `contains` that returned false must come before the add.
  */
 export function orderOneValue(operations: ValueOperations): LinearizationPoint[] | ValueConflict {
   const { add, remove, found, missed } = operations;
@@ -59,7 +61,7 @@ function addThenRemove(
   if (add.callAt > latestAdd || earliestRemove > latestRemove || add.callAt > latestRemove) {
     return null;
   }
-  // If possible, the value is added and removed at the same moment: then every `missed` has room.
+  // If possible, add and remove the value at the same instant, so that every miss is valid.
   const isInstant = earliestRemove <= latestAdd;
   const addAt = isInstant ? Math.max(earliestRemove, add.callAt) : latestAdd;
   if (isInstant && addAt > latestRemove) return null;
@@ -81,7 +83,7 @@ function addThenRemove(
   return points;
 }
 
-/** The remove has no effect here, because the value is added after it. */
+/** Tries the order in which the remove comes before the add, and so has no effect. */
 function removeThenAdd(
   { found, missed }: ValueOperations,
   add: Operation,

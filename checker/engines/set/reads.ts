@@ -3,23 +3,20 @@ import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Duplicate, IncomparableReads } from '../../models/set/explain.ts';
 
-/** The reads that saw a value, as places among the sorted reads. */
+/** The indexes of the first and the last sorted read that saw a value. */
 export interface Seen {
   readonly first: number;
   last: number;
 }
 
-/** What the reads of the whole set say. */
+/** The reads of the whole set, and the contradictions among them. */
 export interface SortedReads {
-  /**
-   * Sorted by how much they returned. So if the set only grows, each saw all that the previous one
-   * saw.
-   */
+  /** The reads, sorted by size. In a grow-only set, each is a superset of the previous one. */
   readonly reads: readonly Operation[];
   readonly seen: ReadonlyMap<JsonKey, Seen>;
   /** The first read that returned a value more than once, and that value. */
   readonly duplicate: Duplicate | null;
-  /** Proves that the set did not only grow. */
+  /** Two reads of which neither contains the other, which is impossible in a grow-only set. */
   readonly incomparable: IncomparableReads | null;
 }
 
@@ -29,8 +26,8 @@ export function valuesOf({ output }: Operation): readonly Json[] {
 }
 
 /**
- * Sorts the reads of the whole set, and compares each with the one before it. The memory grows with
- * the number of values, not with the size of all reads.
+ * Sorts the reads of the whole set by size, and compares each with its predecessor. Memory use is
+ * proportional to the number of distinct values, not to the total size of the reads.
  */
 export function sortReads(unsorted: readonly Operation[]): SortedReads {
   const sizeOf = (read: Operation) => valuesOf(read).length;
@@ -50,7 +47,7 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // If the previous read saw every value known so far, this one must have seen as many of them.
+    // So far the reads form a chain, so this read must contain as many known values as the last.
     const previous = reads[place - 1];
     if (previous === undefined || known === sizeOf(previous)) continue;
     incomparable ??= compare(previous, read);
@@ -58,7 +55,7 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
   return { reads, seen, duplicate: null, incomparable };
 }
 
-/** @param one lacks a value that the other read saw, and the other way round */
+/** Builds the conflict for two reads that each contain a value that the other lacks. */
 function compare(one: Operation, other: Operation): IncomparableReads {
   const onlyIn = (first: Operation, second: Operation) => {
     const known = new Set(valuesOf(second).map(jsonKey));

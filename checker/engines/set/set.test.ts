@@ -36,7 +36,7 @@ test('a read that returns a value twice is a violation with its own explanation'
   const sentence =
     "process 1's read of x (called at 0.003 s, answered at 0.004 s) returned 1 twice, but a set holds a value only once.";
   expect(explain('0 1 2 add 1 \n 1 3 4 read [1,1]')).toBe(sentence);
-  // The same if the duplicate makes the size of the set right, or if the value is added twice.
+  // A duplicate is also a violation if the read has the right size, or the value was added twice.
   expect(explain('0 1 2 add 1 \n 2 1 2 add 2 \n 1 3 4 read [1,1]')).toBe(sentence);
   const twice = '0 1 2 add 1 \n 2 1 2 add 1 \n 2 5 6 remove 1 \n 1 3 4 read [1,1]';
   expect(explain(twice)).toBe(sentence);

@@ -9,8 +9,8 @@ import { type SortedReads, sortReads, valuesOf } from './reads.ts';
 
 /**
  * Decides sets in which every value is added at most once and removed at most once, in O(n log n)
- * plus the total size of all reads. If the set is never read whole, each value is decided alone. If
- * it is read whole, nothing may be removed. A set with both is left to the search.
+ * plus the total size of all reads. Without reads of the whole set, each value is decided
+ * separately. A history with both whole-set reads and removes is left to the search.
  */
 export const setEngine: Engine = {
   name: 'set',
@@ -67,7 +67,7 @@ function valuesIn(conflict: GrowthConflict): JsonKey[] {
   return [conflict.firstAdd, conflict.secondAdd].map(({ input }) => jsonKey(input ?? null));
 }
 
-/** Includes the add of every value that the operations are about or saw. */
+/** Returns the operations plus the add of every value that they mention. */
 function withAdds(operations: readonly Operation[], { byValue }: SetOperations): Operation[] {
   const all = new Set(operations);
   const includeAddOf = (value: JsonKey) => {
@@ -105,7 +105,7 @@ function valid(points: LinearizationPoint[]): Decision {
   return { verdict: 'valid', order: points.map(({ operation }) => operation.id) };
 }
 
-/** Subtracting would not do: ranks may be infinite. */
+/** `a - b` would be NaN if both ranks are Infinity. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

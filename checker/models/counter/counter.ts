@@ -18,9 +18,9 @@ const OPERATIONS = ['add', 'read'];
 const MAX_AMOUNT = 2 ** 32;
 
 /**
- * A counter per key, initially 0, with `read` and `add` of a whole number, which may be negative.
- * Amounts are limited to 2^32 in either direction, so that the sum of two million of them is exact.
- * A read that failed with the error `not-found` saw 0.
+ * A counter per key, initially 0, with `read` and `add`. An amount is a whole number between -2^32
+ * and 2^32, so the sum of two million adds is still exact. A read that failed with the error
+ * `not-found` counts as a read of 0.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":1}
  *     {"index":1,"process":1,"type":"ok","f":"add","key":"x","value":1}
@@ -58,7 +58,11 @@ function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof 
   return sum === output ? sum : REFUSED;
 }
 
-/** What the first answered read saw, less the adds before it and any of those that overlap it. */
+/**
+ * Returns the possible initial values: the result of the first read to return, minus all adds that
+ * precede this read, minus any subset of the adds that overlap it. Null if there are more than
+ * `max`.
+ */
 function possibleFirstSums(operations: readonly Operation[], max: number): number[] | null {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   if (reads.length === 0) return [0];
@@ -68,7 +72,7 @@ function possibleFirstSums(operations: readonly Operation[], max: number): numbe
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // A single read can come before all adds that overlap it.
+    // If there is only one read, it can be ordered before every add that overlaps it.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
@@ -91,12 +95,12 @@ function objectionToCounter(operation: Operation): string | null {
     return wrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = differentAnswer(operation);
-  // Before or after the add: stores differ.
+  // Some stores return the sum before the add and others the sum after it, so neither is checked.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
 
-/** Leaves out crashed adds that were called after the last read had returned. */
+/** Drops the crashed adds that were called after the last read returned. */
 function withoutLateCrashes(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
     (last, { f, returnAt }) => (f === 'read' ? Math.max(last, returnAt) : last),

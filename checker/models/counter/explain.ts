@@ -29,7 +29,7 @@ export function explainCounter(violation: Violation): string | null {
   );
 }
 
-/** No choice of these adds has the sum, because of their amounts. */
+/** Explains why no subset of the adds has this sum, judging by their amounts alone. */
 function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: string): string | null {
   const divisor = findCommonDivisor(adds);
   if (divisor === 0) return null;
@@ -41,7 +41,7 @@ function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: strin
   return isMultiple ? null : `${everyAdd} adds a multiple of ${divisor}`;
 }
 
-/** The sum is smaller or larger than the adds allow at the time of the read. */
+/** Explains a sum that is smaller or larger than the adds allow at the time of the read. */
 function explainRange(read: Operation, sum: number, adds: readonly Operation[]): string | null {
   const inCallOrder = [...adds, read].sort((a, b) => a.callAt - b.callAt);
   const [least, most] = possibleSums(inCallOrder).get(read.id) ?? [sum, sum];
@@ -56,7 +56,8 @@ function explainRange(read: Operation, sum: number, adds: readonly Operation[]):
 }
 
 /**
- * If all adds have one sign, the counter cannot go back, and must show the adds between two reads.
+ * Explains a conflict with an earlier read. If all adds have the same sign, the counter never moves
+ * backwards, and a read must include every add that ran entirely between the two reads.
  */
 function explainEarlierRead(
   violation: Violation,
@@ -77,7 +78,7 @@ function explainEarlierRead(
     return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
   }
 
-  // Goes back from read to read, and counts the adds that began after each.
+  // Visit the earlier reads, latest first, and sum the adds that were called after each returned.
   const finished = adds.filter(isBefore);
   let [count, added] = [0, 0];
   for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {

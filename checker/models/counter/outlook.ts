@@ -3,15 +3,15 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** With more different sums than this, one of them is assumed to fit. */
+/** The maximum number of subset sums to track. Beyond it, the step is assumed to be possible. */
 const MAX_SUMS = 8;
 
 /**
- * If all amounts have the same sign, the counter is monotonic: every order has the reads sorted by
- * what they saw. So the sum must not pass what the next read saw, and some of the remaining adds
- * that were called before this read returned must add up to the difference.
+ * Creates the search's look-ahead for a counter. If all adds have the same sign, the counter is
+ * monotonic, so the reads take effect in the order of their results. An add is then refused if it
+ * overshoots the next read, or if no subset of the remaining adds can make up the difference.
  *
- * @returns null if there are amounts of both signs and several reads
+ * @returns null if the adds have both signs, unless there is exactly one read
  */
 export function counterOutlook(operations: readonly Operation[]): Outlook | null {
   const amounts = operations.map(({ f, input }) => (f === 'add' ? Number(input) : 0));
@@ -28,13 +28,13 @@ class CounterOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #operations: readonly Operation[];
   readonly #sign: 1 | -1;
-  /** What each operation adds, without its sign; 0 for reads. */
+  /** The absolute amount that each operation adds; 0 for reads. */
   readonly #amounts: readonly number[];
-  /** The reads, sorted by what they saw, and the rank of each read in this list. */
+  /** The indexes of the reads, sorted by result. A read's position in this list is its rank. */
   readonly #reads: readonly number[];
   readonly #rankOf = new Map<number, number>();
   readonly #isLinearized: boolean[];
-  /** All reads before this rank, and all adds before this index, are linearized. */
+  /** All reads below rank `#firstRead` and all adds below index `#firstAdd` are linearized. */
   #firstRead = 0;
   #firstAdd = 0;
 
@@ -68,7 +68,9 @@ class CounterOutlook implements Outlook {
     return false;
   }
 
-  /** Whether some remaining adds, called before the read returned, add up to the sum. */
+  /**
+   * True if a subset of the remaining adds, called before the read returned, may sum to `missing`.
+   */
   #canAddUpTo(missing: number, { returnAt }: Operation, without: number): boolean {
     const sums = [0];
     while (this.#isSpent(this.#firstAdd)) this.#firstAdd += 1;
@@ -86,7 +88,7 @@ class CounterOutlook implements Outlook {
     return false;
   }
 
-  /** Whether the operation adds nothing any more. */
+  /** True if the operation is already linearized, or adds nothing. */
   #isSpent(index: number): boolean {
     return this.#isLinearized[index] === true || this.#amounts[index] === 0;
   }

@@ -5,12 +5,12 @@ import type { Outlook } from '../hints.ts';
 export type Range = readonly [least: number, most: number];
 
 /**
- * Between which sums each read must have found a counter that starts with 0. The least one has
- * every positive add that had finished before the read, and every negative one that had been called
- * before its return.
+ * Computes the range of values that each read can return, for a counter that starts at 0. The
+ * minimum counts the positive adds that precede the read and the negative adds that were called
+ * before it returned. The maximum is symmetric.
  *
- * @param operations in the order of their calls, without failed ones
- * @returns the ranges by the reads' ids
+ * @param operations in call order, without failed operations
+ * @returns the range of each read, by its id
  */
 export function possibleSums(operations: readonly Operation[]): ReadonlyMap<number, Range> {
   const returned = operations.filter(({ returnAt }) => Number.isFinite(returnAt));
@@ -45,7 +45,7 @@ class Sums {
   }
 }
 
-/** Whether a read saw a sum that no order leads to, in a counter that starts with `start`. */
+/** True if the read's result is outside its range, for a counter that starts at `start`. */
 export function isImpossible({ output }: Operation, range: Range | undefined, start = 0): boolean {
   if (range === undefined) return false;
   const sum = Number(output) - start;
@@ -66,12 +66,12 @@ function greatestCommonDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }
 
-/** For a single read: refuses every order if no order leads to what the read saw. */
+/** The look-ahead for a counter with one read: refuses every step if that read is out of range. */
 export class SingleReadOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #operations: readonly Operation[];
   readonly #read: Operation;
-  /** What the operations that are linearized add. */
+  /** The sum of the adds that are linearized so far. */
   #sum = 0;
   #isChecked = false;
 

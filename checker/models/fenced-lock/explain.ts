@@ -3,12 +3,12 @@ import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 import { tokenOf } from './token.ts';
 
-/** Explains a token that did not grow, or what any lock forbids. Null if there is no proof. */
+/** Explains a token that did not increase, or else an ordinary lock violation; null if neither. */
 export function explainFencedLock(violation: Violation): string | null {
   return explainToken(violation) ?? explainHolding(violation);
 }
 
-/** Before this acquire was called, another one had got a token that is not smaller. */
+/** Explains an acquire whose token is not larger than the token of an acquire that precedes it. */
 function explainToken(violation: Violation): string | null {
   const { operations, violatingOperation: acquire } = violation;
   const token = tokenOf(acquire);

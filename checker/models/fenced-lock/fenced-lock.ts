@@ -8,9 +8,10 @@ import { explainFencedLock } from './explain.ts';
 import { tokenOf } from './token.ts';
 
 /**
- * A lock per key whose acquires are answered with a fencing token: a number that is larger than all
- * before, so that a store can refuse a client which still believes that it holds the lock. The
- * token is the answer, or its member `fence` or `token`. Otherwise it is like `lock`.
+ * A lock per key whose acquires return a fencing token: a number larger than all earlier tokens. A
+ * store can use it to reject a client that wrongly believes it still holds the lock. The token is
+ * the answer itself, or its `fence` or `token` property. In all other ways this model is like
+ * `lock`.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"acquire","key":"x"}
  *     {"index":1,"process":1,"type":"ok","f":"acquire","key":"x","value":7}
@@ -31,7 +32,7 @@ export const fencedLock: Model<Json> = {
   explain: explainFencedLock,
 };
 
-/** The state is the holder or null, and the last token that is known. */
+/** The state is `[holder, last known token]`. Either can be null. */
 function stepFencedLock(state: Json, operation: Operation): Json | typeof REFUSED {
   const { f, process, outcome } = operation;
   const [holder = null, last = null] = isList(state) ? state : [];
@@ -53,7 +54,7 @@ function objectionToFencedLock(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of the fenced lock, to verify orders: a lock, whose tokens grow.
+ * A second implementation, to verify orders: checks that tokens increase, then checks the lock.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

@@ -11,12 +11,13 @@ import {
 import { foundEmpty } from './facts.ts';
 
 const NOUN = 'the queue';
-/** How many items one sentence names. */
+/** The maximum number of items to name in one sentence. */
 const MAX_NAMED = 5;
 
 /**
- * One item that was in the queue. The times bound when its enqueue and its dequeue take effect.
- * They are tighter than the operations' own times, because the enqueue takes effect first.
+ * One item that passed through the queue. The four times bound when its enqueue and its dequeue
+ * take effect. They can be tighter than the operations' intervals, because the enqueue must come
+ * first.
  */
 export interface QueueItem {
   readonly enqueue: Operation;
@@ -28,10 +29,10 @@ export interface QueueItem {
   readonly dequeueTo: number;
 }
 
-/** Why a queue has no linearization, as its engine finds it. */
+/** The reason why a queue history is not linearizable, as found by the queue engine. */
 export type QueueConflict = ImpossibleDequeue | WrongOrder | NeverEmpty | LeftOver | Lost;
 
-/** A dequeue that is impossible whatever happened to other values. */
+/** A dequeue whose result is impossible, judging only by the operations on the same value. */
 export interface ImpossibleDequeue {
   readonly kind: 'never enqueued' | 'too often' | 'too early';
   readonly value: Json;
@@ -39,7 +40,8 @@ export interface ImpossibleDequeue {
 }
 
 /**
- * `first` was enqueued first, but left after `second`: by another dequeue, or in the same drain.
+ * `first` was enqueued before `second`, but dequeued after it: by a later dequeue (`overtaken`), or
+ * later in the same drain.
  */
 interface WrongOrder {
   readonly kind: 'overtaken' | 'reversed in drain';
@@ -47,17 +49,19 @@ interface WrongOrder {
   readonly second: QueueItem;
 }
 
-/** A dequeue found the queue empty although there was always something in it. */
+/** A dequeue found the queue empty, although the queue held an item during its whole interval. */
 export interface NeverEmpty<Item = QueueItem> {
   readonly kind: 'never empty';
   readonly dequeue: Operation;
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
-  /** If the dequeue ended a drain: an item that it took, and that was enqueued after its call. */
+  /**
+   * If the dequeue is the end of a drain: a drained item that was enqueued after the drain began.
+   */
   readonly after: Item | null;
 }
 
-/** A dequeue found the queue empty although too few others can have taken what was in it. */
+/** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
 interface LeftOver {
   readonly kind: 'left over';
   readonly dequeue: Operation;
@@ -66,13 +70,15 @@ interface LeftOver {
   readonly culprits: readonly Operation[];
 }
 
-/** More items left the queue than unanswered dequeues can have taken. */
+/** More items vanished from the queue than the crashed dequeues can account for. */
 interface Lost {
   readonly kind: 'lost';
   readonly enqueues: readonly Operation[];
-  /** Shows that they were gone: it took a later item, or found the queue empty. */
+  /**
+   * The dequeue that proves the items were gone: it took a later item, or found the queue empty.
+   */
   readonly dequeue: Operation;
-  /** The unanswered dequeues that had been called by then. */
+  /** The crashed dequeues that were called before `dequeue` returned. */
   readonly crashed: readonly Operation[];
 }
 
@@ -121,11 +127,11 @@ function explainImpossibleDequeue(
   return `${all}, but ${describeCall(late)} was called only at ${say.at(late.callAt)}${others}`;
 }
 
-/** How people and programs write that a queue was empty. */
+/** Matches strings that clients commonly return for an empty queue. */
 const EMPTY =
   /^(?:\W*|empty|(?:the )?queue (?:is |was )?empty|none|null|nil|nothing|undefined|n\/?a|nan|leer|nichts|vide|vac[ií]o|vuoto)$/i;
 
-/** Whether the value is a word for nothing, or a zero value as Go returns it. */
+/** True if the value is a word such as "empty", or a placeholder such as 0, -1 or false. */
 function mayMeanEmpty(value: Json): boolean {
   if (typeof value === 'string') return EMPTY.test(value.replaceAll('_', ' '));
   return value === 0 || value === -1 || value === false;
@@ -197,13 +203,13 @@ function listOperations({ enqueue, dequeue }: QueueItem): Operation[] {
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
-/** `1, 2, 3, 4, 5 and 7 more`. */
+/** Lists values, for example `1, 2, 3, 4, 5 and 7 more`. */
 function describeValues(values: readonly Json[]): string {
   const named = values.slice(0, MAX_NAMED).map(valueText).join(', ');
   return values.length > MAX_NAMED ? `${named} and ${values.length - MAX_NAMED} more` : named;
 }
 
-/** Why the first item was in the queue before the second. */
+/** Describes why `first` entered the queue before `second`. */
 function describeOrder(first: QueueItem, second: QueueItem, say: Wording): string {
   const [one, other] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
   const how =
@@ -213,7 +219,7 @@ function describeOrder(first: QueueItem, second: QueueItem, say: Wording): strin
   return `${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
 }
 
-/** `process 1 dequeued 5 (…) and process 2 dequeued 5 (…)`, or just how many there were. */
+/** Describes one or two dequeues in full, or gives only their number if there are more. */
 function describeDequeues(all: readonly Operation[], what: string, say: Wording): string {
   if (all.length <= 2) return all.map((one) => describeDequeue(one, say)).join(' and ');
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);

@@ -10,7 +10,7 @@ import { historyOf } from '../../testing/histories/history-of.ts';
 import { testOf } from '../../testing/histories/model-tests.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
 
-/** The verdict of a whole check, which is the same for a stream. */
+/** Returns the verdict, which must be the same for a stream. */
 function verdictOf(history: readonly HistoryEvent[]): string {
   const { verdict } = check(history, 'fifo-queue');
   expect(check(history, 'fifo-queue', { engines: [] }).verdict).toBe(verdict);
@@ -66,7 +66,7 @@ test('a drain without an answer is refused, and one that found the queue empty i
   expect(verdictOf(failed)).toBe('violation');
 });
 
-/** Writes dequeues of one process that follow each other, and end with an empty queue, as one drain. */
+/** Merges consecutive dequeues of one process into a drain, if the last finds the queue empty. */
 function withDrains(history: readonly HistoryEvent[]): HistoryEvent[] {
   const left = new Set(history);
   const drains = new Map<HistoryEvent, HistoryEvent>();
@@ -97,7 +97,7 @@ test('explains values that a drain returned in the wrong order', () => {
   );
 });
 
-/** Exchanges two neighbours in the answers of some drains. */
+/** Swaps two adjacent values in the results of some drains. */
 function withSwaps(history: readonly HistoryEvent[], chance: Chance): HistoryEvent[] {
   return history.map((event) => {
     const { f, type, value } = event;
@@ -108,7 +108,7 @@ function withSwaps(history: readonly HistoryEvent[], chance: Chance): HistoryEve
   });
 }
 
-/** The operations as brute force knows them: a drain is a series of dequeues. */
+/** Expands each drain into dequeues, because brute force does not support drains. */
 function asDequeues(history: readonly HistoryEvent[]): Operation[] {
   return toOperations(history).operations.flatMap((one) => {
     if (one.error === 'empty') return [{ ...one, outcome: 'ok', output: null }];

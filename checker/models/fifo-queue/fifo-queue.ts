@@ -19,10 +19,10 @@ import { queueOutlook } from './outlook.ts';
 const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 
 /**
- * A first-in-first-out queue per key, initially empty. The `ok` of a dequeue carries the value that
- * it took, or `null` if the queue was empty; so null cannot be enqueued. A `fail` with the error
- * `empty` says the same. A crashed dequeue may have taken the first value, whatever it was. A
- * `drain` dequeues until the queue is empty, and returns the list of what it took.
+ * A FIFO queue per key, initially empty. A dequeue returns the value that it took, or `null` if the
+ * queue was empty, so null cannot be enqueued. A `fail` with the error `empty` also means an empty
+ * queue. A crashed dequeue may have taken whichever value was at the head. A `drain` dequeues until
+ * the queue is empty, and returns the values as a list.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"enqueue","key":"x","value":5}
  *     {"index":1,"process":1,"type":"ok","f":"enqueue","key":"x","value":5}
@@ -66,16 +66,15 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // An operation in doubt has no answer, unless only the beginning of a history is checked and its
-  // answer came later.
+  // A crashed dequeue has no output and takes any value. But in a prefix of the history, a pending
+  // dequeue can have an output, which arrived after the prefix ends.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
 
 /**
- * A drain dequeues until the queue is empty. Others can use the queue meanwhile, so each of its
- * dequeues takes effect by itself between the call and the return, in the order in which the answer
- * lists them.
+ * Expands a drain into one dequeue per value, plus a last one that finds the queue empty. A drain
+ * is not atomic: other clients can use the queue between these dequeues.
  */
 function expandDrain(operation: Operation): readonly Operation[] | null {
   const { f, outcome, output } = operation;
@@ -107,18 +106,17 @@ function objectionToDrain(operation: Operation): string | null {
 }
 
 /**
- * Leaves out crashed enqueues of values that no dequeue returned. An order remains valid without
- * such an enqueue, if the crashed dequeue that took its value is removed with it.
+ * Drops crashed enqueues of values that no dequeue returned. An order stays valid without such an
+ * enqueue, provided that the crashed dequeue that took its value is removed too.
  *
- * Crashed dequeues are kept, even if answered ones took every value. The violating operation is
- * searched in beginnings of the history, and before the last answered dequeue a crashed one may
- * have taken its value.
+ * Crashed dequeues are always kept, even if answered dequeues account for every value. The checker
+ * also examines prefixes of the history, and a prefix may need a crashed dequeue to take a value.
  */
 function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // In a beginning of the history, a drain can have taken values before it was answered.
+    // In a prefix of the history, a drain that is still pending may already have taken values.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }
@@ -129,8 +127,8 @@ function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Opera
 }
 
 /**
- * A second implementation of the queue, to verify orders: the JSON text of every value ever
- * enqueued, and how many of them have been dequeued.
+ * A second implementation of the queue, to verify orders. It keeps the JSON text of every enqueued
+ * value, and the number of values dequeued so far.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

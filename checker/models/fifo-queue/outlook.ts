@@ -4,39 +4,40 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { foundEmpty } from './facts.ts';
 
-/** For each dequeue that found the queue empty, all operations are counted. */
+/** `findWrongEmpty` is skipped if (empty dequeues × operations) exceeds this limit. */
 const MAX_COUNTED = 5_000_000;
 
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
-  /** Its deadlines, by number: the n-th is met when the value is enqueued for the n-th time. */
+  /** The indexes of this value's deadlines. The n-th enqueue of the value meets the n-th one. */
   readonly deadlines: number[];
-  /** How often it has been enqueued so far. */
+  /** How many times the value has been enqueued so far. */
   enqueued: number;
-  /** How many answered dequeues of this value were called by the first unmet deadline. */
+  /** The number of answered dequeues of this value that were called by the first unmet deadline. */
   takers: number;
   /**
-   * How often crashed dequeues may take it: enqueues minus answered dequeues in the whole history.
-   * The answered ones need an enqueue each.
+   * How many copies of the value crashed dequeues may take: the number of its enqueues minus the
+   * number of its answered dequeues, over the whole history.
    */
   spare: number;
-  /** How often crashed dequeues have taken it so far. */
+  /** How many copies of the value crashed dequeues have taken so far. */
   lost: number;
-  /** The return of the last answered dequeue of this value. */
+  /** The time at which the last answered dequeue of this value returned. */
   lastAt: number;
 }
 
-/** Refuses orders that the remaining dequeues of a queue cannot complete. */
+/** Creates the search's look-ahead for a queue: see `QueueOutlook`. */
 export function queueOutlook(operations: readonly Operation[]): Outlook {
   return new QueueOutlook(operations);
 }
 
 /**
- * Every answered dequeue sets a deadline, its return: by then its value must have been enqueued, or
- * the queue must have been empty. Take the first deadline that is not met. The queue is
- * first-in-first-out, so everything enqueued up to now must be dequeued before it. Only dequeues
- * called by the deadline can do that: answered ones of the same value, and crashed ones. An enqueue
- * is refused if too few are left.
+ * Refuses an enqueue if its item could not be dequeued in time.
+ *
+ * The return of every answered dequeue is a deadline: by then its value must have been enqueued, or
+ * the queue must have been empty. Consider the first deadline that is not met yet. The queue is
+ * FIFO, so every item enqueued so far must be dequeued before that deadline. Only dequeues called
+ * by then can do so: answered dequeues of the same value, and crashed dequeues.
  */
 class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
@@ -46,17 +47,17 @@ class QueueOutlook implements Outlook {
   readonly #deadlines: Deadlines;
   /** The deadline of each answered dequeue, by the dequeue's index. */
   readonly #deadlineOf = new Map<number, number>();
-  /** The dequeues that may take a value, in the order of their calls. */
+  /** The indexes of the dequeues that may take a value, in call order. */
   readonly #takers: readonly number[];
-  /** How many of these were called by the first unmet deadline, and how many of those crashed. */
+  /** How many `#takers` were called by the first unmet deadline, and how many of them crashed. */
   #called = 0;
   #crashed = 0;
   /**
-   * How many enqueued values only crashed dequeues can take in time: the sum of
-   * `max(0, enqueued - takers)` over all values. It does not depend on the path, so undoing works.
+   * The number of enqueued items that only crashed dequeues can take in time. It is the sum of
+   * `max(0, enqueued - takers)` over all values, so backtracking restores it exactly.
    */
   #needCrashed = 0;
-  /** The enqueued values in their order, and how many of them have been dequeued. */
+  /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
   readonly #enqueued: QueueValue[] = [];
   #dequeued = 0;
 
@@ -92,7 +93,7 @@ class QueueOutlook implements Outlook {
   allows(_: Json, index: number): boolean {
     if (this.#operations[index]?.f === 'enqueue')
       return this.#mayEnqueue(this.#valueOf[index] as QueueValue);
-    // Only a crashed dequeue can take a value that an answered one needs.
+    // A crashed dequeue must not take an item that an answered dequeue needs.
     return this.#deadlineOf.has(index) || this.#mayLose(this.#enqueued[this.#dequeued]);
   }
 
@@ -165,8 +166,9 @@ class QueueOutlook implements Outlook {
 }
 
 /**
- * When a dequeue was answered that found the queue empty, although more had been enqueued than
- * others can have taken. The engine for queues knows this too, and counts in another way.
+ * Finds dequeues that reported an empty queue although too few other dequeues ran to have emptied
+ * it. Returns the earliest of their return times, or null. The queue engine has an independent
+ * version of this test, `findLeftOver`.
  */
 function findWrongEmpty(operations: readonly Operation[]): number | null {
   const empties = operations.filter(foundEmpty);
@@ -189,7 +191,7 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
   return wrong.length === 0 ? null : Math.min(...wrong.map(({ returnAt }) => returnAt));
 }
 
-/** The value that each operation enqueues or was answered with; null if it has none. */
+/** Returns, for each operation, the counters of the value that it enqueues or dequeues, or null. */
 function collectValues(operations: readonly Operation[]): readonly (QueueValue | null)[] {
   const values = new Map<JsonKey, QueueValue>();
   return operations.map((operation) => {
@@ -219,7 +221,7 @@ function findOrAdd(values: Map<JsonKey, QueueValue>, json: Json | undefined): Qu
   return value;
 }
 
-/** A list of deadlines, each met or not, that knows the first one that is not met. */
+/** Tracks which deadlines are met, and finds the earliest unmet one. */
 class Deadlines {
   readonly #times: readonly number[];
   readonly #isMet: boolean[];

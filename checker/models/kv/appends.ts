@@ -5,25 +5,28 @@ import type { Holding, Simplified } from '../hints.ts';
 import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { relevantOnRegister } from '../register/relevance.ts';
 
-/** An append whose value no answer shows. It leads to the empty list, which nothing else does. */
+/**
+ * The `f` of a rewritten append whose value is never read. It sets the state to `[]`, which here
+ * stands for "some list that is never read".
+ */
 export const UNREAD_APPEND = 'append unread';
 
-/** An append whose value an answer shows. */
+/** An append whose value appears in a list that a read or cas observed. */
 interface Seen {
-  /** The name of the list before it, or null. */
+  /** The short name of the list before the append (see `rewriteAppendsAsCas`), or null. */
   readonly before: Json;
-  /** When the first answer that shows it was given, and its id. */
+  /** The return time of the first operation that observed the value. `id` identifies it. */
   readonly at: number;
   readonly id: number;
 }
 
 /**
- * Makes the history of a register out of that of a key to which every value is appended once. A
- * list came about in only one way then, so its last value names it, and an append whose value was
- * read is a cas from the list before it to the list after it. This takes far fewer states.
+ * Rewrites the history of a key with unique appends as a register history, which has far fewer
+ * states. Each list can then be built in only one way, so its last element serves as a short name.
+ * An observed append becomes a cas: if a read returned `[1, 2, 3]`, `append(3)` is `cas([2], [3])`.
  *
  * @param initial the value before the first operation
- * @returns null if nothing was appended, or a list may have come about in several ways
+ * @returns null if nothing was appended, or a list can have been built in several ways
  */
 export function withoutAppends(operations: readonly Operation[], initial: Json): Simplified | null {
   const appended = appendedOnce(operations, initial);
@@ -37,7 +40,7 @@ export function withoutAppends(operations: readonly Operation[], initial: Json):
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // Two answers contradict each other. No list has a value twice.
+    // If two answers contradict each other, return a name that no real list can have.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -69,8 +72,8 @@ function statesAfter(operations: readonly Operation[], initial: Json): ReadonlyM
 }
 
 /**
- * Adds the first answers that show what was appended to a list, and the appends of all values in
- * these lists.
+ * Extends `ids` with the operations that their rewrite relied on: for each list element involved,
+ * its append and the first operation that observed it.
  */
 function withSources(
   ids: readonly number[],
@@ -83,7 +86,7 @@ function withSources(
     if (f === 'append') appends.set(jsonKey(input), id);
   }
   const all = new Set(ids);
-  // The loop also visits what is added meanwhile.
+  // Iterating over a Set also visits the ids that are added during the loop.
   for (const id of all) {
     const operation = byId.get(id) as Operation;
     const value = operation.f === 'append' ? [operation.input ?? null] : valueIn(operation);
@@ -96,7 +99,7 @@ function withSources(
   return [...all];
 }
 
-/** The appended values; null if there are none, or one may have been written twice. */
+/** Returns the appended values; null if there are none, or if one may have been written twice. */
 function appendedOnce(
   operations: readonly Operation[],
   initial: Json,
@@ -116,7 +119,7 @@ function appendedOnce(
   return isClear && appended.size > 0 ? appended : null;
 }
 
-/** Finds what each append was made to, according to the first answer that shows it. */
+/** Finds the list that each append extended, according to the first operation that observed it. */
 function findSeen(
   operations: readonly Operation[],
   appended: ReadonlySet<JsonKey>,
@@ -133,7 +136,7 @@ function findSeen(
   return seen;
 }
 
-/** Whether the operation may have compared the key with a list that no answer shows. */
+/** True if the operation refers to `[]`, or to a list with an append that was never observed. */
 function mayCompare(
   operation: Operation,
   appended: ReadonlySet<JsonKey>,
@@ -146,12 +149,12 @@ function mayCompare(
   );
 }
 
-/** The value that the operation read, or compared with. */
+/** Returns the value that a read returned, or that a cas compared with. */
 function valueIn(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
 
-/** The appended values of a list, each with the name of the list before it. */
+/** Pairs each appended element of a list with the short name of the list before that element. */
 function appendsIn(
   list: Json | undefined,
   appended: ReadonlySet<JsonKey>,
@@ -165,7 +168,7 @@ function appendsIn(
   });
 }
 
-/** An append that no answer shows still needs a list, or no value. */
+/** True if an unobserved append may depend on this value: an append requires a list or null. */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
@@ -177,7 +180,7 @@ export function relevantOnKey(operations: readonly Operation[]): readonly Operat
   return relevantOnRegister(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** For operations from `withoutAppends`. */
+/** The `holding` hint for operations that `withoutAppends` has rewritten. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** Whether an append may have happened. */

@@ -7,22 +7,22 @@ import { explainRegister } from '../register/explain.ts';
 import { registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 
-/** Explains a key as a register or as a list. @returns null if the intervals alone prove nothing */
+/** Explains a violation on a key as on a register or a list; null if it finds no simple proof. */
 export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   if (!hasAppend(operations)) return explainRegister(violation);
   const { f, output = null } = violatingOperation;
-  // An append always leads to a list, so only the other operations can explain any other value.
+  // An append always produces a list, so appends are irrelevant to a get of any other value.
   if (f === 'get' && output !== null && !isList(output)) {
     const others = operations.filter((one) => one.f !== 'append');
     const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
     if (wasPut) return explainRegister({ ...violation, operations: others });
   }
-  // The elements of a list that was there from the start were never appended.
+  // The elements of an initial list had no append, so counting appends would prove nothing.
   return isList(violation.initialValue) ? null : explainRepeated(violation);
 }
 
-/** A list has an element more often than it was appended, and nothing else wrote that element. */
+/** Explains a list that contains an element more often than the element was appended. */
 function explainRepeated({
   operations,
   clock,
@@ -47,7 +47,7 @@ function explainRepeated({
   return null;
 }
 
-/** Whether the element is in the value, at any depth. */
+/** True if `value` is the element, or contains it at any depth. */
 function mentions(value: Json | undefined, element: Json): boolean {
   if (value === undefined) return false;
   return sameJson(value, element) || (isList(value) && value.some((one) => mentions(one, element)));

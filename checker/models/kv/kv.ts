@@ -58,7 +58,7 @@ export const kv: Model<Json> = {
   growth: {
     replaces: ({ f }) => f !== 'append' && f !== 'get',
     becomes: (operation) => registerHolding.sets(operation) ?? null,
-    // A cas that failed tells nothing about a list.
+    // A cas that failed its comparison does not constrain the list.
     leadsTo: (state, { f, output = null }) =>
       f !== 'get' || sameJson(state, output) || (isList(output) && beginsWith(output, state ?? [])),
     staysOn: (state, { input = null }, { f, output = null }) => {

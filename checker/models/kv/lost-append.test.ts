@@ -11,12 +11,12 @@ interface Step {
   readonly callAt: number;
   readonly returnAt: number;
   readonly at: number;
-  /** What it appends; null for a get. */
+  /** The appended value; null for a get. */
   readonly value: number | null;
   seen: readonly number[];
 }
 
-/** 400 operations of 8 clients on one key. The store acknowledges one of the later appends, and forgets it. */
+/** Generates 400 operations by 8 clients on one key. The store loses one acknowledged append. */
 function stepsOf(chance: Chance): { steps: readonly Step[]; lost: Step } {
   const freeAt = Array.from({ length: CLIENTS }, () => 0);
   const steps = Array.from({ length: 400 }, (_, value): Step => {
@@ -71,7 +71,7 @@ test.each([
       const { counterexample } = check(history, model, { nowMs: () => 0 });
       const isLater = ({ callAt }: Step) => callAt > lost.returnAt;
       const later = new Set(steps.filter(isLater).map(({ value }) => value));
-      // A get also has to know the lost value if it knows one that was appended later.
+      // A get that contains a later append must also contain the lost value.
       const wrong = steps.filter((one) => {
         return one.value === null && (isLater(one) || one.seen.some((value) => later.has(value)));
       });
@@ -80,7 +80,7 @@ test.each([
       expect([seed, named]).toMatchObject([seed, { time: first?.callAt, process: first?.process }]);
       const append = asText ? `append("${lost.value};")` : `append(${lost.value})`;
       const said = `but ${append} by process ${lost.process} had finished`;
-      // For a text, only the direct reason is known.
+      // For strings, the explainer knows only the direct case: a get lacks a completed append.
       if (!asText || isLater(first as Step)) expect(counterexample?.explanation).toContain(said);
     }
   },

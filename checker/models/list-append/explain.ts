@@ -17,7 +17,7 @@ const MAX_SHOWN = 4;
 /** Why a list has no linearization. */
 export type ListConflict =
   | { readonly kind: 'never appended'; readonly read: Operation; readonly value: Json }
-  /** The read has the value more often than it was appended. */
+  /** The read contains the value more often than it was appended. */
   | {
       readonly kind: 'duplicate';
       readonly read: Operation;
@@ -31,7 +31,7 @@ export type ListConflict =
 /** The reads require an order that contradicts real time. */
 export interface Inversion {
   readonly kind: 'inverted';
-  /** Must come first, but was called after `second` had returned. */
+  /** The reads put this operation before `second`, but it was called after `second` returned. */
   readonly first: Operation;
   readonly second: Operation;
   /** If both are appends: the read that shows their order. */
@@ -57,7 +57,7 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): str
   }
 }
 
-/** The operations that contradict each other. */
+/** Returns the operations that contradict each other. */
 export function listOperations(conflict: ListConflict): Operation[] {
   if (conflict.kind === 'diverging') return [conflict.one, conflict.other];
   if (conflict.kind !== 'inverted') return [conflict.read];

@@ -63,7 +63,7 @@ export const listAppend: Model<Json> = {
   },
 };
 
-/** The list that a read saw. */
+/** Returns the list that a read returned; null counts as the empty list. */
 export function listSeen({ output }: Operation): readonly Json[] {
   return isList(output) ? output : [];
 }
@@ -73,7 +73,7 @@ function stepList(state: Json, operation: Operation): Json | typeof REFUSED {
   if (operation.f === 'append') return [...list, operation.input ?? null];
   const seen = listSeen(operation);
   if (seen.length !== list.length) return REFUSED;
-  // From the end, because that is where lists usually differ.
+  // Compare from the end, where lists usually differ.
   for (let i = list.length - 1; i >= 0; i--) {
     if (!sameJson(list[i] ?? null, seen[i] ?? null)) return REFUSED;
   }
@@ -92,8 +92,8 @@ function objectionToList(operation: Operation): string | null {
 }
 
 /**
- * Leaves out crashed appends of values that no read saw. In any order all reads come before such an
- * append, so the order is also valid without it.
+ * Drops crashed appends of values that no read saw. Such an append can only come after all reads,
+ * so any valid order is also valid without it.
  */
 function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;

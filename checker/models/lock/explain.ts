@@ -8,11 +8,10 @@ export function explainLock(violation: Violation): string | null {
 }
 
 /**
- * Explains why a process could not acquire or release a lock, or a permit of a semaphore. Each
- * explanation is a proof from the operations' intervals alone: what processes certainly held, or
- * may have held.
+ * Explains an impossible acquire or release of a lock or semaphore. It uses only the operations'
+ * intervals, from which it derives what each process certainly held or may have held.
  *
- * @param permits how many can be held at once
+ * @param permits the number of permits; 1 for a lock
  * @returns null if the intervals alone prove nothing
  */
 export function explainHolding(
@@ -36,7 +35,7 @@ export function explainHolding(
   return `process ${process} ${did} ${what} ${say.when(violatingOperation)}, but ${why}`;
 }
 
-/** When the acquire was answered, an earlier acquire had certainly not been released. */
+/** Explains an acquire that succeeded while an earlier acquire had certainly not been released. */
 function explainOverlap(violation: Violation): string | null {
   const { operations, violatingOperation: second } = violation;
   const { f, outcome, process, returnAt } = second;
@@ -78,7 +77,7 @@ function explainRelease(
   return (most.get(process) ?? 0) > 0 ? null : 'it did not hold it';
 }
 
-/** An acquire was refused, although somebody would have had to hold the lock. */
+/** Explains an acquire that was refused although the lock, or a permit, was certainly free. */
 function explainRefusal(
   { operations, violatingOperation }: Violation,
   permits: number,
@@ -92,7 +91,7 @@ function explainRefusal(
   return permits === 1 ? 'no other process held it' : 'not all permits were taken';
 }
 
-/** When the acquire was answered, more was held than there is. */
+/** Explains an acquire that succeeded although all permits were certainly taken. */
 function explainAcquire(
   { operations, violatingOperation }: Violation,
   permits: number,
@@ -111,7 +110,9 @@ function explainAcquire(
   return `${who} still held ${permits === 1 ? 'it' : `${held} of the ${permits} permits`}`;
 }
 
-/** For each process, the acquires that count without the releases that count. */
+/**
+ * Returns each process's acquires minus its releases, counting only those that pass the filters.
+ */
 function countHeld(
   operations: readonly Operation[],
   countsAcquire: (acquire: Operation) => boolean,

@@ -18,9 +18,8 @@ export function nameLockOperation(operation: Operation): Meaning {
 }
 
 /**
- * What an operation on a lock means. An acquire that failed because somebody held the lock, and a
- * release that failed because the process did not hold it, become `mismatch`: they say something
- * about the lock.
+ * Interprets lock errors. Two failures reveal the lock's state, and so become `mismatch`: an
+ * acquire of a lock that was held, and a release by a process that did not hold it.
  */
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);
@@ -30,9 +29,9 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Objects to what the models of locks do not know. The answer may have any value, such as a token.
- * The call may have one only if the answer says more: `"a1"`, then `{"uid":"a1","fence":3}`.
- * Otherwise it could name a lock.
+ * Validates a lock operation. The answer may be any value except `false`, such as a token. An
+ * argument is rejected, because it might name a lock. The exception is an argument whose answer is
+ * an object: `"a1"` answered with `{"uid":"a1","fence":3}`.
  */
 export function objectionToLock(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

@@ -7,9 +7,9 @@ import { explainLock } from './explain.ts';
 import { interpretLock, LOCK_OPERATIONS, objectionToLock } from './interpret.ts';
 
 /**
- * A lock per key, initially free, with an owner: only the process that acquired it can release it,
- * and it must do so before it acquires the lock again. Record an acquire or release that was
- * refused as `fail`. With the error `locked` or `not-held` it says who held the lock.
+ * A lock per key, initially free. Only the process that acquired the lock can release it, and it
+ * must do so before acquiring it again. Record a refused acquire or release as `fail`. If the error
+ * is `locked` or `not-held`, the checker also verifies that the refusal was justified.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"acquire","key":"x"}
  *     {"index":1,"process":1,"type":"ok","f":"acquire","key":"x"}
@@ -46,15 +46,15 @@ function stepLock(holder: Json, { f, process, outcome }: Operation): Json | type
   return holder === process ? null : REFUSED;
 }
 
-/** @param holder a process, as it is in a state */
+/** Creates a successful operation `f` by the process `holder`. */
 export function operationBy(holder: Json, f: string): Operation {
   return { ...operation(f), process: holder as Operation['process'] };
 }
 
 /**
- * Leaves out crashed acquires that their process cannot have released. Such an acquire only keeps
- * others from acquiring the lock, so an order is also valid without it. Unless a refused operation
- * found the lock held.
+ * Drops crashed acquires that their process cannot have released. Such an acquire only blocks other
+ * processes, so any valid order is also valid without it. Nothing is dropped if the history has
+ * refused operations, because a crashed acquire may explain a refusal.
  */
 export function withoutLastCrashes(operations: readonly Operation[]): readonly Operation[] {
   const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);
@@ -72,10 +72,10 @@ export function withoutLastCrashes(operations: readonly Operation[]): readonly O
 }
 
 /**
- * A second implementation of the lock, to verify orders: acquires and releases alternate, and each
- * release is by the process of the acquire before it. Refused operations find the opposite.
+ * A second implementation of the lock, to verify orders. Acquires and releases must alternate, and
+ * each release must come from the holder. A refusal is valid only where success is impossible.
  *
- * @returns the first operation of the order that is impossible there, or null
+ * @returns the first operation of the order whose answer is impossible, or null
  */
 export function firstWrongOnLock(order: Iterable<Operation>): Operation | null {
   let holder: Operation['process'] | null = null;

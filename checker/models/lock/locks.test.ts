@@ -4,7 +4,7 @@ import type { Json, RecordedEvent } from '../../history/event.ts';
 import { withInitialValue } from '../index.ts';
 import type { Model } from '../model.ts';
 
-/** One operation after the other: process, name, and the value or error of the answer. */
+/** A sequential history. Each step is a process, an operation name, and a result or error. */
 function oneByOne(
   ...lines: readonly (readonly [process: number, f: string, answer?: Json])[]
 ): RecordedEvent[] {

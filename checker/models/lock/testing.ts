@@ -2,7 +2,7 @@ import type { GeneratorContext, Invocation } from '../../testing/histories/invoc
 import type { TestingModule } from '../../testing/histories/model-tests.ts';
 import { changeTo, mismatch } from '../../testing/histories/spec.ts';
 
-/** Usually a process releases what it has acquired. */
+/** Draws a random lock operation. In 95% of cases, a process alternates acquire and release. */
 export function drawLockOperation({ chance, last }: GeneratorContext): Invocation {
   const isHolder = last === 'acquire';
   return { f: isHolder === chance.percent(95) ? 'release' : 'acquire' };

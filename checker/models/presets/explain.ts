@@ -3,10 +3,9 @@ import { describeAnswer } from '../register/explain.ts';
 import { describeCall, wordViolation } from '../wording.ts';
 
 /**
- * Explains a text that lacks something that was appended earlier. This is a proof only if no put
- * ever replaced the text.
+ * Explains a get whose result lacks a string that was appended before the get began.
  *
- * @returns null if nothing is missing
+ * @returns null if nothing is missing, or if a put may have replaced the text
  */
 export function explainLostText(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;

@@ -66,7 +66,7 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // The other operations come from `withoutTexts`.
+  // The remaining cases also handle the operations that `withoutTexts` creates.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;

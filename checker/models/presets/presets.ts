@@ -7,9 +7,8 @@ import { operation } from '../state-operations.ts';
 import { porcupineKv } from './porcupine-kv.ts';
 
 /**
- * The register of Porcupine's etcd logs: Jepsen's first tests of etcd, published with their
- * verdicts. It is `cas-register`, except that every failed cas found a different value than it
- * compared with, whatever error it has.
+ * The register of Porcupine's etcd logs, which come from Jepsen's first tests of etcd. It is
+ * `cas-register`, except that every failed cas counts as a failed comparison, whatever its error.
  */
 const etcdLog: Model = {
   ...casRegister,

@@ -24,7 +24,7 @@ test('2,000 operations of 12 clients on one text, and a few that contradict each
   const plan = { model: 'porcupine-kv', operations: 2_000, clients: 12, ...rates, style };
   const history = randomRun(plan, new Chance(SEED));
   expect(check(history, 'porcupine-kv').verdict).toBe('valid');
-  // Lost, repeated, in another order, and overwritten.
+  // The appended strings are lost, repeated, reordered or overwritten.
   for (const wrong of ['z', 'zab', 'zabbc', 'zacb', 'abc', 'y']) {
     const end = sequence(history.length, [
       ['put', 'z', undefined],

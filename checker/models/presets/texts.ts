@@ -4,17 +4,17 @@ import type { Operation } from '../../history/operation.ts';
 import type { Simplified } from '../hints.ts';
 import { withoutAppends } from '../kv/appends.ts';
 
-/** In characters, for all answers together. */
+/** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TEXT = 50_000_000;
-/** Begins the keys of states that are no texts. */
+/** The prefix that distinguishes the key of a list state from the key of a string state. */
 const OF_LISTS = '\0';
 
 /**
- * Makes the history of a register out of that of a key that holds a text, if every answer shows
- * which texts were put and appended: see `withoutAppends`. This takes far fewer states.
+ * Rewrites the history of a string-valued key as a register history, which has far fewer states.
+ * Each answer is split into the strings that were put and appended; `withoutAppends` does the rest.
  *
- * @param initial the text before the first operation
- * @returns null if an answer may have come about in several ways
+ * @param initial the string before the first operation
+ * @returns null if an answer can be split in several ways
  */
 export function withoutTexts(operations: readonly Operation[], initial: Json): Simplified | null {
   if (!operations.some(({ f }) => f === 'append')) return null;
@@ -47,14 +47,14 @@ export function withoutTexts(operations: readonly Operation[], initial: Json): S
 }
 
 /**
- * A text that was put, as a list of one part; null if it is empty. A part that was appended is the
- * text itself.
+ * Converts a put string to a list of one part, `[[text]]`, or to null if it is empty. The inner
+ * brackets distinguish it from an appended part, which is a bare string.
  */
 function whole(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
 
-/** Texts without appended parts stay as they were recorded. */
+/** Undoes `whole`: converts a value without appended parts back to its original string. */
 function textOf(value: Json): Json {
   const [first, ...more] = isList(value) ? value : [''];
   return isList(first) && more.length === 0 ? (first[0] ?? '') : (value ?? '');
@@ -67,10 +67,10 @@ function withoutNull(operation: Operation): Operation {
   return { ...operation, input: textOf(input ?? null) };
 }
 
-/** Texts by their lengths, to find those at a place in a longer one. */
+/** Strings grouped by length, to look up which of them occur at an offset of a longer string. */
 type ByLength = Map<number, Set<string>>;
 
-/** Divides answers into the texts that they consist of. */
+/** Splits the result of a get into the strings that were put and appended. */
 class Parts {
   readonly #put: ByLength = new Map();
   readonly #appended: ByLength = new Map();
@@ -84,7 +84,10 @@ class Parts {
     }
   }
 
-  /** The parts of a text, as a list. A text that has none is a value that nothing leads to. */
+  /**
+   * Returns the parts of a string, or `several` if the split is ambiguous. A string that cannot be
+   * split gets a value that no operation writes.
+   */
   of(text: string): Json | 'several' {
     const known = this.#known.get(text);
     if (known !== undefined) return known;
@@ -95,10 +98,7 @@ class Parts {
 
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
-    /**
-     * For each place, where the part begins that ends there; or that there are several ways to get
-     * there.
-     */
+    /** Maps the end offset of a part to its start offset, or to `several` if that is ambiguous. */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: ByLength) => {
       for (const [length, some] of texts) {
@@ -131,8 +131,8 @@ function add(texts: ByLength, text: Json | undefined): void {
   else some.add(text);
 }
 
-/** A key for a text, or for a state of `withoutTexts`. */
+/** Returns the `Map` key for a string, or for a list state that `withoutTexts` created. */
 export function keyOfText(state: Json): JsonKey {
-  // States can be long texts. `jsonKey` would copy them.
+  // Strings can be long, so avoid the copy that `jsonKey` would make.
   return typeof state === 'string' ? state : `${OF_LISTS}${jsonKey(state)}`;
 }

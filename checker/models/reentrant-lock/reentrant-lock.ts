@@ -7,8 +7,8 @@ import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 
 /**
- * A lock per key that its holder can acquire again. It is free after as many releases. Otherwise it
- * is like `lock`.
+ * A lock per key that its holder can acquire again. It becomes free when every acquire has been
+ * released. In all other ways this model is like `lock`.
  */
 export const reentrantLock: Model<Json> = {
   name: 'reentrant-lock',
@@ -33,7 +33,7 @@ export const reentrantLock: Model<Json> = {
   explain: (violation) => explainHolding(violation, 1, true),
 };
 
-/** The state is the holder with the number of its acquires, or null. */
+/** The state is `[holder, number of acquires]`, or null if the lock is free. */
 function stepReentrantLock(state: Json, { f, process, outcome }: Operation): Json | typeof REFUSED {
   const [holder, count] = isList(state) ? state : [null, 0];
   const isHolder = holder === process;

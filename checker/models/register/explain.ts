@@ -13,7 +13,7 @@ import {
 import { comparedValue, isRead, neverChangesRegister } from './facts.ts';
 
 const NOUN = 'the register';
-/** How many cas one sentence names. */
+/** The maximum number of cas operations to name in one sentence. */
 const MAX_NAMED = 3;
 
 /** A write or cas, with the value that it sets if it happens. */
@@ -23,9 +23,8 @@ interface Change {
 }
 
 /**
- * Explains why a register could not give the violating operation's answer. Each explanation is a
- * proof from the operations' intervals alone: an operation of a linearizable history never gets
- * one.
+ * Explains why a register cannot have given the violating operation's answer. Each explanation is a
+ * proof from the operations' intervals alone, so it never applies to a linearizable history.
  *
  * @returns null if the intervals alone prove nothing
  */
@@ -48,7 +47,7 @@ export function explainRegister(violation: Violation): string | null {
   );
 }
 
-/** `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)` and the like. */
+/** Describes an answer: `process 4 read 7 from x (called at 1.201 s, answered at 1.204 s)`. */
 export function describeAnswer(operation: Operation, say: Wording): string {
   const { process, f, outcome } = operation;
   const when = say.when(operation);
@@ -57,7 +56,7 @@ export function describeAnswer(operation: Operation, say: Wording): string {
   return `process ${process}'s ${callText(operation)} on ${say.where} ${how} ${when}`;
 }
 
-/** The value had not been written when the violating operation was answered. */
+/** Explains an operation that observed a value before any write of that value was called. */
 function explainUnwritten(violation: Violation, value: Json, later: Operation | undefined): string {
   const { operations, violatingOperation } = violation;
   const say = wordViolation(violation, NOUN, (later ?? violatingOperation).callAt);
@@ -69,10 +68,11 @@ function explainUnwritten(violation: Violation, value: Json, later: Operation | 
 }
 
 /**
- * The value had been replaced before the violating operation: by an operation that was called after
- * all writes of it, or by a cas that found the only one.
+ * Explains a stale value. The proof is an operation that precedes the violating one and left
+ * another value. It either began after all writes of the stale value returned, or is a cas that
+ * consumed the only such write.
  *
- * @param sources the operations that may have set the value before the answer
+ * @param sources the operations that may have set the value before the violating operation returned
  */
 function explainReplaced(
   violation: Violation,
@@ -106,7 +106,7 @@ function explainReplaced(
   return `${describeAnswer(violatingOperation, say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing ${again}${until}`;
 }
 
-/** More cas replaced the value than there were operations that set it. */
+/** Explains a value that successful cas operations replaced more often than it was written. */
 function explainExcessCas(
   { operations, clock, violatingOperation, initialValue = null }: Violation,
   value: Json,
@@ -132,7 +132,7 @@ function explainExcessCas(
   return `${takers.length} cas from ${what} on ${where} succeeded (${list.join('; ')}${only}), but ${where} was set to ${what} at most ${timesText(timesSet)}`;
 }
 
-/** A cas failed, but the register held the compared value during the whole operation. */
+/** Explains a cas that failed although the register held the expected value throughout. */
 function explainMismatch(violation: Violation): string | null {
   const { operations, violatingOperation: cas, initialValue = null } = violation;
   const value = comparedValue(cas);
@@ -157,7 +157,7 @@ function explainMismatch(violation: Violation): string | null {
   return `${describeAnswer(cas, say)}, but ${held} had finished at ${say.at(proof.returnAt)}, and nothing replaced ${what} before the answer`;
 }
 
-/** The writes and cas that may have happened. */
+/** Returns the writes and cas operations that may have taken effect. */
 function listChanges(operations: readonly Operation[]): Change[] {
   return operations.flatMap((operation): Change[] => {
     const { f, input } = operation;
@@ -181,7 +181,7 @@ function valueAfter(operation: Operation): Json | undefined {
   return change === undefined ? observedValue(operation) : change.to;
 }
 
-/** The operations right after which the register certainly held a different value. */
+/** Returns the operations that certainly left the register with a value other than `value`. */
 function findOtherValues(operations: readonly Operation[], value: Json): Operation[] {
   return operations.filter((operation) => {
     const held = valueAfter(operation);
@@ -189,7 +189,6 @@ function findOtherValues(operations: readonly Operation[], value: Json): Operati
   });
 }
 
-/** The operation that returned first. */
 function findFirstReturned(operations: readonly Operation[]): Operation | undefined {
   return operations.toSorted((a, b) => a.returnAt - b.returnAt)[0];
 }

@@ -95,12 +95,11 @@ function objectionTo(operation: Operation, known: readonly string[]): string | n
 }
 
 /**
- * Makes a register's `interpret`. An operation that failed with the error `not-found` read null,
- * whatever it wanted to do. One that failed because a value `exists` is a cas from null that found
- * another value.
+ * Creates a register's `interpret`. Any operation that failed with `not-found` becomes a read of
+ * null. A write that failed with `exists` becomes a cas from null whose comparison failed.
  *
- * @param read the name of a read: `read` or `get`
- * @param hasCas whether the model knows `cas`
+ * @param read the name of the model's read operation: `read` or `get`
+ * @param hasCas true if the model supports `cas`
  */
 export function interpretFailures(
   read: string,
@@ -121,8 +120,8 @@ function newValue({ f, input }: Operation): Json {
 }
 
 /**
- * A second implementation of the register, with its own test for equal values. It verifies orders
- * that were found with `step`, so that a mistake in `step` does not verify itself.
+ * A second implementation of the register, with its own equality test. It verifies the orders that
+ * were found with `step`, so that a bug in `step` cannot go unnoticed.
  *
  * @param initial the register's initial value
  * @returns the first operation of the order whose answer is impossible, or null

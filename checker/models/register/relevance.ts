@@ -4,14 +4,13 @@ import type { Operation } from '../../history/operation.ts';
 import { isRead } from './facts.ts';
 
 /**
- * Leaves out crashed writes and cas whose value nobody observed. Removing one from a linearization
- * gives another linearization: until the next change the register keeps its previous value instead,
- * and no operation in between observes the difference.
+ * Drops crashed writes and cas operations whose value nobody observed. A linearization stays valid
+ * without such a write, because no operation looks at the register before the next change.
  *
- * A cas that failed with `mismatch` observes every value, because it may have failed only due to
- * the crashed write. So a crashed operation is kept if such a cas returned after its call.
+ * A cas that failed with `mismatch` may have failed because of any crashed write. So a crashed
+ * operation is kept if such a cas returned after its call.
  *
- * @param isNeeded says of a value whether some operation needs it that does not read it
+ * @param isNeeded returns true for a value that an operation depends on without reading it
  */
 export function relevantOnRegister(
   operations: readonly Operation[],
@@ -31,11 +30,11 @@ export function relevantOnRegister(
 /** The crashed operations that set the same value. */
 interface Crashed {
   readonly operations: Operation[];
-  /** How many operations observe the value: reads of it, and cas that compare with it. */
+  /** The number of operations that read the value or compare with it. */
   observers: number;
 }
 
-/** The crashed operations that no failed cas may have observed, by the value that they set. */
+/** Groups crashed operations by the value they set, except any that a failed cas may have seen. */
 function crashedByValue(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean,
@@ -61,7 +60,8 @@ function crashedByValue(
 }
 
 /**
- * Repeats until nothing changes: a dropped cas no longer observes the value that it compares with.
+ * Returns the crashed operations whose value has no observer. This cascades: a dropped cas no
+ * longer observes the value that it compares with.
  */
 function dropUnobserved(crashed: ReadonlyMap<JsonKey, Crashed>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();

@@ -14,7 +14,7 @@ function draw(context: GeneratorContext): Invocation {
 
 const register: ModelTest = { spec: keyValue, draw, states: [null, 1, '1', [1], { a: 1 }] };
 
-/** Also for the presets of other checkers. */
+/** Shared with the tests of the `etcd-log` and `knossos-cas-register` presets. */
 export const casRegister: ModelTest = {
   ...register,
   draw: (context) => (context.chance.percent(20) ? cas(context) : draw(context)),

@@ -6,7 +6,7 @@ import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 
 /**
- * Explains a revision that is older than one that was known before, or that belongs to another
+ * Explains a revision that is older than one seen earlier, or that was also seen with a different
  * value. Each explanation is a proof from the operations' intervals alone.
  *
  * @returns null if the intervals alone prove nothing
@@ -16,7 +16,7 @@ export function explainRevision(violation: Violation): string | null {
   const known = readRevision(violatingOperation);
   if (known === null) return null;
   const { value, revision } = known;
-  // A key without a value has revision 0.
+  // A delete resets the revision to 0, so 0 may follow a higher revision.
   if (revision === 0 && operations.some((one) => one.f === 'delete')) return null;
   for (const one of operations) {
     const other = one === violatingOperation ? null : readRevision(one);
@@ -39,7 +39,7 @@ function describe({ process, f }: Operation, value: Json): string {
   return `process ${process} ${f === 'get' ? 'read' : 'put'} ${valueText(value)}`;
 }
 
-/** The value that the key had, and its revision, if the operation shows them. */
+/** Returns the value and revision that the operation observed or wrote; null if unknown. */
 function readRevision({ f, input, output, outcome }: Operation): Revision | null {
   if (outcome !== 'ok') return null;
   const [value = null, revision] = isList(f === 'get' ? output : input)

@@ -3,7 +3,10 @@ import { check } from '../../check.ts';
 import type { Json, RecordedEvent } from '../../history/event.ts';
 import { Checker } from '../../streaming/checker.ts';
 
-/** One operation after the other: process, name, what was sent, and the answer; without one it crashed. */
+/**
+ * A sequential history. Each step is a process, a name, an argument and, unless it crashed, an
+ * answer.
+ */
 function oneByOne(
   ...lines: readonly (readonly [process: number, f: string, sent: Json, answer?: Json])[]
 ): RecordedEvent[] {

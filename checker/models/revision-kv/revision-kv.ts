@@ -10,11 +10,10 @@ import { explainRevision } from './explain.ts';
 const OPERATIONS = ['get', 'put', 'delete'];
 
 /**
- * A key of a store such as etcd, in which every change of any key gets the next revision. A get
- * returns `[value, revision]`, or null if there is no value. A put carries `[value, revision]` and
- * succeeds only if the key has this revision, or `[value, null]` and always succeeds. Its answer is
- * the new revision: any number that is larger than all before, also if the key was deleted
- * meanwhile.
+ * A key in a store such as etcd, where every change to any key gets the next global revision. A get
+ * returns `[value, revision]`, or null if the key is absent. A put of `[value, revision]` succeeds
+ * only if the key has this revision; a put of `[value, null]` always succeeds. A put returns the
+ * new revision, which must exceed all earlier revisions of the key, even after a delete.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"put","key":"x","value":["a",null]}
  *     {"index":1,"process":1,"type":"ok","f":"put","key":"x","value":7}
@@ -29,7 +28,7 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get can show which revision a crashed put got, and so it changes what is known.
+  // A get is not pure: it can reveal the revision of a crashed put, which narrows the state.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
@@ -41,9 +40,12 @@ export const revisionKv: Model<Json> = {
 };
 
 /**
- * The state is `[value, revision, true]`, or `[value, revision, false]` if that is the least it can
- * be. Without a value it is the least revision that the key had at last, or null if it never had
- * one.
+ * The state has one of four forms:
+ *
+ * - `[value, revision, true]`: the revision is known
+ * - `[value, revision, false]`: the revision is only a lower bound
+ * - a number: the key was deleted, and its last revision was at least this number
+ * - null: the key never existed
  */
 function stepRevisionKv(
   state: Json,
@@ -71,8 +73,8 @@ function stepRevisionKv(
 }
 
 /**
- * Leaves out gets without an answer, and crashed puts of values that no get returned. An order is
- * also valid without such a put, unless another put depends on its revision.
+ * Drops unanswered gets, and crashed puts of values that no get returned. If the history has a
+ * conditional put, all puts are kept, because it may depend on their revisions.
  */
 function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
@@ -102,8 +104,9 @@ function objectionToRevisions(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of a key with revisions, to verify orders: the JSON text of its value,
- * the least and the largest revision that it can have, and the least revision of the last value.
+ * A second implementation of the model, to verify orders. It tracks the value as JSON text, the
+ * range of its possible revisions, and a lower bound of the latest revision, which survives
+ * deletes.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

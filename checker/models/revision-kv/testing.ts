@@ -8,12 +8,12 @@ import {
   type Request,
 } from '../../testing/histories/spec.ts';
 
-/** The revision is between `least` and `most`; null for no limit. */
+/** The key's revision is in the range [`min`, `max`]. A `max` of null means no upper bound. */
 interface State {
   readonly value: unknown;
   readonly least: number;
   readonly most: number | null;
-  /** If there is no value: the revision that the next one must exceed. */
+  /** Set after a delete: the revision that the next put must exceed. */
   readonly above?: number;
 }
 
@@ -31,7 +31,7 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
     if (isAbsent) return { ...answer(state, null), error: 'ErrNoKey' };
     const seen = Array.isArray(request.output) ? request.output[1] : null;
     const revision = isTried && isIn(seen) ? Number(seen) : least;
-    // What nobody answered shows nothing.
+    // A get without an answer reveals nothing, so the state stays the same.
     const next = isTried && request.output === undefined ? state : null;
     return answer(next ?? JSON.stringify({ value, least: revision, most: revision }), [
       value,
@@ -47,7 +47,7 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   if (isTried && typeof request.output !== 'number') {
     return changeTo({ value: written, least: next, most: null });
   }
-  // Other keys got the revisions in between.
+  // Skip a revision, as if another key had been changed in between.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
   return answer(JSON.stringify({ value: written, least: got, most: got }), got);
 }

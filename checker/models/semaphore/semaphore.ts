@@ -8,9 +8,9 @@ import { type Model, REFUSED } from '../model.ts';
 import { wrongType } from '../objections.ts';
 
 /**
- * A semaphore per key: as many acquires as there are permits can succeed before a release. Only a
- * process that holds a permit can release one. There is one permit, unless `withInitialValue` says
- * otherwise. An acquire that failed with the error `no-permits` found none left.
+ * A semaphore per key, with one permit unless `withInitialValue` sets another number. Only a
+ * process that holds a permit can release one. An acquire that failed with the error `no-permits`
+ * observed that all permits were taken.
  */
 export const semaphore: Model<Json> = {
   name: 'semaphore',
@@ -40,7 +40,7 @@ export const semaphore: Model<Json> = {
   explain: (violation) => explainHolding(violation, Number(violation.initialValue ?? 1)),
 };
 
-/** The state is the number of free permits, and then who holds one, as often as it does. */
+/** The state is `[free permits, ...holders]`. A process is listed once per permit that it holds. */
 function stepSemaphore(state: Json, { f, process, outcome }: Operation): Json | typeof REFUSED {
   const [free, ...holders] = isList(state) ? state : [0];
   const at = holders.indexOf(process);
@@ -55,14 +55,14 @@ function holdersIn(state: Json): readonly Json[] {
   return isList(state) ? state.slice(1) : [];
 }
 
-/** Any order that is always the same, and tells `1` from `"1"`. */
+/** An arbitrary but fixed sort order, which distinguishes `1` from `"1"`. */
 function compare(a: Json, b: Json): number {
   const [one, other] = [JSON.stringify(a), JSON.stringify(b)];
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
 /**
- * A second implementation of the semaphore, to verify orders: how many permits each process holds.
+ * A second implementation of the semaphore, to verify orders. It counts each process's permits.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

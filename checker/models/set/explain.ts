@@ -11,10 +11,10 @@ import {
 } from '../wording.ts';
 
 const NOUN = 'the set';
-/** A read of more values is summarized. */
+/** A read that returned more values than this is summarized instead of listed. */
 const MAX_SHOWN = 4;
 
-/** Why a set has no linearization, as its engine finds it. */
+/** The reason why a set history is not linearizable, as found by the set engine. */
 export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongOrder;
 
 /** A read or a `contains` saw a value that nothing added. */
@@ -31,7 +31,7 @@ export interface Duplicate {
   readonly value: Json;
 }
 
-/** The operations on a value that was added once have no order. */
+/** The operations on a single value, which was added only once, are not linearizable. */
 interface OneValue {
   readonly kind: 'one value';
   readonly value: Json;
@@ -114,7 +114,7 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string
   return `${before}, and after that ${after}, but ${why}`;
 }
 
-/** @param relevant the values that matter in a read that is too long to show */
+/** Describes an operation. A long read is summarized by whether it has the `relevant` values. */
 function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
   const { process, f, input, output } = operation;
   const [value, where] = [valueText(input), `${say.where} ${say.when(operation)}`];

@@ -19,9 +19,9 @@ const OPERATIONS = ['add', 'remove', 'contains', 'read'];
 
 /**
  * A set per key, initially empty. `add` and `remove` always succeed, whether or not the set
- * contained the value; `contains` returns true or false; `read` returns the whole set as a list in
- * any order, each member once, or `null` for the empty set. An add that failed because the value
- * `exists`, and a remove that failed because it was `not-found`, say whether the set contained it.
+ * contained the value. `contains` returns true or false. `read` returns all elements as a list in
+ * any order, or `null` for the empty set. An add that failed with `exists`, or a remove that failed
+ * with `not-found`, counts as a `contains`.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":5}
  *     {"index":1,"process":1,"type":"ok","f":"add","key":"x","value":5}
@@ -62,7 +62,7 @@ function interpretSet(operation: Operation): Meaning {
   return { f: 'contains', outcome: 'ok', output: false };
 }
 
-/** The state is the sorted list of the members' texts. */
+/** The state is a sorted list of the set's elements, each encoded as a string. */
 function stepSet(state: Json, { f, input, output }: Operation): Json | typeof REFUSED {
   const members = isList(state) ? state : [];
   if (f === 'read') return sameMembers(members, isList(output) ? output : []) ? state : REFUSED;
@@ -74,18 +74,18 @@ function stepSet(state: Json, { f, input, output }: Operation): Json | typeof RE
 }
 
 function sameMembers(members: readonly Json[], seen: readonly Json[]): boolean {
-  // Comparing lengths also rejects a read that returned a member twice.
+  // Comparing lengths also rejects a read that returned an element twice.
   const texts = new Set<Json>(seen.map(memberText));
   return seen.length === members.length && members.every((member) => texts.has(member));
 }
 
-/** A member as text, in which the number 1 differs from the string "1". */
+/** Encodes an element as a string, so that the number 1 differs from the string "1". */
 function memberText(value: Json): string {
   const key = jsonKey(value);
   return typeof key === 'string' ? key : `=${key}`;
 }
 
-/** The members of a state, which has them as `memberText` makes them: `"abc`, `=5`, `[1,2]`. */
+/** Decodes the elements of a state, which look like `"abc`, `=5` and `[1,2]`. */
 function decodeMembers(state: Json): Json[] {
   return (isList(state) ? state : []).map((member) => {
     const text = String(member);
@@ -114,8 +114,8 @@ function objectionToSet(operation: Operation): string | null {
 }
 
 /**
- * Leaves out crashed adds of values that no operation ever saw in the set. In any order nothing
- * looked at the value while it was in the set, so the order is also valid without the add.
+ * Drops crashed adds of values that were never seen in the set. No operation observed such an add,
+ * so any valid order is also valid without it.
  */
 function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ f, outcome }) => f === 'add' && outcome === 'info')) return operations;
@@ -131,8 +131,8 @@ function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation
 }
 
 /**
- * A second implementation of the set, to verify orders. It holds each member with the number of the
- * last read that returned it, so that a read needs no set of its own.
+ * A second implementation of the set, to verify orders. It maps each element to the number of the
+ * last read that returned it, which detects duplicates without allocating a set per read.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
@@ -152,7 +152,7 @@ function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
       for (const value of list) {
         const member = toReferenceKey(value);
         const lastRead = members.get(member);
-        // Absent, or in the list twice.
+        // The element is not in the set, or the read returned it twice.
         if (lastRead === undefined || lastRead === reads) return operation;
         members.set(member, reads);
       }
@@ -161,10 +161,7 @@ function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
   return null;
 }
 
-/**
- * Numbers as they are, which is faster than their text. A text has quotes or brackets, or is a
- * word.
- */
+/** Returns a `Map` key for an element. Numbers are not converted to JSON text, for speed. */
 function toReferenceKey(value: unknown): string | number {
   return typeof value === 'number' ? value : toJsonText(value);
 }

@@ -5,8 +5,8 @@ import type { Violation } from '../model.ts';
 import { type Wording, wordViolation } from '../wording.ts';
 
 /**
- * Explains why a key could not have a version, or a value with this version. Each explanation is a
- * proof from the operations' intervals alone.
+ * Explains an impossible version, or an impossible value for a version. Each explanation is a proof
+ * from the operations' intervals alone.
  *
  * @returns null if the intervals alone prove nothing
  */
@@ -36,7 +36,7 @@ export function explainVersion(violation: Violation): string | null {
     const text = describe(wordViolation(violation, 'the key'));
     return `${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
   }
-  // Versions start again after a delete.
+  // A delete resets the version to 0, so a lower version would prove nothing.
   if (happened.some((one) => one.f === 'delete')) return null;
   const newer = happened.find(
     (one) => one.returnAt < callAt && one.outcome === 'ok' && versionAfter(one) > version,

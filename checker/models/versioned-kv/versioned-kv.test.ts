@@ -5,7 +5,7 @@ import { Checker } from '../../streaming/checker.ts';
 
 type Line = readonly [process: number, f: 'get' | 'put', value: Json, error?: string];
 
-/** One operation after the other. */
+/** A sequential history. */
 function oneByOne(...lines: readonly Line[]): RecordedEvent[] {
   return lines.flatMap(([process, f, value, error]): RecordedEvent[] => [
     { process, type: 'invoke', f, value: f === 'put' ? value : null },

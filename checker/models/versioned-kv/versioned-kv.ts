@@ -17,10 +17,10 @@ import { explainVersion } from './explain.ts';
 const OPERATIONS = ['get', 'put', 'delete'];
 
 /**
- * A key of a key-value store that counts the puts of each key. A get returns `[value, version]`, or
- * null if there is no value. A put carries `[value, version]` and succeeds only if the key has this
- * version, which then grows by 1. A key without a value has version 0. This is the store of MIT's
- * labs, and etcd with the `version` of keys.
+ * A key with a version, as in the key-value store of MIT's distributed systems labs, or etcd's
+ * `version` field. A get returns `[value, version]`, or null if the key is absent. A put of
+ * `[value, version]` succeeds only if the key has this version, and then increments it. An absent
+ * key has version 0.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"put","key":"x","value":["a",0]}
  *     {"index":1,"process":1,"type":"ok","f":"put","key":"x"}
