@@ -69,7 +69,7 @@ export interface Engine {
 }
 
 /** Up to this number of culprits are cheap to verify, so they are not projected onto `values`. */
-const MAX_UNRESTRICTED = 10;
+const MAX_UNRESTRICTED_CULPRITS = 10;
 
 /** Projects an engine's culprits onto the values that the violation involves. */
 export function restrictCulprits(
@@ -90,7 +90,7 @@ export function restrictCulprits(
  * @param values the elements that suffice to show the violation
  * @param restrict see `ViolationDecision`
  */
-export function violationOfValues(
+export function createValueViolation(
   culprits: readonly Operation[],
   values: readonly JsonKey[],
   explanation: Explain,
@@ -101,7 +101,7 @@ export function violationOfValues(
     culprits: culprits.map(({ id }) => id),
     explanation,
   } as const;
-  return culprits.length <= MAX_UNRESTRICTED
+  return culprits.length <= MAX_UNRESTRICTED_CULPRITS
     ? violation
     : { ...violation, values, ...(restrict && { restrict }) };
 }

@@ -7,7 +7,7 @@ import { lockEngine } from './lock/lock.ts';
 import { queueEngine } from './queue/queue.ts';
 import { decideFromAnyValue, zones } from './register/zones.ts';
 import { setEngine } from './set/set.ts';
-import { witnessOf } from './witness.ts';
+import { createWitnessEngine } from './witness.ts';
 
 /**
  * All engines except the search, in the order in which they are tried on each object. To add one,
@@ -21,7 +21,7 @@ export const engines: readonly Engine[] = [
   counterEngine,
   queueEngine,
   setEngine,
-  ...models.map(witnessOf),
+  ...models.map(createWitnessEngine),
 ];
 
 /** A decision, and the name of the engine that made it. */
@@ -46,7 +46,9 @@ export function askEngines(
 ): EngineDecision | null {
   const isUsual = namedModels.includes(model);
   const able = among.filter((engine) => engine === zones && isBuiltIn(model));
-  for (const engine of isUsual || among.length === 0 ? among : [...able, witnessOf(model)]) {
+  for (const engine of isUsual || among.length === 0
+    ? among
+    : [...able, createWitnessEngine(model)]) {
     if (!engine.models.includes(model.name)) continue;
     const decision =
       engine === zones && model.isInitialUnknown === true

@@ -9,13 +9,16 @@ import { subjectsOf } from '../testing/brute-force/subjects.ts';
 import { withLogIndexes } from '../testing/histories/log-indexes.ts';
 import { randomHistory } from '../testing/histories/random-run.ts';
 import { randomCases } from '../testing/random-cases.ts';
-import { witnessOf } from './witness.ts';
+import { createWitnessEngine } from './witness.ts';
 
 const CASES = randomCases(10_000, 20_260_821);
-const witness = witnessOf(casRegister);
+const witness = createWitnessEngine(casRegister);
 
 /** Gives each write a log index, and each read the index of the preceding write. */
-function logOf(history: readonly HistoryEvent[], order: readonly number[]): Map<number, number> {
+function assignLogIndexes(
+  history: readonly HistoryEvent[],
+  order: readonly number[],
+): Map<number, number> {
   const log = new Map<number, number>();
   let index = 1;
   for (const id of order) {
@@ -31,7 +34,7 @@ test(`accepts the log's order if it explains the history (${CASES.title})`, () =
     fc.property(randomHistory(), (history) => {
       for (const { key, linearization } of check(history, 'cas-register').results) {
         if (linearization === null) continue;
-        const log = logOf(history, linearization);
+        const log = assignLogIndexes(history, linearization);
         const events = withLogIndexes(history, (id) => log.get(id)).filter(
           (e) => (e.key ?? null) === key,
         );

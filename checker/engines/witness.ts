@@ -10,7 +10,7 @@ import type { Decision, Engine, Subject } from './engine.ts';
 const TRIES_PER_OPERATION = 20;
 
 /** Crashed operations are inserted only for these models, whose `step` is cheap. */
-const CHEAP: readonly Model[] = [register, casRegister, kv];
+const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**
  * Creates an engine that tries the order in which the replicated log applied the operations. The
@@ -21,7 +21,7 @@ const CHEAP: readonly Model[] = [register, casRegister, kv];
  * the write comes first, followed by its reads in call order. A crashed operation has no index, and
  * is inserted where an answer needs it.
  */
-export function witnessOf(model: Model): Engine {
+export function createWitnessEngine(model: Model): Engine {
   return {
     name: 'witness',
     models: [model.name],
@@ -35,7 +35,7 @@ function decide({ operations }: Subject, model: Model): Decision | null {
   const ids = order.map(({ id }) => id);
   if (replay(operations, ids, model) === null) return { verdict: 'valid', order: ids };
   const crashed = operations.filter(({ outcome }) => outcome === 'info');
-  if (crashed.length === 0 || !CHEAP.includes(model)) return null;
+  if (crashed.length === 0 || !CHEAP_MODELS.includes(model)) return null;
   const longer = insertCrashed(order, crashed, model)?.map(({ id }) => id);
   if (longer === undefined || replay(operations, longer, model) !== null) return null;
   return { verdict: 'valid', order: longer };

@@ -11,11 +11,11 @@ const history = historyOf('0 1 2 write 1 \n 1 3 4 read 1');
 /** The verdict or error for a model whose `step` returns this state. */
 function resultWithState(state: unknown): string {
   const model = defineModel({ name: 'mine', init: () => 0, step: () => state as Json });
-  return resultOf(model);
+  return getResult(model);
 }
 
 /** Returns the verdict, or the error message if the check throws. */
-function resultOf(model: Model): string {
+function getResult(model: Model): string {
   try {
     return check(history, model).verdict;
   } catch (error) {
@@ -61,10 +61,10 @@ test('a step that changes its state is an error, also deep in the state and in s
       return { ...state };
     },
   });
-  expect(resultOf(deep)).toContain('changed the state that it was given');
+  expect(getResult(deep)).toContain('changed the state that it was given');
   const body = 'state.held.x = 1; return state;';
   const sloppy = new Function('state', body) as Model['step'];
-  expect(resultOf(defineModel({ name: 'mine', init, step: sloppy as never }))).toContain(
+  expect(getResult(defineModel({ name: 'mine', init, step: sloppy as never }))).toContain(
     'changed the state that it was given',
   );
 });
@@ -72,7 +72,7 @@ test('a step that changes its state is an error, also deep in the state and in s
 test('an operation that changes the state although isPure returned true is an error', () => {
   const step = (_: Json, { input }: { readonly input?: Json | undefined }) => input ?? 0;
   const model = defineModel({ name: 'mine', init: () => 0, step, isPure: () => true });
-  expect(resultOf(model)).toBe(
+  expect(getResult(model)).toBe(
     "model 'mine': isPure returned true for write(1) of event 0, but step changed the state. Return false for operations that can change a state.",
   );
 });

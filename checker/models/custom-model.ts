@@ -26,8 +26,8 @@ export class ModelError extends Error {
  * states instead would be slower (`slice` of a frozen array takes V8 twenty times as long), and
  * sloppy-mode code ignores a failed write to a frozen object.
  */
-export function checkedModel(model: Model): Model {
-  const parts = copyMembers(model);
+export function addRuntimeChecks(model: Model): Model {
+  const parts = copyProperties(model);
   const { name, init, step, isPure, keyOf } = parts;
   return {
     ...parts,
@@ -41,11 +41,12 @@ export function checkedModel(model: Model): Model {
       const from = () => `step for ${callText(operation)} of event ${recordedId(operation)}`;
       const copy = copyState(state);
       const next = attempt(name, from, () => step(copy, operation));
-      if (!isUnchanged(copy, state)) throw changedState(name, from());
+      if (!isUnchanged(copy, state)) throw createMutationError(name, from());
       if (next === REFUSED) return next;
       if (next === copy) return state;
       const after = copyResult(name, from, next);
-      if (isPure(operation) && keyOf(after) !== keyOf(state)) throw changedByPure(name, operation);
+      if (isPure(operation) && keyOf(after) !== keyOf(state))
+        throw createImpurityError(name, operation);
       return after;
     },
   };
@@ -67,30 +68,30 @@ function copyResult(model: string, from: () => string, state: Json): Json {
     return copyState(state);
   } catch (error) {
     if (!(error instanceof NotJson)) throw error;
-    throw new ModelError(model, `${from()} returned ${notJsonText(state, error)}`);
+    throw new ModelError(model, `${from()} returned ${describeNonJsonState(state, error)}`);
   }
 }
 
-function notJsonText(state: unknown, { value, what, instead }: NotJson): string {
+function describeNonJsonState(state: unknown, { value, what, instead }: NotJson): string {
   if (state === undefined) return 'nothing. It must return a state.';
   const found = Object.is(value, state) ? what : `a state that contains ${what}`;
   const why = 'states must be JSON values, or different states look equal to the checker';
   return `${found}. Use ${instead}: ${why}.`;
 }
 
-function changedState(model: string, from: string): ModelError {
+function createMutationError(model: string, from: string): ModelError {
   const instead =
     'Return a new state instead, like [...state, value] or { ...state, [key]: value }.';
   return new ModelError(model, `${from} changed the state that it was given. ${instead}`);
 }
 
-function changedByPure(model: string, operation: Operation): ModelError {
+function createImpurityError(model: string, operation: Operation): ModelError {
   const what = `isPure returned true for ${callText(operation)} of event ${recordedId(operation)}, but step changed the state`;
   return new ModelError(model, `${what}. Return false for operations that can change a state.`);
 }
 
 /** Copies a model's properties into a plain object, including methods inherited from a class. */
-function copyMembers(model: Model): Model {
+function copyProperties(model: Model): Model {
   const parts: Record<string, unknown> = {};
   for (let at: object = model; Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     for (const name of Object.getOwnPropertyNames(at)) {
@@ -137,9 +138,9 @@ function copyValue(value: unknown): Json {
     return list;
   }
   if (typeof value !== 'object' || !isPlainObject(value)) throw new NotJson(value);
-  const members = { ...value } as { [name: string]: Json };
-  for (const name of Object.keys(members)) members[name] = copyValue(members[name]);
-  return members;
+  const properties = { ...value } as { [name: string]: Json };
+  for (const name of Object.keys(properties)) properties[name] = copyValue(properties[name]);
+  return properties;
 }
 
 /** True if the copy still deeply equals the state. Much faster than comparing their keys. */
@@ -154,9 +155,9 @@ function isUnchanged(copy: unknown, state: Json): boolean {
     return true;
   }
   const names = Object.keys(state);
-  const members = copy as Readonly<Record<string, unknown>>;
-  if (Object.keys(members).length !== names.length) return false;
-  return names.every((name) => isUnchanged(members[name], state[name] as Json));
+  const properties = copy as Readonly<Record<string, unknown>>;
+  if (Object.keys(properties).length !== names.length) return false;
+  return names.every((name) => isUnchanged(properties[name], state[name] as Json));
 }
 
 function describeNonJson(value: unknown): readonly [what: string, instead: string] {

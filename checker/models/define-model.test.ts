@@ -28,7 +28,7 @@ test.each([
   expect(checker.verdict().verdict).toBe(verdict);
 });
 
-test('the order of the log proves itself for a model of one’s own too, and where it does not the search decides', () => {
+test('the order of the log is tried for a custom model too, and the search decides if it fails', () => {
   const history = historyOf(`0 1 4 write 7 \n 1 2 5 write 9 \n 0 7 8 read 9`);
   const logged = (first: number) => {
     const indexes = [first, 3 - first, 3];
@@ -43,12 +43,12 @@ test('the order of the log proves itself for a model of one’s own too, and whe
   expect(check(stale, maxRegister)).toMatchObject({ verdict: 'violation', engine: 'search' });
 });
 
-test('what is told counts more than what is meant without it', () => {
+test('explicit properties override the defaults', () => {
   const model = defineModel({ ...maxRegister, describe: 'never falls', perKey: false });
   expect(model).toMatchObject({ describe: 'never falls', perKey: false, name: 'max-register' });
 });
 
-test('every key is an object of its own by default', () => {
+test('each key is a separate object by default', () => {
   const history = historyOf('0 1 2 write 7 \n 0 3 4 read 0').map((event) =>
     event.f === 'read' ? { ...event, key: 'y' } : event,
   );

@@ -20,7 +20,7 @@ function oneByOne(...lines: readonly Line[]): HistoryEvent[] {
 }
 
 /** Checks a history in three forms: as events, as timed operations, and as a stream. */
-function verdictOf(history: readonly HistoryEvent[], model: string): string {
+function getVerdict(history: readonly HistoryEvent[], model: string): string {
   const { verdict } = check(history, model);
   const { operations } = toOperations(history);
   expect(check(operations, model).verdict).toBe(verdict);
@@ -47,11 +47,11 @@ test.each<[string, Line, Line]>([
   ['set', ['add', 5], ['read', null, 'not-found']],
   ['set', ['remove', 5], ['add', 5, 'exists']],
 ])('%s: after %j, the failure %j says something impossible', (model, first, failed) => {
-  expect(verdictOf(oneByOne(first, failed), model)).toBe('violation');
+  expect(getVerdict(oneByOne(first, failed), model)).toBe('violation');
   const [f, value] = failed;
   // The same failure reveals nothing if it has no error, or an unrelated error.
   for (const error of ['timeout', 'connection pool exhausted', 'node not found']) {
-    expect(verdictOf(oneByOne(first, [f, value, error]), model)).toBe('valid');
+    expect(getVerdict(oneByOne(first, [f, value, error]), model)).toBe('valid');
   }
 });
 
@@ -91,8 +91,8 @@ test.each<[string, readonly Answered[], Answered, Answered]>([
     ['read', null, []],
   ],
 ])('%s: after %j, a store can answer %j, but not %j', (model, before, possible, impossible) => {
-  expect(verdictOf(answered(...before, possible), model)).toBe('valid');
-  expect(verdictOf(answered(...before, impossible), model)).toBe('violation');
+  expect(getVerdict(answered(...before, possible), model)).toBe('valid');
+  expect(getVerdict(answered(...before, impossible), model)).toBe('violation');
 });
 
 test.each<[string, readonly Answered[], Answered]>([
@@ -116,9 +116,9 @@ test.each<[string, readonly Answered[], Answered]>([
   ['lock', [['acquire', '', '']], ['acquire', '', '']],
   ['set', [['add', 'a', '']], ['contains', 'a', false]],
   ['list-append', [['append', 'a', '']], ['read', '', null]],
-])('%s: texts that Go left empty are no arguments or answers', (model, before, impossible) => {
-  expect(verdictOf(answered(...before), model)).toBe('valid');
-  expect(verdictOf(answered(...before, impossible), model)).toBe('violation');
+])('%s: empty strings from Go count as no argument or answer', (model, before, impossible) => {
+  expect(getVerdict(answered(...before), model)).toBe('valid');
+  expect(getVerdict(answered(...before, impossible), model)).toBe('violation');
 });
 
 test.each<[string, Answered, string]>([
@@ -136,7 +136,7 @@ test.each<[string, Line, Line]>([
   ['set', ['add', 5], ['add', 5, 'exists']],
   ['set', ['add', 5], ['remove', 6, 'not-found']],
 ])('%s: %j and then %j is possible', (model, first, second) => {
-  expect(verdictOf(oneByOne(first, second), model)).toBe('valid');
+  expect(getVerdict(oneByOne(first, second), model)).toBe('valid');
 });
 
 test('a message is lost if a later dequeue fails because the queue is empty, and the explanation says so', () => {
@@ -151,7 +151,7 @@ test('a message is lost if a later dequeue fails because the queue is empty, and
   );
 });
 
-test('a model of one’s own can interpret failures too', () => {
+test('a custom model can interpret failures too', () => {
   const empty = defineModel({
     name: 'empty box',
     init: () => 0,

@@ -64,15 +64,18 @@ const FINDINGS: ReadonlyMap<string, Finding> = new Map<string, Finding>([
 const FAILED_CONDITION =
   /precondition.?failed|conditional.?check.?failed|\b(?:http|status|code)\W{1,3}412\b/i;
 
-const BY_LETTERS = new Map([...FINDINGS].map(([text, finding]) => [lettersOf(text), finding]));
+const FINDINGS_BY_NAME = new Map(
+  [...FINDINGS].map(([text, finding]) => [normalizeErrorName(text), finding]),
+);
 
 /**
  * Returns what an unsuccessful operation reveals about the object. An operation is unsuccessful if
  * it failed, or returned `false` or 0. Null if it reveals nothing, as after a lost connection.
  */
-export function findingOf(operation: Operation): Finding | null {
+export function interpretFailure(operation: Operation): Finding | null {
   const { outcome, output, error } = operation;
-  if (outcome === 'ok') return output === false || output === 0 ? findingInAnswer(operation) : null;
+  if (outcome === 'ok')
+    return output === false || output === 0 ? interpretFalsyAnswer(operation) : null;
   return outcome !== 'fail' || error === undefined ? null : findingInFailure(error);
 }
 
@@ -84,7 +87,7 @@ export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);
 }
 
-function findingInAnswer({ f, input, output }: Operation): Finding | null {
+function interpretFalsyAnswer({ f, input, output }: Operation): Finding | null {
   // The answer may simply echo the argument, as in `add(0)` returning 0.
   if (input === output) return null;
   if (f === 'delete' || f === 'remove') return 'not found';
@@ -94,12 +97,12 @@ function findingInAnswer({ f, input, output }: Operation): Finding | null {
 
 /** Returns what an error message reveals about the object; null if it reveals nothing. */
 export function findingIn(error: string): Finding | null {
-  const letters = lettersOf(headOfError(error));
+  const letters = normalizeErrorName(headOfError(error));
   // Strip the usual prefixes and suffixes, as in `ErrKeyNotFound` and `KeyNotFoundException`.
   const bare = letters.replace(/^err(?:or)?|(?:error|exception)$/g, '');
   return (
-    BY_LETTERS.get(letters) ??
-    BY_LETTERS.get(bare) ??
+    FINDINGS_BY_NAME.get(letters) ??
+    FINDINGS_BY_NAME.get(bare) ??
     (FAILED_CONDITION.test(error) ? 'other value' : null)
   );
 }
@@ -112,6 +115,6 @@ export function headOfError(error: string): string {
   return match?.[1] ?? match?.[2] ?? match?.[3] ?? error;
 }
 
-function lettersOf(text: string): string {
+function normalizeErrorName(text: string): string {
   return text.toLowerCase().replaceAll(/[\s_-]+/g, '');
 }

@@ -11,7 +11,7 @@ export function fixesValue({ f, outcome }: Operation): boolean {
  * Returns the operations that can depend on the initial value: all that were called before the
  * first operation that fixes the value returned.
  */
-export function untilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
+export function takeUntilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
   for (const one of operations) if (fixesValue(one)) knownAt = Math.min(knownAt, one.returnAt);
   return operations.filter(({ callAt }) => callAt <= knownAt);
@@ -21,7 +21,7 @@ export function untilValueIsKnown(operations: readonly Operation[]): readonly Op
  * Returns representative values for a key before these operations: null, every value that is read
  * or compared, the prefixes that can grow into such a list, and values that match nothing.
  */
-export function valuesBefore(operations: readonly Operation[]): readonly Json[] {
+export function listStartValues(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
     if (f === 'get' || f === 'read') return [output];
     return f === 'cas' && isList(input) ? [input[0] ?? null] : [];
@@ -29,9 +29,9 @@ export function valuesBefore(operations: readonly Operation[]): readonly Json[] 
   const appended = operations.filter(({ f }) => f === 'append').length;
   const single = new Map(seen.filter((value) => !isList(value)).map((one) => [jsonKey(one), one]));
   const texts = seen.filter((value) => typeof value === 'string');
-  const [other = ''] = textsBefore(texts, 0).slice(-1);
+  const [other = ''] = listTextPrefixStates(texts, 0).slice(-1);
   single.set(null, null).set(jsonKey(other), other);
-  return [...single.values(), ...listsBefore(seen.filter(isList), appended)];
+  return [...single.values(), ...listPrefixStates(seen.filter(isList), appended)];
 }
 
 /**
@@ -40,7 +40,10 @@ export function valuesBefore(operations: readonly Operation[]): readonly Json[] 
  *
  * @param appended the maximum number of appended elements
  */
-export function listsBefore(seen: readonly (readonly Json[])[], appended: number): readonly Json[] {
+export function listPrefixStates(
+  seen: readonly (readonly Json[])[],
+  appended: number,
+): readonly Json[] {
   const states = new Map<JsonKey, Json>();
   let longest: readonly Json[] = [];
   for (const list of seen) {
@@ -56,7 +59,7 @@ export function listsBefore(seen: readonly (readonly Json[])[], appended: number
 /**
  * Like `listPrefixStates`, for strings. `appended` is the maximum number of appended characters.
  */
-export function textsBefore(seen: readonly string[], appended: number): readonly string[] {
+export function listTextPrefixStates(seen: readonly string[], appended: number): readonly string[] {
   const states = new Set<string>();
   let longest = '';
   for (const text of seen) {

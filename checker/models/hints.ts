@@ -47,7 +47,7 @@ export interface ModelHints<S = Json> {
   /**
    * Drops `info` operations that cannot affect the verdict of the history or of any prefix of it.
    *
-   * @param operations the operations on one object, without `fail` and without pure `info`
+   * @param operations the operations on one object, except failed operations and unanswered reads
    */
   relevant?(operations: readonly Operation[]): readonly Operation[];
 
@@ -113,7 +113,7 @@ export interface ModelHints<S = Json> {
 export interface Growth<S = Json> {
   /** Whether the operation may replace the state instead of appending to it, like a put. */
   replaces(operation: Operation): boolean;
-  /** The state after an operation that replaces it. */
+  /** Returns the new state, for an operation that `replaces` the state. */
   becomes(operation: Operation): S;
   /** True if appends alone can turn the state into the result of the read `seen`. */
   leadsTo(state: S, seen: Operation): boolean;

@@ -1,6 +1,6 @@
 import type { Json } from '../history/event.ts';
 import { counter } from './counter/counter.ts';
-import { checkedModel } from './custom-model.ts';
+import { addRuntimeChecks } from './custom-model.ts';
 import { fencedLock } from './fenced-lock/fenced-lock.ts';
 import { fifoQueue } from './fifo-queue/fifo-queue.ts';
 import { kv } from './kv/kv.ts';
@@ -13,7 +13,7 @@ import { casRegister, register } from './register/registers.ts';
 import { revisionKv } from './revision-kv/revision-kv.ts';
 import { semaphore } from './semaphore/semaphore.ts';
 import { set } from './set/set.ts';
-import { startAnywhere } from './unknown-start.ts';
+import { withUnknownInitialValue } from './unknown-start.ts';
 import { versionedKv } from './versioned-kv/versioned-kv.ts';
 
 /** The built-in models, such as `register`, `set` and `lock`. `namedModels` adds the presets. */
@@ -37,11 +37,11 @@ export const models: readonly Model[] = [
 export const namedModels: readonly Model[] = [...models, ...presets];
 
 /** The variants of built-in models that `withInitialValue` and `withInitialValues` created. */
-const startedElsewhere = new WeakSet<Model>();
+const initialValueVariants = new WeakSet<Model>();
 
 /** True for a built-in model. Compares identity, because a custom model may reuse a name. */
 export function isBuiltIn(model: Model): boolean {
-  return namedModels.includes(model) || startedElsewhere.has(model);
+  return namedModels.includes(model) || initialValueVariants.has(model);
 }
 
 /**
@@ -51,7 +51,7 @@ export function isBuiltIn(model: Model): boolean {
  */
 export function modelOf(model: string | Model): Model {
   if (typeof model === 'string') return modelByName(model);
-  return isBuiltIn(model) ? model : checkedModel(model);
+  return isBuiltIn(model) ? model : addRuntimeChecks(model);
 }
 
 /**
@@ -65,7 +65,7 @@ export function modelOf(model: string | Model): Model {
  * @throws RangeError if there is no such model, or it cannot start with this value
  */
 export function withInitialValue(model: string | Model, value: Json): Model {
-  const known = modelToStart(
+  const known = findBaseModel(
     model,
     'objectionToInitial',
     'no initial value to choose. These have one',
@@ -74,7 +74,7 @@ export function withInitialValue(model: string | Model, value: Json): Model {
   const objection = known.objectionToInitial?.(value) ?? null;
   if (objection !== null) throw new RangeError(`${objection} (model ${name})`);
   const { states: _, ...rest } = known;
-  return markStarted({
+  return registerVariant({
     ...rest,
     initialValue: value,
     init: () => known.init(value),
@@ -86,7 +86,7 @@ export function withInitialValue(model: string | Model, value: Json): Model {
 }
 
 /**
- * A model whose keys each start with a value of their own.
+ * Returns a variant of the model in which each key has its own initial value.
  *
  * @example
  * check(events, withInitialValues('cas-register', { left: 1, right: 2 }));
@@ -102,9 +102,11 @@ export function withInitialValues(
 ): Model {
   if (values === 'any') {
     const lack = 'no initial value that can be left unknown. These have one';
-    return markStarted(startAnywhere(modelToStart(model, 'possibleInitialValues', lack)));
+    return registerVariant(
+      withUnknownInitialValue(findBaseModel(model, 'possibleInitialValues', lack)),
+    );
   }
-  const known = modelToStart(
+  const known = findBaseModel(
     model,
     'objectionToInitial',
     'no initial value to choose. These have one',
@@ -114,7 +116,7 @@ export function withInitialValues(
     if (objection !== null) throw new RangeError(`key ${key}: ${objection} (model ${known.name})`);
   }
   const others = typeof model === 'string' ? known : model;
-  return markStarted({ ...others, initialValues: { ...others.initialValues, ...values } });
+  return registerVariant({ ...others, initialValues: { ...others.initialValues, ...values } });
 }
 
 /** Returns the model for one key, with that key's own initial value if it has one. */
@@ -125,7 +127,7 @@ export function modelOfKey(model: Model, key: string | null): Model {
 }
 
 /** Returns the built-in model without any initial value. Throws if it lacks the hint `needed`. */
-function modelToStart(model: string | Model, needed: keyof Model, lack: string): Model {
+function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;
   if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);
   const names = namedModels.filter((one) => one[needed] !== undefined).map((one) => one.name);
@@ -134,8 +136,8 @@ function modelToStart(model: string | Model, needed: keyof Model, lack: string):
   );
 }
 
-function markStarted(model: Model): Model {
-  startedElsewhere.add(model);
+function registerVariant(model: Model): Model {
+  initialValueVariants.add(model);
   return model;
 }
 

@@ -25,21 +25,21 @@ test.each([
 });
 
 test('explanations know the initial value', () => {
-  const explanationOf = (text: string) =>
+  const getExplanation = (text: string) =>
     check(historyOf(text), withInitialValue('register', 42)).counterexample?.explanation;
-  expect(explanationOf('0 1 2 write 7 \n 1 3 4 read 42')).toContain(
+  expect(getExplanation('0 1 2 write 7 \n 1 3 4 read 42')).toContain(
     'but write(7) by process 0 had finished at 0.002 s, and nothing set the value back to 42.',
   );
-  expect(explanationOf('1 3 4 read null')).toContain('null was never written');
+  expect(getExplanation('1 3 4 read null')).toContain('null was never written');
 });
 
 test('a counter, a key-value store and texts can start with a value too', () => {
-  const verdictOf = (model: string, value: Json, text: string) =>
+  const getVerdict = (model: string, value: Json, text: string) =>
     check(historyOf(text), withInitialValue(model, value)).verdict;
-  expect(verdictOf('counter', 10, '0 1 2 add 5 \n 1 3 4 read 15')).toBe('valid');
-  expect(verdictOf('counter', 10, '0 1 2 add 5 \n 1 3 4 read 5')).toBe('violation');
-  expect(verdictOf('kv', [1], '0 1 2 append 2 \n 1 3 4 get [1,2]')).toBe('valid');
-  expect(verdictOf('porcupine-kv', 'a', '0 1 2 append "b" \n 1 3 4 get "ab"')).toBe('valid');
+  expect(getVerdict('counter', 10, '0 1 2 add 5 \n 1 3 4 read 15')).toBe('valid');
+  expect(getVerdict('counter', 10, '0 1 2 add 5 \n 1 3 4 read 5')).toBe('violation');
+  expect(getVerdict('kv', [1], '0 1 2 append 2 \n 1 3 4 get [1,2]')).toBe('valid');
+  expect(getVerdict('porcupine-kv', 'a', '0 1 2 append "b" \n 1 3 4 get "ab"')).toBe('valid');
 });
 
 test('a value or a model that does not fit is refused', () => {

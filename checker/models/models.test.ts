@@ -49,7 +49,7 @@ test('a cas must have two values', () => {
   expect(() => check(pair('cas', [1]), 'cas-register')).toThrow('to be [from, to], got [1]');
 });
 
-test('values can be any JSON, and the order of object members does not matter', () => {
+test('values can be any JSON, and the order of object properties does not matter', () => {
   const value = { a: [1, { b: 'x' }], c: null };
   const same = { c: null, a: [1, { b: 'x' }] };
   const history = (seen: Json): HistoryEvent[] => [

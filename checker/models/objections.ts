@@ -5,12 +5,12 @@ import type { Operation } from '../history/operation.ts';
 // Building blocks for `Model.objection`. Each `reject…` function returns a message, or null.
 
 /** Rejects an operation that the model does not support. */
-export function unknownOperation({ f }: Operation, known: readonly string[]): string | null {
+export function rejectUnknownOperation({ f }: Operation, known: readonly string[]): string | null {
   return known.includes(f) ? null : `expected f to be one of ${known.join(', ')}, got '${f}'`;
 }
 
 /** Rejects an `ok` that lacks its result. */
-export function missingAnswer({ f, outcome, output }: Operation): string | null {
+export function rejectMissingAnswer({ f, outcome, output }: Operation): string | null {
   if (outcome !== 'ok' || output !== undefined) return null;
   return `expected the ok of ${f} to carry the value it saw, got none; write null if there was no value, or pass --fields optional=value if the file leaves null out`;
 }
@@ -19,34 +19,34 @@ export function missingAnswer({ f, outcome, output }: Operation): string | null 
  * Rejects a read that was invoked with an argument, because the argument probably names the object
  * to read. Two forms are allowed: a copy of the result, and a zero value such as 0 or "".
  */
-export function unexpectedArgument({ f, input, output, outcome }: Operation): string | null {
-  if (outcome !== 'ok' || isZero(input)) return null;
-  const isSeveral = isTransaction(input) || (hasGaps(input) && !isTuple(input));
-  if (!isSeveral && !hasGaps(input) && sameJson(input, output ?? null)) return null;
+export function rejectReadArgument({ f, input, output, outcome }: Operation): string | null {
+  if (outcome !== 'ok' || isZeroValue(input)) return null;
+  const isSeveral = isTransaction(input) || (containsNull(input) && !isTuple(input));
+  if (!isSeveral && !containsNull(input) && sameJson(input, output ?? null)) return null;
   const what = `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
-  if (isSeveral) return `${what}; ${SEVERAL}`;
+  if (isSeveral) return `${what}; ${MULTI_OBJECT_ADVICE}`;
   return isTuple(input)
     ? `${what}; pass --independent if it is a [key value] tuple of jepsen.independent`
     : `${what}; if it names what was read, write it as key`;
 }
 
-const SEVERAL =
+const MULTI_OBJECT_ADVICE =
   'this model checks operations on one object at a time, not on several. For those, pass --consistency (docs/check-transactions.md), or write a model of your own: docs/write-a-model.md';
 
 /** Rejects a transaction over several objects, such as `[["w",1,5],["w",2,6]]`. */
-export function severalAtOnce({ f, input }: Operation): string | null {
+export function rejectTransaction({ f, input }: Operation): string | null {
   if (!isList(input) || !isTransaction(input)) return null;
-  return `expected the value of ${f} to be about one object, got ${JSON.stringify(input)}; ${SEVERAL}`;
+  return `expected the value of ${f} to be about one object, got ${JSON.stringify(input)}; ${MULTI_OBJECT_ADVICE}`;
 }
 
 /** True for a value that languages log for an unset field: null, 0, "", false or []. */
-export function isZero(value: Json | undefined): value is undefined | null {
+export function isZeroValue(value: Json | undefined): value is undefined | null {
   if (isList(value)) return value.length === 0;
   return value === undefined || value === null || value === 0 || value === '' || value === false;
 }
 
 /** True if a list or object contains null, the placeholder for a result that is not known yet. */
-function hasGaps(value: Json): boolean {
+function containsNull(value: Json): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).includes(null);
 }
 
@@ -62,13 +62,13 @@ function isTransaction(value: Json): boolean {
 }
 
 /** Rejects an invocation that lacks its argument. */
-export function missingValue({ f, input }: Operation): string | null {
+export function rejectMissingArgument({ f, input }: Operation): string | null {
   return input === undefined ? `expected the invoke of ${f} to carry a value, got none` : null;
 }
 
 /** Rejects an argument to an operation that takes none. A zero value is allowed. */
-export function unexpectedValue({ f, input }: Operation): string | null {
-  if (isZero(input)) return null;
+export function rejectArgument({ f, input }: Operation): string | null {
+  if (isZeroValue(input)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
 }
 
@@ -82,19 +82,22 @@ export function isConfirmation(answer: Json): boolean {
  *
  * @param isCounted also accepts 1, for stores that return the number of changed elements
  */
-export function differentAnswer({ f, input, output }: Operation, isCounted = false): string | null {
+export function rejectDifferentAnswer(
+  { f, input, output }: Operation,
+  isCounted = false,
+): string | null {
   if (output === undefined || output === null || sameJson(output, input ?? null)) return null;
   if (isConfirmation(output) || (isCounted && output === 1)) return null;
   const [got, sent] = [JSON.stringify(output), JSON.stringify(input ?? null)];
-  return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${otherAnswer(output)}`;
+  return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 
 /** Returns advice for an answer that the model cannot check. */
-export function otherAnswer(answer: Json): string {
+export function adviseOnAnswer(answer: Json): string {
   return answer === false ? 'write fail if it did not happen' : 'leave out other answers';
 }
 
 /** Returns the message for a value of the wrong type. */
-export function wrongType(what: string, type: string, value: Json | undefined): string {
+export function describeWrongType(what: string, type: string, value: Json | undefined): string {
   return `expected ${what} to be ${type}, got ${JSON.stringify(value ?? null)}`;
 }

@@ -4,7 +4,7 @@ import type { HistoryEvent, Json, RecordedEvent } from '../history/event.ts';
 import { Checker } from '../streaming/checker.ts';
 
 /** Returns the error message for a rejected history, which must be the same for a stream. */
-function refusalOf(history: readonly RecordedEvent[], model: string): string {
+function getRejection(history: readonly RecordedEvent[], model: string): string {
   let message = '';
   try {
     const { verdict } = check(history, model);
@@ -27,7 +27,7 @@ function one(f: string, sent: Json | undefined, seen: Json): RecordedEvent[] {
   ];
 }
 
-const SEVERAL = 'this model checks operations on one object at a time, not on several';
+const MULTI_OBJECT_ADVICE = 'this model checks operations on one object at a time, not on several';
 
 test.each<[string, RecordedEvent[]]>([
   ['register', one('read', [[':r', 1, null]], [[':r', 1, null]])],
@@ -37,12 +37,12 @@ test.each<[string, RecordedEvent[]]>([
   ['kv', one('get', [['r', 'x', null]], [['r', 'x', 5]])],
   ['kv', one('put', [[':w', 'x', 5]], null)],
 ])('%s refuses operations on several objects: %j', (model, history) => {
-  expect(refusalOf(history, model)).toContain(SEVERAL);
+  expect(getRejection(history, model)).toContain(MULTI_OBJECT_ADVICE);
 });
 
-test('a read that was invoked with a name is refused, and told to write it as key', () => {
+test('a read that was invoked with a name is refused, with the advice to write it as key', () => {
   const history = [...one('write', 5, 5), ...one('read', 'x', 5)];
-  expect(refusalOf(history, 'register')).toContain(
+  expect(getRejection(history, 'register')).toContain(
     'expected the invoke of read to carry no value, got "x"; if it names what was read, write it as key',
   );
 });
@@ -54,5 +54,5 @@ test.each<[string, Json | undefined, Json]>([
   ['an empty text', '', 7],
 ])('a read of a single register may carry %s', (_, sent, seen) => {
   const history = [...one('write', seen, seen), ...one('read', sent, seen)] as HistoryEvent[];
-  expect(refusalOf(history, 'register')).toBe('valid');
+  expect(getRejection(history, 'register')).toBe('valid');
 });

@@ -20,7 +20,7 @@ export function operation(f: string, input?: Json, output?: Json): Operation {
 }
 
 /** Returns the `StateOperations` of a register-like object, given the names of its operations. */
-export function singleValue(write: string, read: string): StateOperations {
+export function createSingleValueStates(write: string, read: string): StateOperations {
   return {
     reach: (state) => [operation(write, state)],
     confirm: (state) => [operation(read, undefined, state)],

@@ -22,7 +22,7 @@ const RUNS = 150;
 function valuesToTry(name: string, operations: readonly Operation[]): Json[] {
   const seen = operations
     .flatMap(({ input = null, output = null }) => [input, output])
-    .flatMap(partsOf);
+    .flatMap(listParts);
   if (name === 'counter') {
     return seen.flatMap((sum) => Array.from({ length: 61 }, (_, step) => Number(sum) + step - 30));
   }
@@ -30,10 +30,10 @@ function valuesToTry(name: string, operations: readonly Operation[]): Json[] {
   return name === 'porcupine-kv' ? all.filter((value) => typeof value === 'string') : all;
 }
 
-function partsOf(value: Json): Json[] {
+function listParts(value: Json): Json[] {
   if (typeof value !== 'string' && !Array.isArray(value)) return [value];
   const beginnings = Array.from({ length: value.length + 1 }, (_, end) => value.slice(0, end));
-  return typeof value === 'string' ? beginnings : [...beginnings, ...value.flatMap(partsOf)];
+  return typeof value === 'string' ? beginnings : [...beginnings, ...value.flatMap(listParts)];
 }
 
 /** Runs brute force once per initial value, which an extra first operation writes. */
@@ -86,7 +86,7 @@ test('an unknown value is one value: two different reads are explained', () => {
 });
 
 test('each key starts with its own value, and the others as the model says', () => {
-  const readsOf = (values: Record<string, Json>) =>
+  const createReads = (values: Record<string, Json>) =>
     Object.entries(values).flatMap(([key, value]) => [
       { process: 0, type: 'invoke' as const, f: 'read', key },
       { process: 0, type: 'ok' as const, f: 'read', key, value },
@@ -97,14 +97,14 @@ test('each key starts with its own value, and the others as the model says', () 
     ['violation', { a: 1, b: 1 }],
     ['violation', { a: 1, c: 1 }],
   ] as const) {
-    expect(check(readsOf(values), model).verdict).toBe(verdict);
+    expect(check(createReads(values), model).verdict).toBe(verdict);
     const checker = new Checker(model, { cutEvery: 1 });
-    for (const event of readsOf(values)) checker.push(event);
+    for (const event of createReads(values)) checker.push(event);
     expect(checker.verdict().verdict).toBe(verdict);
   }
   const mixed = withInitialValues(withInitialValues('register', 'any'), { a: 1 });
-  expect(check(readsOf({ a: 1, b: 7 }), mixed).verdict).toBe('valid');
-  expect(check(readsOf({ a: 2, b: 7 }), mixed).verdict).toBe('violation');
+  expect(check(createReads({ a: 1, b: 7 }), mixed).verdict).toBe('valid');
+  expect(check(createReads({ a: 2, b: 7 }), mixed).verdict).toBe('violation');
   expect(() => new Checker(mixed)).toThrow('needs to know the initial values');
 });
 

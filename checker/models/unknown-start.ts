@@ -5,7 +5,7 @@ import type { Model, Violation } from './model.ts';
 import { operation } from './state-operations.ts';
 
 /** The default limit of initial values. The search can try more, within its memory budget. */
-const MAX_STARTS = 1_000;
+const MAX_INITIAL_VALUES = 1_000;
 
 /**
  * Returns the states that a linearization may start from: the model's initial state, or several
@@ -16,14 +16,14 @@ const MAX_STARTS = 1_000;
 export function possibleStarts(
   model: Model,
   operations: readonly Operation[],
-  max: number = MAX_STARTS,
+  max: number = MAX_INITIAL_VALUES,
 ): readonly Json[] | null {
   if (model.isInitialUnknown !== true) return [model.init()];
   return model.possibleInitialValues?.(operations, max) ?? null;
 }
 
 /** Returns a variant of a built-in model whose initial value is unknown. */
-export function startAnywhere(model: Model): Model {
+export function withUnknownInitialValue(model: Model): Model {
   // These two hints assume a single known initial state.
   const { states: _, simplify: __, ...rest } = model;
   return {
@@ -53,7 +53,7 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
     first.push(one);
     if (fixesValue(one)) break;
   }
-  const values = model.possibleInitialValues?.(first, MAX_STARTS) ?? [];
+  const values = model.possibleInitialValues?.(first, MAX_INITIAL_VALUES) ?? [];
   return values.find((value) => model.firstWrong?.(order, value) === null);
 }
 

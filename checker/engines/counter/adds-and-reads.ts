@@ -16,16 +16,20 @@ interface ImpossibleRead {
 }
 
 /** Separates adds from reads; null if the amounts differ, or are 0. */
-export function separate(operations: readonly Operation[]): AddsAndReads | ImpossibleRead | null {
+export function separateReads(
+  operations: readonly Operation[],
+): AddsAndReads | ImpossibleRead | null {
   const adds = operations.filter(({ f }) => f === 'add');
   const delta = Number(adds[0]?.input ?? 1);
   if (delta === 0 || adds.some(({ input }) => input !== delta)) return null;
   const reads = operations.filter(({ f }) => f === 'read');
-  const countOf = ({ output }: Operation) => (output === 0 ? 0 : Number(output) / delta);
-  const impossible = reads.find((read) => !(Number.isInteger(countOf(read)) && countOf(read) >= 0));
+  const countAddsSeen = ({ output }: Operation) => (output === 0 ? 0 : Number(output) / delta);
+  const impossible = reads.find(
+    (read) => !(Number.isInteger(countAddsSeen(read)) && countAddsSeen(read) >= 0),
+  );
   if (impossible !== undefined) return { impossible };
-  reads.sort((a, b) => countOf(a) - countOf(b) || a.callAt - b.callAt);
-  return { adds, reads, counts: reads.map(countOf) };
+  reads.sort((a, b) => countAddsSeen(a) - countAddsSeen(b) || a.callAt - b.callAt);
+  return { adds, reads, counts: reads.map(countAddsSeen) };
 }
 
 /** Finds the earliest read whose result is not a multiple of the GCD of all amounts, or null. */

@@ -28,7 +28,7 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
     for (; (firstFits[byFirstFit[next] ?? -1] ?? Number.POSITIVE_INFINITY) <= n; next++) {
       byReturn.push(byFirstFit[next] ?? 0);
     }
-    const urgent = byReturn.least;
+    const urgent = byReturn.min;
     if (urgent !== undefined && lastFit(urgent) < n) {
       return { kind: 'too many', ...findOverfullRange(assigned, lastFit, n - 1, lastFit(urgent)) };
     }
@@ -70,13 +70,13 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
 
 /** Returns the last window that has opened by `returnAt`; 0 if there is none. */
 function findLastFit(returnAt: number, { from }: Windows): number {
-  let [least, most] = [0, from.length - 1];
-  while (least < most) {
-    const middle = (least + most + 1) >> 1;
-    if ((from[middle] ?? 0) <= returnAt) least = middle;
-    else most = middle - 1;
+  let [min, max] = [0, from.length - 1];
+  while (min < max) {
+    const middle = (min + max + 1) >> 1;
+    if ((from[middle] ?? 0) <= returnAt) min = middle;
+    else max = middle - 1;
   }
-  return least;
+  return min;
 }
 
 /** A binary min-heap of numbers, ordered by `key`. */
@@ -88,7 +88,7 @@ class Heap {
     this.#key = key;
   }
 
-  get least(): number | undefined {
+  get min(): number | undefined {
     return this.#items[0];
   }
 
@@ -109,9 +109,9 @@ class Heap {
   /** Removes the item with the smallest key. */
   pop(): number | undefined {
     const items = this.#items;
-    const least = items[0];
+    const min = items[0];
     const last = items.pop();
-    if (last === undefined || items.length === 0) return least;
+    if (last === undefined || items.length === 0) return min;
     let at = 0;
     for (;;) {
       let child = at * 2 + 1;
@@ -122,7 +122,7 @@ class Heap {
       at = child;
     }
     items[at] = last;
-    return least;
+    return min;
   }
 
   #keyAt(position: number): number {

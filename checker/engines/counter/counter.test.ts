@@ -22,7 +22,7 @@ test(`agrees with brute force on 5,000 histories (from seed ${SEED})`, () => {
   expect(tally.unknown).toBeGreaterThan(200);
 });
 
-test('orders adds of different amounts, also if some have an unknown outcome', () => {
+test('orders adds of different amounts, even if some have an unknown outcome', () => {
   for (let seed = 1; seed <= 5; seed++) {
     const { verdict, engine } = check(historyOf(severalAmounts(new Chance(seed))), 'counter');
     expect({ seed, verdict, engine }).toEqual({ seed, verdict: 'valid', engine: 'counter' });

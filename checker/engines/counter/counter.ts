@@ -1,10 +1,10 @@
 import type { Operation } from '../../history/operation.ts';
-import { isImpossible, possibleSums } from '../../models/counter/possible-sums.ts';
+import { computeSumRanges, isImpossible } from '../../models/counter/possible-sums.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
-import { type AddsAndReads, findIndivisible, separate } from './adds-and-reads.ts';
+import { type AddsAndReads, findIndivisible, separateReads } from './adds-and-reads.ts';
 import { assignAdds, type WrongCount } from './assign-adds.ts';
 import { orderAmounts } from './order-amounts.ts';
-import { type Windows, windowsOf } from './windows.ts';
+import { buildWindows, type Windows } from './windows.ts';
 
 /**
  * Decides counters whose adds all have the same amount, in O(n log n). The reads determine a time
@@ -18,20 +18,20 @@ export const counterEngine: Engine = {
   name: 'counter',
   models: ['counter'],
   decide(subject: Subject): Decision | null {
-    const operations = separate(subject.operations);
+    const operations = separateReads(subject.operations);
     if (operations === null) return decideDifferentAmounts(subject.operations);
     if ('impossible' in operations) return violation([operations.impossible]);
     const { reads, counts, adds } = operations;
-    const most = counts.at(-1) ?? 0;
+    const maxCount = counts.at(-1) ?? 0;
     const last = reads.at(-1);
-    if (last !== undefined && most > adds.length) {
+    if (last !== undefined && maxCount > adds.length) {
       // Check this before allocating one window per add: a wrong result can be as large as 2^53.
       return violation(withPossibleAdds([last], adds));
     }
-    const windows = windowsOf(operations, most);
+    const windows = buildWindows(operations, maxCount);
     const assigned = findEmptyWindow(windows) ?? assignAdds(adds, windows);
     if ('kind' in assigned) {
-      return violation(withPossibleAdds(readsAround(operations, windows, assigned), adds));
+      return violation(withPossibleAdds(findBoundingReads(operations, windows, assigned), adds));
     }
     return { verdict: 'valid', order: buildOrder(operations, windows, assigned) };
   },
@@ -46,7 +46,7 @@ function decideDifferentAmounts(operations: readonly Operation[]): Decision | nu
 
 /** Reports the earliest read that is outside its range of possible sums; null if there is none. */
 function refuteRead(operations: readonly Operation[]): Decision | null {
-  const ranges = possibleSums(operations);
+  const ranges = computeSumRanges(operations);
   const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
   const [read] = wrong.sort((a, b) => a.returnAt - b.returnAt);
   if (read === undefined) return null;
@@ -57,21 +57,21 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
 
 /** Finds a window that ends before it begins: a read saw fewer adds than an earlier one. */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
-  const n = from.findIndex((moment, place) => moment > (to[place] ?? 0));
+  const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
   return n < 0 ? null : { kind: 'too many', first: n + 1, last: n - 1 };
 }
 
 /** Returns the one or two reads that bound the windows with too few or too many adds. */
-function readsAround(
+function findBoundingReads(
   { reads }: AddsAndReads,
   windows: Windows,
   { kind, first, last }: WrongCount,
 ): Operation[] {
-  const places =
+  const indexes =
     kind === 'too few'
       ? [windows.toRead[last]]
       : [windows.toRead[first - 1], windows.fromRead[last + 1]];
-  return places.flatMap((place) => reads[place ?? -1] ?? []);
+  return indexes.flatMap((index) => reads[index ?? -1] ?? []);
 }
 
 /** Returns the reads plus every add that they may have seen. Omitting one would change the sums. */
@@ -93,9 +93,9 @@ function buildOrder(
   { from }: Windows,
   assigned: readonly number[],
 ): number[] {
-  const points = assigned.map((add, place) => ({
+  const points = assigned.map((add, index) => ({
     add: adds[add],
-    at: Math.max(adds[add]?.callAt ?? 0, from[Math.min(place + 1, from.length - 1)] ?? 0),
+    at: Math.max(adds[add]?.callAt ?? 0, from[Math.min(index + 1, from.length - 1)] ?? 0),
   }));
   points.sort((a, b) => a.at - b.at);
   const order: number[] = [];

@@ -1,13 +1,13 @@
 import type { Operation } from '../../history/operation.ts';
-import { amountOf } from './levels.ts';
+import { getAmount } from './levels.ts';
 
 /** Maps an amount to the number of crashed adds of that amount that are already used. */
-export type Used = ReadonlyMap<number, number>;
+export type UsedAddCounts = ReadonlyMap<number, number>;
 
 /** The maximum number of amounts to try when looking for two adds with a given sum. */
-const MAX_TRIES = 8;
+const MAX_PAIR_ATTEMPTS = 8;
 /** The maximum number of steps when looking for a larger subset with a given sum. */
-const MAX_PICKS = 64;
+const MAX_SUBSET_STEPS = 64;
 
 /**
  * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Adds
@@ -20,18 +20,18 @@ export class CrashedAdds {
 
   constructor(adds: readonly Operation[]) {
     for (const add of adds) {
-      const same = this.#byAmount.get(amountOf(add));
-      if (same === undefined) this.#byAmount.set(amountOf(add), [add]);
+      const same = this.#byAmount.get(getAmount(add));
+      if (same === undefined) this.#byAmount.set(getAmount(add), [add]);
       else same.push(add);
     }
     this.#amounts = [...this.#byAmount.keys()].sort((a, b) => b - a);
   }
 
   /** Finds unused adds with this sum that were called by `calledBy`. May miss a solution. */
-  find(sum: number, used: Used, calledBy: number): readonly Operation[] | null {
+  find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);
     if (single !== null) return [single];
-    let tries = MAX_TRIES;
+    let tries = MAX_PAIR_ATTEMPTS;
     for (const amount of this.#byAmount.keys()) {
       if (tries-- === 0) break;
       const one = amount < sum ? this.#next(amount, used, calledBy) : null;
@@ -41,16 +41,20 @@ export class CrashedAdds {
     return this.#findSeveral(sum, used, calledBy);
   }
 
-  #findSeveral(sum: number, used: Used, calledBy: number): readonly Operation[] | null {
-    let left = MAX_PICKS;
-    const pick = (rest: number, from: number, taken: Used): readonly Operation[] | null => {
+  #findSeveral(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
+    let left = MAX_SUBSET_STEPS;
+    const pick = (
+      rest: number,
+      from: number,
+      taken: UsedAddCounts,
+    ): readonly Operation[] | null => {
       if (rest === 0) return [];
-      for (let place = from; place < this.#amounts.length && left > 0; place++) {
-        const amount = this.#amounts[place] as number;
+      for (let index = from; index < this.#amounts.length && left > 0; index++) {
+        const amount = this.#amounts[index] as number;
         if (amount > rest) continue;
         left -= 1;
         const one = this.#next(amount, taken, calledBy);
-        const others = one && pick(rest - amount, place, withUsed(taken, [one]));
+        const others = one && pick(rest - amount, index, withUsed(taken, [one]));
         if (one !== null && others !== null) return [one, ...others];
       }
       return null;
@@ -58,15 +62,15 @@ export class CrashedAdds {
     return pick(sum, 0, used);
   }
 
-  #next(amount: number, used: Used, calledBy: number): Operation | null {
+  #next(amount: number, used: UsedAddCounts, calledBy: number): Operation | null {
     const add = this.#byAmount.get(amount)?.[used.get(amount) ?? 0];
     return add !== undefined && add.callAt <= calledBy ? add : null;
   }
 }
 
-export function withUsed(used: Used, adds: readonly Operation[]): Used {
+export function withUsed(used: UsedAddCounts, adds: readonly Operation[]): UsedAddCounts {
   if (adds.length === 0) return used;
   const next = new Map(used);
-  for (const add of adds) next.set(amountOf(add), (next.get(amountOf(add)) ?? 0) + 1);
+  for (const add of adds) next.set(getAmount(add), (next.get(getAmount(add)) ?? 0) + 1);
   return next;
 }

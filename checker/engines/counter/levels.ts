@@ -19,16 +19,16 @@ export interface Level {
   /** The value minus the adds that returned before `from`. Pending or crashed adds supply it. */
   readonly room: number;
   /** The minimum `room` of this level and all later levels. */
-  readonly leastRoom: number;
+  readonly minRoom: number;
 }
 
-export function amountOf({ input }: Operation): number {
+export function getAmount({ input }: Operation): number {
   return Math.abs(Number(input));
 }
 
-export function sumOf(adds: readonly Operation[]): number {
+export function sumAmounts(adds: readonly Operation[]): number {
   let sum = 0;
-  for (const add of adds) sum += amountOf(add);
+  for (const add of adds) sum += getAmount(add);
   return sum;
 }
 
@@ -37,7 +37,7 @@ export function sumOf(adds: readonly Operation[]): number {
  *
  * @param answered the adds that returned `ok`, in call order
  */
-export function levelsOf(reads: readonly Operation[], answered: readonly Operation[]): Level[] {
+export function buildLevels(reads: readonly Operation[], answered: readonly Operation[]): Level[] {
   const byValue = new Map<number, Operation[]>();
   for (const read of reads) {
     const value = Math.abs(Number(read.output));
@@ -61,16 +61,16 @@ export function levelsOf(reads: readonly Operation[], answered: readonly Operati
     const first = called;
     while ((answered[called]?.callAt ?? Number.POSITIVE_INFINITY) <= until) called += 1;
     for (; (byReturn[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < from; returned++) {
-      finished += amountOf(byReturn[returned] as Operation);
+      finished += getAmount(byReturn[returned] as Operation);
     }
     const room = value - finished;
     const own = answered.slice(first, called);
-    return { value, reads: same, from, to: until, called: own, room, leastRoom: room };
+    return { value, reads: same, from, to: until, called: own, room, minRoom: room };
   });
-  let leastRoom = Number.POSITIVE_INFINITY;
+  let minRoom = Number.POSITIVE_INFINITY;
   for (const level of levels.toReversed()) {
-    leastRoom = Math.min(leastRoom, level.room);
-    level.leastRoom = leastRoom;
+    minRoom = Math.min(minRoom, level.room);
+    level.minRoom = minRoom;
   }
   return levels;
 }

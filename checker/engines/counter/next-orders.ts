@@ -1,19 +1,19 @@
 import type { Operation } from '../../history/operation.ts';
-import { type CrashedAdds, type Used, withUsed } from './crashed-adds.ts';
-import { amountOf, type Level, sumOf } from './levels.ts';
+import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.ts';
+import { getAmount, type Level, sumAmounts } from './levels.ts';
 
 /** Limits for extending one order: how many extensions to collect, and how many adds to try. */
-const MAX_WAYS = 16;
-const MAX_TRIES = 800;
+const MAX_EXTENSIONS = 16;
+const MAX_SUBSET_ATTEMPTS = 800;
 
 /** A linearization of the operations up to some level. */
-export interface Order {
+export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
   /** Linearized answered adds that were still pending at the level's `from`. */
   readonly ahead: readonly Operation[];
   /** The crashed adds that are linearized. The next two fields are their sum and their number. */
-  readonly used: Used;
+  readonly used: UsedAddCounts;
   readonly usedSum: number;
   readonly usedCount: number;
   /** The time at which the last operation took effect. */
@@ -28,23 +28,23 @@ export interface Path {
 }
 
 /** Returns several ways to extend an order to the level `levels[number]`. */
-export function nextOrders(
-  order: Order,
+export function extendOrder(
+  order: PrefixOrder,
   levels: readonly Level[],
   number: number,
   crashed: CrashedAdds,
-): Order[] {
+): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
   // Dead end: the order is already past this level's deadline, or past the return of an open add.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
-  const missing = level.value - (levels[number - 1]?.value ?? 0) - sumOf(urgent);
+  const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
   if (missing < 0) return [];
   const earliest = Math.max(order.at, level.from);
-  const found: Order[] = [];
+  const found: PrefixOrder[] = [];
   let tries = 0;
-  let most = 0;
+  let maxFound = 0;
 
   const add = (chosen: readonly Operation[], unanswered: readonly Operation[]) => {
     const adds = [...urgent, ...chosen, ...unanswered].sort((a, b) => a.callAt - b.callAt);
@@ -52,7 +52,7 @@ export function nextOrders(
     const left = open.filter((one) => !adds.includes(one));
     if ((left[0]?.returnAt ?? at) < at) return;
     const ahead = [...order.ahead, ...chosen].filter(({ returnAt }) => returnAt >= level.from);
-    const usedSum = order.usedSum + sumOf(unanswered);
+    const usedSum = order.usedSum + sumAmounts(unanswered);
     if (!hasRoom(ahead, usedSum, levels, number + 1)) return;
     const used = withUsed(order.used, unanswered);
     const usedCount = order.usedCount + unanswered.length;
@@ -67,19 +67,19 @@ export function nextOrders(
     skipped: readonly number[],
     usesCrashed: boolean,
   ) => {
-    if (usesCrashed && sum > 0 && sum <= level.leastRoom - order.usedSum) {
+    if (usesCrashed && sum > 0 && sum <= level.minRoom - order.usedSum) {
       const unanswered = crashed.find(sum, order.used, level.to);
       if (unanswered !== null) add(chosen, unanswered);
     }
     if (sum === 0 && !usesCrashed) add(chosen, []);
     if (sum === 0) return;
     const passed = [...skipped];
-    for (let place = from; place < open.length && found.length < most && tries > 0; place++) {
+    for (let index = from; index < open.length && found.length < maxFound && tries > 0; index++) {
       tries -= 1;
-      const one = open[place] as Operation;
-      const amount = amountOf(one);
+      const one = open[index] as Operation;
+      const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
-      choose(place + 1, sum - amount, [...chosen, one], passed, usesCrashed);
+      choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
       // Among adds of equal amount, the first to return is the best choice, so skip the others.
       // This does not hold if its call is so late that it would delay the order.
       if (one.callAt <= earliest) passed.push(amount);
@@ -87,8 +87,8 @@ export function nextOrders(
   };
 
   for (const usesCrashed of [false, true]) {
-    tries = MAX_TRIES;
-    most = found.length + MAX_WAYS;
+    tries = MAX_SUBSET_ATTEMPTS;
+    maxFound = found.length + MAX_EXTENSIONS;
     choose(urgent.length, missing, [], [], usesCrashed);
   }
   return found;
@@ -103,7 +103,7 @@ function hasRoom(
 ): boolean {
   for (let number = first; number < levels.length; number++) {
     const { from, room } = levels[number] as Level;
-    const sum = sumOf(ahead.filter(({ returnAt }) => returnAt >= from));
+    const sum = sumAmounts(ahead.filter(({ returnAt }) => returnAt >= from));
     if (sum === 0) return true;
     if (usedSum + sum > room) return false;
   }

@@ -2,15 +2,15 @@ import type { Operation } from '../../history/operation.ts';
 import { counter } from '../../models/counter/counter.ts';
 import { replay } from '../../replay.ts';
 import { CrashedAdds } from './crashed-adds.ts';
-import { type Level, levelsOf } from './levels.ts';
-import { nextOrders, type Order, type Path } from './next-orders.ts';
+import { buildLevels, type Level } from './levels.ts';
+import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
 
 /** The beam width: how many orders are kept per level, initially and at most. */
-const WIDTH = { first: 2, most: 128 };
+const BEAM_WIDTH = { first: 2, max: 128 };
 /** The minimum and maximum number of levels to backtrack at a dead end. */
-const BACK = { least: 24, most: 64 };
+const BACKTRACK_LEVELS = { min: 24, max: 64 };
 /** The total budget of orders to extend: `perLevel` times the number of levels, plus `more`. */
-const MAX_CONTINUED = { perLevel: 20, more: 20_000 };
+const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 
 /**
  * Looks for a linearization of a counter whose adds have different amounts, all of the same sign.
@@ -31,54 +31,60 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   ];
   if (numbers.some((one) => one > 0) && numbers.some((one) => one < 0)) return null;
   const answered = adds.filter(({ outcome }) => outcome === 'ok');
-  const levels = levelsOf(reads, answered);
+  const levels = buildLevels(reads, answered);
   const last = followLevels(
     levels,
     new CrashedAdds(adds.filter(({ outcome }) => outcome !== 'ok')),
   );
   if (last === null) return null;
-  const order = idsOf(last, levels, answered);
+  const order = listOrderedIds(last, levels, answered);
   // Verify the order: it can be wrong if an add of 0 must come between two reads of one value.
   return replay(operations, order, counter) === null ? order : null;
 }
 
-function followLevels(levels: readonly Level[], crashed: CrashedAdds): Order | null {
+function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /** For each level, the orders that lead to it. Levels beyond backtracking range are cleared. */
-  const orders: (readonly Order[])[] = [[{ ...start, at: Number.NEGATIVE_INFINITY, path: null }]];
-  let left = levels.length * MAX_CONTINUED.perLevel + MAX_CONTINUED.more;
-  let width = WIDTH.first;
+  const orders: (readonly PrefixOrder[])[] = [
+    [{ ...start, at: Number.NEGATIVE_INFINITY, path: null }],
+  ];
+  let left = levels.length * MAX_EXTENDED_ORDERS.perLevel + MAX_EXTENDED_ORDERS.more;
+  let width = BEAM_WIDTH.first;
   let furthest = 0;
   for (let number = 0; number < levels.length && left > 0; ) {
     const before = orders[number] ?? [];
     left -= before.length;
-    const next = before.flatMap((one) => nextOrders(one, levels, number, crashed));
+    const next = before.flatMap((one) => extendOrder(one, levels, number, crashed));
     if (next.length > 0) {
       number += 1;
       orders[number] = selectBest(next, width);
       if (number > furthest) {
         furthest = number;
-        width = WIDTH.first;
-        if (number > BACK.most) orders[number - BACK.most - 1] = [];
+        width = BEAM_WIDTH.first;
+        if (number > BACKTRACK_LEVELS.max) orders[number - BACKTRACK_LEVELS.max - 1] = [];
       }
       continue;
     }
     width *= 4;
-    if (width > WIDTH.most) return null;
-    number = Math.max(0, furthest - BACK.most, number - Math.max(BACK.least, width >> 1));
+    if (width > BEAM_WIDTH.max) return null;
+    number = Math.max(
+      0,
+      furthest - BACKTRACK_LEVELS.max,
+      number - Math.max(BACKTRACK_LEVELS.min, width >> 1),
+    );
   }
   return orders[levels.length]?.[0] ?? null;
 }
 
 /** Keeps up to `width` orders with the fewest crashed adds, and up to `width` with one more. */
-function selectBest(orders: readonly Order[], width: number): Order[] {
-  const least = orders.reduce(
+function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
+  const min = orders.reduce(
     (count, { usedCount }) => Math.min(count, usedCount),
     Number.POSITIVE_INFINITY,
   );
-  const selected: Order[] = [];
-  for (const count of [least, least + 1]) {
-    const different = new Map<string, Order>();
+  const selected: PrefixOrder[] = [];
+  for (const count of [min, min + 1]) {
+    const different = new Map<string, PrefixOrder>();
     const some = orders.filter(({ usedCount }) => usedCount === count);
     // Prefer orders with many open adds, which leave more choices for later levels.
     for (const one of some.sort((a, b) => b.open.length - a.open.length)) {
@@ -91,8 +97,8 @@ function selectBest(orders: readonly Order[], width: number): Order[] {
   return selected;
 }
 
-function idsOf(
-  { path }: Order,
+function listOrderedIds(
+  { path }: PrefixOrder,
   levels: readonly Level[],
   answered: readonly Operation[],
 ): number[] {

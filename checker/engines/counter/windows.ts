@@ -16,12 +16,12 @@ export interface Windows {
 }
 
 /** @param maxCount the largest number of adds that a read saw */
-export function windowsOf({ reads, counts }: AddsAndReads, most: number): Windows {
+export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number): Windows {
   const windows: Windows = {
-    from: new Float64Array(most + 2).fill(Number.NEGATIVE_INFINITY),
-    to: new Float64Array(most + 2).fill(Number.POSITIVE_INFINITY),
-    fromRead: new Int32Array(most + 2).fill(-1),
-    toRead: new Int32Array(most + 2).fill(-1),
+    from: new Float64Array(maxCount + 2).fill(Number.NEGATIVE_INFINITY),
+    to: new Float64Array(maxCount + 2).fill(Number.POSITIVE_INFINITY),
+    fromRead: new Int32Array(maxCount + 2).fill(-1),
+    toRead: new Int32Array(maxCount + 2).fill(-1),
   };
   fillFrom(windows, reads, counts);
   fillTo(windows, reads, counts);

@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { listSeen } from '../../models/list-append/list-append.ts';
+import { getReadList } from '../../models/list-append/list-append.ts';
 
 /** The operations on one list. */
 export interface AppendsAndReads {
@@ -16,7 +16,7 @@ export interface AppendsAndReads {
 }
 
 /** Separates appends from reads; null if a value is appended twice or another operation occurs. */
-export function separate(operations: readonly Operation[]): AppendsAndReads | null {
+export function separateReads(operations: readonly Operation[]): AppendsAndReads | null {
   const appends = new Map<JsonKey, Operation>();
   const reads: Operation[] = [];
   for (const operation of operations) {
@@ -32,14 +32,14 @@ export function separate(operations: readonly Operation[]): AppendsAndReads | nu
     if (appends.has(value)) return null;
     appends.set(value, operation);
   }
-  reads.sort((a, b) => listSeen(a).length - listSeen(b).length);
+  reads.sort((a, b) => getReadList(a).length - getReadList(b).length);
   const last = reads.at(-1);
-  return { appends, reads, longest: last === undefined ? [] : listSeen(last) };
+  return { appends, reads, longest: last === undefined ? [] : getReadList(last) };
 }
 
 export function isPrefix(shorter: readonly Json[], longer: readonly Json[]): boolean {
-  return shorter.every((value, place) => {
-    const other = longer[place];
+  return shorter.every((value, index) => {
+    const other = longer[index];
     return value === other || (other !== undefined && sameJson(value, other));
   });
 }

@@ -5,7 +5,7 @@ import {
   type ListConflict,
   listOperations,
 } from '../../models/list-append/explain.ts';
-import { listSeen } from '../../models/list-append/list-append.ts';
+import { getReadList } from '../../models/list-append/list-append.ts';
 import { countLeading } from '../count-leading.ts';
 import { type AppendsAndReads, isPrefix } from './appends-and-reads.ts';
 
@@ -18,7 +18,7 @@ export function findConflictInReads({
   let previous: Operation | undefined;
   for (const read of reads) {
     // Comparing each read with the next longer one is enough, and takes linear time.
-    if (previous !== undefined && !isPrefix(listSeen(previous), listSeen(read))) {
+    if (previous !== undefined && !isPrefix(getReadList(previous), getReadList(read))) {
       return { kind: 'diverging', one: previous, other: read };
     }
     previous = read;
@@ -27,18 +27,18 @@ export function findConflictInReads({
   for (const [position, value] of longest.entries()) {
     const key = jsonKey(value);
     if (!appends.has(key))
-      return { kind: 'never appended', read: shortestReadWith(reads, position), value };
+      return { kind: 'never appended', read: findShortestReadWith(reads, position), value };
     if (known.has(key))
-      return { kind: 'duplicate', read: shortestReadWith(reads, position), value, appends: 1 };
+      return { kind: 'duplicate', read: findShortestReadWith(reads, position), value, appends: 1 };
     known.add(key);
   }
   return null;
 }
 
 /** The shortest read that saw the element at this position of the list. */
-export function shortestReadWith(reads: readonly Operation[], position: number): Operation {
-  const lengthOf = (number: number) => listSeen(reads[number] as Operation).length;
-  const read = reads[countLeading(reads.length, (number) => lengthOf(number) <= position)];
+export function findShortestReadWith(reads: readonly Operation[], position: number): Operation {
+  const getLength = (number: number) => getReadList(reads[number] as Operation).length;
+  const read = reads[countLeading(reads.length, (number) => getLength(number) <= position)];
   if (read === undefined) throw new Error('internal error: no read is as long as the longest');
   return read;
 }
@@ -49,7 +49,7 @@ export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndR
   for (const operation of listOperations(conflict)) {
     culprits.add(operation);
     if (operation.f === 'append') continue;
-    for (const value of listSeen(operation)) {
+    for (const value of getReadList(operation)) {
       const append = appends.get(jsonKey(value));
       if (append !== undefined) culprits.add(append);
     }
@@ -58,17 +58,20 @@ export function collectCulprits(conflict: ListConflict, { appends }: AppendsAndR
 }
 
 /** Returns the elements that suffice to show the conflict. */
-export function valuesIn(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
+export function listConflictValues(
+  conflict: ListConflict,
+  { longest }: AppendsAndReads,
+): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
-    const [one, other] = [listSeen(conflict.one), listSeen(conflict.other)];
+    const [one, other] = [getReadList(conflict.one), getReadList(conflict.other)];
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
   // A read is represented by the first element that it lacks, whose append must follow the read.
   return [conflict.first, conflict.second].map((operation) => {
     const isAppend = operation.f === 'append';
-    return jsonKey((isAppend ? operation.input : longest[listSeen(operation).length]) ?? null);
+    return jsonKey((isAppend ? operation.input : longest[getReadList(operation).length]) ?? null);
   });
 }
 
@@ -79,7 +82,7 @@ export function findInversion(
   let lastCallAt = Number.NEGATIVE_INFINITY;
   for (const [position, second] of order.entries()) {
     if (second.returnAt < lastCallAt)
-      return { first: firstAnswered(order, position, second), second };
+      return { first: findFirstLateOperation(order, position, second), second };
     lastCallAt = Math.max(lastCallAt, second.callAt);
   }
   return null;
@@ -89,7 +92,7 @@ export function findInversion(
  * Among the operations before `position` that were called after `second` returned, finds the first
  * to return. Reads are preferred, because blaming an append takes an extra read as evidence.
  */
-function firstAnswered(
+function findFirstLateOperation(
   order: readonly Operation[],
   position: number,
   second: Operation,

@@ -1,22 +1,22 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainList, type ListConflict } from '../../models/list-append/explain.ts';
-import { listSeen } from '../../models/list-append/list-append.ts';
+import { getReadList } from '../../models/list-append/list-append.ts';
 import { restrictToValues } from '../../models/restrict-to-values.ts';
 import {
+  createValueViolation,
   type Decision,
   type Engine,
   type Explain,
   type Subject,
-  violationOfValues,
 } from '../engine.ts';
-import { type AppendsAndReads, separate } from './appends-and-reads.ts';
+import { type AppendsAndReads, separateReads } from './appends-and-reads.ts';
 import {
   collectCulprits,
   findConflictInReads,
   findInversion,
-  shortestReadWith,
-  valuesIn,
+  findShortestReadWith,
+  listConflictValues,
 } from './conflict.ts';
 
 /**
@@ -30,22 +30,22 @@ export const listAppendEngine: Engine = {
   name: 'list-append',
   models: ['list-append', 'kv'],
   decide(subject: Subject): Decision | null {
-    const operations = separate(subject.operations);
+    const operations = separateReads(subject.operations);
     if (operations === null) return null;
     const conflict = findConflictInReads(operations);
     if (conflict !== null) return violation(operations, conflict);
-    const order = onlyOrder(operations, subject.operations);
+    const order = buildOnlyOrder(operations, subject.operations);
     const inversion = findInversion(order);
     if (inversion === null) return { verdict: 'valid', order: order.map(({ id }) => id) };
-    const read = readThatOrders(operations, inversion.first, inversion.second);
+    const read = findOrderingRead(operations, inversion.first, inversion.second);
     return violation(operations, { kind: 'inverted', ...inversion, read });
   },
 };
 
 function violation(operations: AppendsAndReads, conflict: ListConflict): Decision {
-  const values = valuesIn(conflict, operations);
+  const values = listConflictValues(conflict, operations);
   const explain: Explain = (history) => explainList(history, conflict);
-  return violationOfValues(collectCulprits(conflict, operations), values, explain, restrictList);
+  return createValueViolation(collectCulprits(conflict, operations), values, explain, restrictList);
 }
 
 /**
@@ -55,14 +55,14 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
   const isGet = operation.f === 'get';
   const left = restrictToValues(isGet ? { ...operation, f: 'read' } : operation, values);
   if (left === null || !isGet) return left;
-  return { ...left, f: 'get', output: listSeen(left).length === 0 ? null : left.output };
+  return { ...left, f: 'get', output: getReadList(left).length === 0 ? null : left.output };
 }
 
 /**
  * Builds the only possible order: each observed append, followed by the reads that end with its
  * element, and finally the unobserved appends.
  */
-function onlyOrder(
+function buildOnlyOrder(
   { appends, reads, longest }: AppendsAndReads,
   operations: readonly Operation[],
 ): Operation[] {
@@ -76,7 +76,7 @@ function onlyOrder(
       seen.add(append);
     }
     const sameLength: Operation[] = [];
-    for (let read = reads[next]; read && listSeen(read).length === length; read = reads[next]) {
+    for (let read = reads[next]; read && getReadList(read).length === length; read = reads[next]) {
       sameLength.push(read);
       next += 1;
     }
@@ -95,14 +95,14 @@ function byCall(a: Operation, b: Operation): number {
 }
 
 /** Finds the shortest read that shows the order of two appends; null unless both are appends. */
-function readThatOrders(
+function findOrderingRead(
   { reads, longest }: AppendsAndReads,
   first: Operation,
   second: Operation,
 ): Operation | null {
   if (first.f !== 'append' || second.f !== 'append') return null;
-  const placeOf = (append: Operation) =>
+  const findPosition = (append: Operation) =>
     longest.findIndex((value) => jsonKey(value) === jsonKey(append.input ?? null));
-  const last = placeOf(second);
-  return shortestReadWith(reads, last < 0 ? placeOf(first) : last);
+  const last = findPosition(second);
+  return findShortestReadWith(reads, last < 0 ? findPosition(first) : last);
 }

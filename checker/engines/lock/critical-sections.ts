@@ -90,12 +90,12 @@ type SectionOrder =
  * Source: Gibbons and Korach, "Testing shared memories", 1997, for the clusters of a register.
  */
 export function orderSections(sections: readonly CriticalSection[]): SectionOrder {
-  const order = sections.map(timesOf);
+  const order = sections.map(getSectionTimes);
   order.sort(
     (a, b) =>
       a.firstReturn - b.firstReturn ||
       compare(a.lastCall, b.lastCall) ||
-      compare(releasedBy(a.section), releasedBy(b.section)),
+      compare(getReleaseReturn(a.section), getReleaseReturn(b.section)),
   );
   for (const [i, one] of order.entries()) {
     const next = order[i + 1];
@@ -105,7 +105,7 @@ export function orderSections(sections: readonly CriticalSection[]): SectionOrde
 }
 
 /** Returns the time at which the release returned; Infinity if it never did. */
-export function releasedBy({ release }: CriticalSection): number {
+export function getReleaseReturn({ release }: CriticalSection): number {
   return release?.returnAt ?? Number.POSITIVE_INFINITY;
 }
 
@@ -114,7 +114,7 @@ function compare(a: number, b: number): number {
   return a < b ? -1 : Number(a > b);
 }
 
-export function timesOf(section: CriticalSection): SectionTimes {
+export function getSectionTimes(section: CriticalSection): SectionTimes {
   const { acquire, release } = section;
   if (release === null) {
     return { section, firstReturn: acquire.returnAt, lastCall: Number.POSITIVE_INFINITY };

@@ -1,6 +1,10 @@
 import type { Operation } from '../../history/operation.ts';
-import { type CriticalSection, findCriticalSections, releasedBy } from './critical-sections.ts';
-import type { Hold, RefusedOperations, Unexplained } from './hold.ts';
+import {
+  type CriticalSection,
+  findCriticalSections,
+  getReleaseReturn,
+} from './critical-sections.ts';
+import type { Hold, RefusedOperations, UnexplainedRefusals } from './hold.ts';
 
 /**
  * Finds a short run of one process's operations in which acquires and releases cannot alternate.
@@ -8,13 +12,13 @@ import type { Hold, RefusedOperations, Unexplained } from './hold.ts';
  *
  * @returns null if the run alone does not prove the violation
  */
-export function firstNotAlternating(own: readonly Operation[]): Operation[] | null {
+export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | null {
   let held = 0;
-  for (const [place, { f }] of own.entries()) {
+  for (const [index, { f }] of own.entries()) {
     held += f === 'acquire' ? 1 : -1;
     if (held === 0 || held === 1) continue;
-    const start = cutsOf(own).findLast((at) => at <= place - (held < 0 ? 2 : 1)) ?? 0;
-    let end = place + 1;
+    const start = findCutPoints(own).findLast((at) => at <= index - (held < 0 ? 2 : 1)) ?? 0;
+    let end = index + 1;
     while (touchesPrevious(own, end)) end += 1;
     const few = own.slice(start, end);
     const found = findCriticalSections(few);
@@ -24,23 +28,23 @@ export function firstNotAlternating(own: readonly Operation[]): Operation[] | nu
 }
 
 /** Returns the section's operations, extended within its process to the nearest cut points. */
-export function operationsAround(
+export function expandToCutPoints(
   operations: readonly Operation[],
   section: CriticalSection,
 ): Operation[] {
   const own = operations.filter(
     ({ process, outcome }) => process === section.acquire.process && outcome !== 'mismatch',
   );
-  const places = operationsOf(section).map((operation) => own.indexOf(operation));
-  const cuts = cutsOf(own);
-  const start = cuts.findLast((at) => at <= Math.min(...places)) ?? 0;
+  const indexes = listOperations(section).map((operation) => own.indexOf(operation));
+  const cuts = findCutPoints(own);
+  const start = cuts.findLast((at) => at <= Math.min(...indexes)) ?? 0;
   return own.slice(
     start,
-    cuts.find((at) => at > Math.max(...places)),
+    cuts.find((at) => at > Math.max(...indexes)),
   );
 }
 
-function operationsOf({ acquire, release }: CriticalSection): Operation[] {
+function listOperations({ acquire, release }: CriticalSection): Operation[] {
   return release === null ? [acquire] : [acquire, release];
 }
 
@@ -49,18 +53,18 @@ function operationsOf({ acquire, release }: CriticalSection): Operation[] {
  * an index the process holds nothing, and the operation touches neither neighbor. Operations that
  * touch can take effect in either order, so a release could belong to either of two acquires.
  */
-function cutsOf(own: readonly Operation[]): number[] {
+function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
-  return [...own.keys()].filter((place) => {
-    const isCut = held === 0 && !touchesPrevious(own, place) && !touchesPrevious(own, place + 1);
-    held += own[place]?.f === 'acquire' ? 1 : -1;
+  return [...own.keys()].filter((index) => {
+    const isCut = held === 0 && !touchesPrevious(own, index) && !touchesPrevious(own, index + 1);
+    held += own[index]?.f === 'acquire' ? 1 : -1;
     return isCut;
   });
 }
 
 /** True if the operation touches the previous one: it was called the instant that one returned. */
-function touchesPrevious(own: readonly Operation[], place: number): boolean {
-  const [before, operation] = [own[place - 1], own[place]];
+function touchesPrevious(own: readonly Operation[], index: number): boolean {
+  const [before, operation] = [own[index - 1], own[index]];
   return before !== undefined && operation !== undefined && before.returnAt >= operation.callAt;
 }
 
@@ -68,16 +72,16 @@ function touchesPrevious(own: readonly Operation[], place: number): boolean {
  * Collects the culprits for unexplained refusals: the refused operations themselves, the next
  * critical section, and the earlier sections that ended too soon to explain them.
  */
-export function culpritsAround(
+export function collectRefusalCulprits(
   operations: readonly Operation[],
   refused: RefusedOperations,
-  { unexplained, before, next }: Unexplained,
+  { unexplained, before, next }: UnexplainedRefusals,
 ): Operation[] {
   const culprits = new Set(unexplained);
   const add = (some: readonly Operation[]) => {
     for (const one of some) culprits.add(one);
   };
-  if (next !== null) add(operationsAround(operations, next));
+  if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
   /**
    * The walk back through earlier sections includes those whose last call is at or after `since`.
@@ -87,14 +91,14 @@ export function culpritsAround(
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
       // An earlier section matters only if its release touches the next acquire of its process.
-      const releasedAt = releasedBy(section);
+      const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
-      const around = operationsAround(operations, section);
+      const around = expandToCutPoints(operations, section);
       if (around.length > 2) add(around);
       continue;
     }
-    add(operationsAround(operations, section));
-    if (until > lastCall || until === releasedBy(section)) continue;
+    add(expandToCutPoints(operations, section));
+    if (until > lastCall || until === getReleaseReturn(section)) continue;
     // The release was forced to take effect as early as possible. Include what forced it.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
@@ -104,7 +108,7 @@ export function culpritsAround(
     if (waiting !== undefined) add([waiting]);
     since = previous?.lastCall;
   }
-  const end = provenAt(operations, unexplained[0] as Operation, next);
+  const end = findProofTime(operations, unexplained[0] as Operation, next);
   return [...culprits].filter(({ callAt }) => callAt <= end);
 }
 
@@ -113,7 +117,7 @@ export function culpritsAround(
  * acquire is pending then, that acquire might explain the refusal, so the proof also needs the
  * return of the next section's acquire.
  */
-function provenAt(
+function findProofTime(
   operations: readonly Operation[],
   { returnAt }: Operation,
   next: CriticalSection | null,

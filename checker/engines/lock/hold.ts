@@ -2,9 +2,9 @@ import type { Operation } from '../../history/operation.ts';
 import { countLeading } from '../count-leading.ts';
 import {
   type CriticalSection,
-  releasedBy,
+  getReleaseReturn,
+  getSectionTimes,
   type SectionTimes,
-  timesOf,
 } from './critical-sections.ts';
 
 /** A critical section with the times at which its acquire and its release take effect. */
@@ -19,12 +19,13 @@ interface Holds {
 }
 
 /** Refused operations that are impossible however the critical sections are timed. */
-export interface Unexplained {
+export interface UnexplainedRefusals {
   readonly unexplained: readonly Operation[];
   /** The periods in which the lock was held before the refused operations. */
   readonly before: readonly Hold[];
   /**
-   * The section that begins too late for a refused acquire, or ends too late for a refused release.
+   * The critical section in conflict: it begins too late to justify a refused acquire, or ends too
+   * late to justify a refused release.
    */
   readonly next: CriticalSection | null;
 }
@@ -49,7 +50,7 @@ export function findHolds(
   order: SectionTimes[],
   refused: RefusedOperations,
   spare: Operation | null,
-): Holds | Unexplained {
+): Holds | UnexplainedRefusals {
   const holds: Hold[] = [];
   let heldUntil = Number.NEGATIVE_INFINITY;
   for (let at = 0; at < order.length; at++) {
@@ -70,7 +71,7 @@ export function findHolds(
       return { unexplained, before: holds, next: section };
     }
     const next = order[at + 1]?.firstReturn ?? Number.POSITIVE_INFINITY;
-    heldUntil = Math.min(releasedBy(section), releaseBy, next);
+    heldUntil = Math.min(getReleaseReturn(section), releaseBy, next);
     holds.push({ section, firstReturn, lastCall, from, until: heldUntil });
   }
   const waiting = refused.acquireAfter(heldUntil);
@@ -78,7 +79,7 @@ export function findHolds(
   if (spare === null || waiting.returnAt < spare.callAt) {
     return { unexplained: [waiting], before: holds, next: null };
   }
-  const times = timesOf({ acquire: spare, release: null });
+  const times = getSectionTimes({ acquire: spare, release: null });
   holds.push({ ...times, from: waiting.returnAt, until: Number.POSITIVE_INFINITY });
   return { holds };
 }
@@ -92,10 +93,10 @@ function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionT
   const first = order[at] as SectionTimes;
   const instant = first.firstReturn;
   if (holdBy >= instant) return first;
-  for (let place = at; order[place]?.lastCall === instant; place++) {
-    const one = order[place] as SectionTimes;
+  for (let index = at; order[index]?.lastCall === instant; index++) {
+    const one = order[index] as SectionTimes;
     if (one.section.acquire.callAt > holdBy) continue;
-    order.copyWithin(at + 1, at, place);
+    order.copyWithin(at + 1, at, index);
     order[at] = one;
     return one;
   }

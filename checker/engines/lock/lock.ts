@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { findCriticalSections, orderSections } from './critical-sections.ts';
-import { culpritsAround, firstNotAlternating, operationsAround } from './culprits.ts';
+import { collectRefusalCulprits, expandToCutPoints, findNonAlternatingRun } from './culprits.ts';
 import { findHolds, type Hold, RefusedOperations } from './hold.ts';
 
 /**
@@ -14,7 +14,7 @@ function decide({ operations }: Subject): Decision | null {
   const found = findCriticalSections(operations);
   if (found === null) return null;
   if ('notAlternating' in found) {
-    return violation(firstNotAlternating(found.notAlternating) ?? found.notAlternating);
+    return violation(findNonAlternatingRun(found.notAlternating) ?? found.notAlternating);
   }
   const early = found.sections.find(
     ({ acquire, release }) => release !== null && release.returnAt < acquire.callAt,
@@ -28,13 +28,13 @@ function decide({ operations }: Subject): Decision | null {
   const ordered = orderSections(found.sections);
   if ('conflict' in ordered) {
     return violation(
-      ordered.conflict.flatMap(({ section }) => operationsAround(operations, section)),
+      ordered.conflict.flatMap(({ section }) => expandToCutPoints(operations, section)),
     );
   }
   const refused = new RefusedOperations(operations);
   const result = findHolds(ordered.order, refused, found.spare);
   if ('unexplained' in result) {
-    return violation(culpritsAround(operations, refused, result));
+    return violation(collectRefusalCulprits(operations, refused, result));
   }
   const order = buildLinearization(result.holds, refused.all);
   return { verdict: 'valid', order: order.map(({ id }) => id) };

@@ -29,16 +29,16 @@ export function assignCrashedDequeues({
   crashedDequeues,
 }: Items): Item[] | TooManyLost {
   const lost = findLost(items, emptyDequeues);
-  const dequeueOf = new Map<Item, Operation>();
+  const dequeueByItem = new Map<Item, Operation>();
   for (const [n, { item, goneBy }] of lost.entries()) {
     const crashed = crashedDequeues[n];
     if (crashed === undefined || crashed.callAt > goneBy) {
       return { lost: lost.slice(0, n + 1), crashed: crashedDequeues.slice(0, n) };
     }
-    dequeueOf.set(item, crashed);
+    dequeueByItem.set(item, crashed);
   }
   return items.map((item) => {
-    const dequeue = dequeueOf.get(item);
+    const dequeue = dequeueByItem.get(item);
     if (dequeue === undefined) return item;
     return { ...item, dequeue, dequeueFrom: Math.max(dequeue.callAt, item.enqueueFrom) };
   });
@@ -46,12 +46,12 @@ export function assignCrashedDequeues({
 
 /** Finds the lost items, sorted by the time by which they must have left the queue. */
 function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): LostItem[] {
-  const firstDequeuedBehind = firstToEnd(
+  const firstDequeuedBehind = indexFirstToEnd(
     items.filter(({ dequeue }) => dequeue !== null),
     ({ enqueueFrom }) => enqueueFrom,
     ({ dequeueTo }) => dequeueTo,
   );
-  const firstEmptyDequeue = firstToEnd(
+  const firstEmptyDequeue = indexFirstToEnd(
     emptyDequeues,
     ({ callAt }) => callAt,
     ({ returnAt }) => returnAt,
@@ -71,7 +71,7 @@ function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): 
 }
 
 /** Builds a lookup: given a time, it returns the first interval to end of all that begin later. */
-function firstToEnd<T>(
+function indexFirstToEnd<T>(
   list: readonly T[],
   begin: (one: T) => number,
   end: (one: T) => number,
@@ -79,13 +79,13 @@ function firstToEnd<T>(
   const sorted = list.toSorted((a, b) => begin(a) - begin(b));
   /** Entry i is the interval that ends first among `sorted[i]` and its successors. */
   const first: T[] = [];
-  for (let place = sorted.length - 1; place >= 0; place--) {
-    const one = sorted[place] as T;
-    const next = first[place + 1];
-    first[place] = next !== undefined && end(next) < end(one) ? next : one;
+  for (let index = sorted.length - 1; index >= 0; index--) {
+    const one = sorted[index] as T;
+    const next = first[index + 1];
+    first[index] = next !== undefined && end(next) < end(one) ? next : one;
   }
   return (moment) => {
-    const from = countLeading(sorted.length, (place) => begin(sorted[place] as T) <= moment);
+    const from = countLeading(sorted.length, (index) => begin(sorted[index] as T) <= moment);
     return first[from] ?? null;
   };
 }

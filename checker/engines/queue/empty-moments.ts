@@ -48,7 +48,7 @@ export function findEmptyMoments(
   return moments;
 }
 
-/** @param items sorted by `enqueueTo` */
+/** Counts the items certainly enqueued before `moment`. They must be sorted by `enqueueTo`. */
 function countEnqueuedBefore(items: readonly Item[], moment: number): number {
-  return countLeading(items.length, (place) => (items[place] as Item).enqueueTo < moment);
+  return countLeading(items.length, (index) => (items[index] as Item).enqueueTo < moment);
 }

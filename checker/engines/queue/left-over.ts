@@ -11,7 +11,7 @@ export interface LeftOver {
 }
 
 /** How often a value was certainly enqueued, and how many dequeues may have returned it. */
-interface Count {
+interface ValueCount {
   readonly value: Json;
   enqueued: number;
   taken: number;
@@ -27,8 +27,8 @@ interface Count {
 export function findLeftOver(operations: readonly Operation[]): LeftOver | null {
   const empties = operations.filter(foundEmpty).sort((a, b) => a.returnAt - b.returnAt);
   if (empties.length === 0) return null;
-  const counts = new Map<JsonKey, Count>();
-  const countOf = (value: Json): Count => {
+  const counts = new Map<JsonKey, ValueCount>();
+  const getCount = (value: Json): ValueCount => {
     const count = counts.get(jsonKey(value)) ?? { value, enqueued: 0, taken: 0 };
     counts.set(jsonKey(value), count);
     return count;
@@ -36,7 +36,7 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
   const enqueues = operations
     .filter(({ f, outcome }) => f === 'enqueue' && outcome === 'ok')
     .sort((a, b) => a.returnAt - b.returnAt)
-    .map(({ returnAt, input = null }) => ({ returnAt, count: countOf(input) }));
+    .map(({ returnAt, input = null }) => ({ returnAt, count: getCount(input) }));
   const takers = operations.filter((one) => one.f === 'dequeue' && !foundEmpty(one));
   let [returned, called, crashed, left] = [0, 0, 0, 0];
   for (const dequeue of empties) {
@@ -45,7 +45,7 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
       called += 1;
       if (next.output === undefined || next.output === null) crashed += 1;
       else {
-        const count = countOf(next.output);
+        const count = getCount(next.output);
         if (count.enqueued > count.taken) left -= 1;
         count.taken += 1;
       }
@@ -64,17 +64,18 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
       count.enqueued -= 1;
       if (count.enqueued >= count.taken) left -= 1;
     }
-    if (left > crashed) return { dequeue, values: valuesLeft([...counts.values()], crashed) };
+    if (left > crashed)
+      return { dequeue, values: selectLeftOverValues([...counts.values()], crashed) };
   }
   return null;
 }
 
-function valuesLeft(counts: readonly Count[], crashed: number): readonly Json[] {
-  const most = counts.toSorted((a, b) => b.enqueued - b.taken - (a.enqueued - a.taken));
+function selectLeftOverValues(counts: readonly ValueCount[], crashed: number): readonly Json[] {
+  const bySurplus = counts.toSorted((a, b) => b.enqueued - b.taken - (a.enqueued - a.taken));
   let sum = 0;
-  const enough = most.findIndex(({ enqueued, taken }) => {
+  const enough = bySurplus.findIndex(({ enqueued, taken }) => {
     sum += enqueued - taken;
     return sum > crashed;
   });
-  return most.slice(0, enough + 1).map(({ value }) => value);
+  return bySurplus.slice(0, enough + 1).map(({ value }) => value);
 }

@@ -20,9 +20,9 @@ export function orderOperations(
     items: [],
     emptyDequeues: [],
   }));
-  for (const one of items) phases[firstNotBefore(ends, one.dequeueFrom)]?.items.push(one);
+  for (const one of items) phases[findFirstNotBefore(ends, one.dequeueFrom)]?.items.push(one);
   for (const [i, one] of emptyDequeues.entries()) {
-    phases[firstNotBefore(ends, moments[i] ?? 0)]?.emptyDequeues.push(one);
+    phases[findFirstNotBefore(ends, moments[i] ?? 0)]?.emptyDequeues.push(one);
   }
   const order: number[] = [];
   for (const [number, phase] of phases.entries()) {
@@ -46,11 +46,11 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
   const enqueueAt = new Float64Array(sorted.length);
   const dequeueAt = new Float64Array(sorted.length);
   let [lastEnqueue, lastDequeue] = [start, start];
-  for (const [place, { enqueueFrom, dequeueFrom }] of sorted.entries()) {
+  for (const [index, { enqueueFrom, dequeueFrom }] of sorted.entries()) {
     lastEnqueue = Math.max(lastEnqueue, enqueueFrom);
     lastDequeue = Math.max(lastDequeue, lastEnqueue, dequeueFrom);
-    enqueueAt[place] = lastEnqueue;
-    dequeueAt[place] = lastDequeue;
+    enqueueAt[index] = lastEnqueue;
+    dequeueAt[index] = lastDequeue;
   }
   let next = 0;
   const dequeueUntil = (moment: number): void => {
@@ -59,8 +59,8 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
       if (dequeue !== null) order.push(dequeue.id);
     }
   };
-  for (const [place, { enqueue }] of sorted.entries()) {
-    dequeueUntil(enqueueAt[place] as number);
+  for (const [index, { enqueue }] of sorted.entries()) {
+    dequeueUntil(enqueueAt[index] as number);
     order.push(enqueue.id);
   }
   // Items that are never dequeued have an infinite `dequeueAt`, so they are not reached.
@@ -68,6 +68,6 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
 }
 
 /** Returns the index of the first entry of the sorted `moments` that is at least `moment`. */
-function firstNotBefore(moments: readonly number[], moment: number): number {
-  return countLeading(moments.length, (place) => (moments[place] as number) < moment);
+function findFirstNotBefore(moments: readonly number[], moment: number): number {
+  return countLeading(moments.length, (index) => (moments[index] as number) < moment);
 }

@@ -48,44 +48,44 @@ export function sortItems(items: readonly Item[]): Item[] {
     (one) => one.dequeueTo,
   );
   const order: Item[] = [];
-  const nextInDrain = nextInDrains(items);
+  const nextInDrain = mapNextInDrain(items);
   /**
    * An item must wait for its predecessors in three orders: enqueues, dequeues, and its drain. This
    * counts, per item, the orders in which it has no predecessor left. At 3 it is ready.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
-  for (const number of nextInDrain.values()) firstIn[number] = 0;
+  for (const index of nextInDrain.values()) firstIn[index] = 0;
   const ready: number[] = [];
-  const onFirst = (number: number) => {
-    firstIn[number] = (firstIn[number] ?? 0) + 1;
-    if (firstIn[number] === 3) ready.push(number);
+  const onFirst = (index: number) => {
+    firstIn[index] = (firstIn[index] ?? 0) + 1;
+    if (firstIn[index] === 3) ready.push(index);
   };
   while (order.length < items.length) {
     enqueues.advance(onFirst);
     dequeues.advance(onFirst);
-    const number = ready.pop();
-    const one = number === undefined ? undefined : items[number];
-    if (number === undefined || one === undefined) {
+    const index = ready.pop();
+    const one = index === undefined ? undefined : items[index];
+    if (index === undefined || one === undefined) {
       throw new Error('internal error: the order of the queue items has a cycle');
     }
     order.push(one);
-    enqueues.remove(number);
-    dequeues.remove(number);
-    const next = nextInDrain.get(number);
+    enqueues.remove(index);
+    dequeues.remove(index);
+    const next = nextInDrain.get(index);
     if (next !== undefined) onFirst(next);
   }
   return order;
 }
 
 /** Maps the index of a drained item to the index of the next item in the same drain. */
-function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
+function mapNextInDrain(items: readonly Item[]): ReadonlyMap<number, number> {
   const next = new Map<number, number>();
   const drains = groupByDrain(items);
   if (drains.size === 0) return next;
-  const numberOf = new Map(items.map((item, number) => [item, number]));
+  const indexByItem = new Map(items.map((item, index) => [item, index]));
   for (const taken of drains.values()) {
-    for (const [place, item] of taken.slice(1).entries()) {
-      next.set(numberOf.get(taken[place] as Item) as number, numberOf.get(item) as number);
+    for (const [position, item] of taken.slice(1).entries()) {
+      next.set(indexByItem.get(taken[position] as Item) as number, indexByItem.get(item) as number);
     }
   }
   return next;
@@ -98,8 +98,8 @@ function nextInDrains(items: readonly Item[]): ReadonlyMap<number, number> {
 class IntervalOrder {
   readonly #byBegin: Uint32Array;
   readonly #byEnd: Uint32Array;
-  readonly #begin: (number: number) => number;
-  readonly #end: (number: number) => number;
+  readonly #begin: (index: number) => number;
+  readonly #end: (index: number) => number;
   readonly #isRemoved: Uint8Array;
   #begun = 0;
   #ended = 0;
@@ -107,42 +107,42 @@ class IntervalOrder {
   constructor(items: readonly Item[], begin: (one: Item) => number, end: (one: Item) => number) {
     const begins = new Float64Array(items.length);
     const ends = new Float64Array(items.length);
-    for (let number = 0; number < items.length; number++) {
-      const one = items[number];
+    for (let index = 0; index < items.length; index++) {
+      const one = items[index];
       if (one === undefined) continue;
-      begins[number] = begin(one);
-      ends[number] = end(one);
+      begins[index] = begin(one);
+      ends[index] = end(one);
     }
-    this.#begin = (number) => begins[number] ?? 0;
-    this.#end = (number) => ends[number] ?? 0;
-    this.#byBegin = placesInOrder(begins);
-    this.#byEnd = placesInOrder(ends);
+    this.#begin = (index) => begins[index] ?? 0;
+    this.#end = (index) => ends[index] ?? 0;
+    this.#byBegin = sortIndexesByTime(begins);
+    this.#byEnd = sortIndexesByTime(ends);
     this.#isRemoved = new Uint8Array(items.length);
   }
 
   /** Calls `onFirst` once for each item, as soon as no remaining item precedes it. */
-  advance(onFirst: (number: number) => void): void {
+  advance(onFirst: (index: number) => void): void {
     while (this.#isRemoved[this.#byEnd[this.#ended] ?? -1] === 1) this.#ended += 1;
     const first = this.#byEnd[this.#ended];
     const limit = first === undefined ? Number.POSITIVE_INFINITY : this.#end(first);
     for (; this.#begun < this.#byBegin.length; this.#begun++) {
-      const number = this.#byBegin[this.#begun] ?? 0;
-      if (this.#begin(number) > limit) break;
-      onFirst(number);
+      const index = this.#byBegin[this.#begun] ?? 0;
+      if (this.#begin(index) > limit) break;
+      onFirst(index);
     }
   }
 
-  remove(number: number): void {
-    this.#isRemoved[number] = 1;
+  remove(index: number): void {
+    this.#isRemoved[index] = 1;
   }
 }
 
 /** Returns the indexes of `times`, sorted by ascending time. */
-function placesInOrder(times: Float64Array): Uint32Array {
-  const places = new Uint32Array(times.length);
-  for (let place = 0; place < places.length; place++) places[place] = place;
+function sortIndexesByTime(times: Float64Array): Uint32Array {
+  const indexes = new Uint32Array(times.length);
+  for (let position = 0; position < indexes.length; position++) indexes[position] = position;
   // `x - y` would be NaN if both times are Infinity.
-  return places.sort((a, b) => {
+  return indexes.sort((a, b) => {
     const x = times[a] ?? 0;
     const y = times[b] ?? 0;
     return x < y ? -1 : x > y ? 1 : 0;

@@ -37,12 +37,12 @@ test('explains a value never enqueued, one dequeued twice, overtaking, and a que
 
 test('a crashed dequeue accounts for one lost value', () => {
   const lost = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 3 \n 1 7 8 dequeue 3';
-  expect(verdictOf(`${lost} \n 2 1 30 dequeue info \n 3 1 30 dequeue info`)).toBe('valid');
+  expect(getVerdict(`${lost} \n 2 1 30 dequeue info \n 3 1 30 dequeue info`)).toBe('valid');
   expect(explain(`${lost} \n 2 1 30 dequeue info`)).toBe(
     'no dequeue returned 1, 2, which must have left x by the time process 1 dequeued 3 (called at 0.007 s, answered at 0.008 s); only 1 dequeue without an answer had been called by then.',
   );
   // The second crashed dequeue was called too late to take a value.
-  expect(verdictOf(`${lost} \n 2 1 30 dequeue info \n 3 9 30 dequeue info`)).toBe('violation');
+  expect(getVerdict(`${lost} \n 2 1 30 dequeue info \n 3 9 30 dequeue info`)).toBe('violation');
   const empty = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue null';
   expect(explain(`${empty} \n 2 5 30 dequeue info`)).toBe(
     'no dequeue returned 1, 2, which must have left x by the time process 1 found it empty (called at 0.005 s, answered at 0.006 s); only 1 dequeue without an answer had been called by then.',
@@ -51,10 +51,10 @@ test('a crashed dequeue accounts for one lost value', () => {
 
 test('values that are enqueued more than once', () => {
   const three = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 1';
-  expect(verdictOf(`${three} \n 1 7 8 dequeue 1 \n 1 9 10 dequeue 2 \n 1 11 12 dequeue 1`)).toBe(
+  expect(getVerdict(`${three} \n 1 7 8 dequeue 1 \n 1 9 10 dequeue 2 \n 1 11 12 dequeue 1`)).toBe(
     'valid',
   );
-  expect(verdictOf(`${three} \n 1 7 8 dequeue 1 \n 1 9 10 dequeue 1`)).toBe('violation');
+  expect(getVerdict(`${three} \n 1 7 8 dequeue 1 \n 1 9 10 dequeue 1`)).toBe('violation');
   const twice = '1 3 4 dequeue 1 \n 1 7 8 dequeue 1 \n 1 9 10 dequeue 1';
   expect(explain(`0 1 2 enqueue 1 \n 0 5 6 enqueue 1 \n ${twice}`)).toBe(
     '3 dequeues returned 1 by 0.010 s, but 1 was enqueued only 2 times.',
@@ -73,7 +73,7 @@ test('a dequeue found a queue empty in which a repeated value must have been lef
   expect(explain(empty)).toBe(reason);
   // A later violation must not hide this one.
   expect(explain(`${empty} \n ${late}`)).toBe(reason);
-  expect(verdictOf(`${empty} \n 2 9 30 dequeue info`)).toBe('valid');
+  expect(getVerdict(`${empty} \n 2 9 30 dequeue info`)).toBe('valid');
 });
 
 test('the answer of a program for an empty queue is recognized', () => {
@@ -85,10 +85,10 @@ test('the answer of a program for an empty queue is recognized', () => {
 test('a crashed dequeue took the first of two equal values', () => {
   const enqueues = '0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 0 5 6 enqueue 1 \n 0 7 8 enqueue 3';
   const dequeues = '1 11 12 dequeue 2 \n 1 13 14 dequeue 1 \n 1 15 16 dequeue 3';
-  expect(verdictOf(`${enqueues} \n 2 9 10 dequeue info \n ${dequeues}`)).toBe('valid');
+  expect(getVerdict(`${enqueues} \n 2 9 10 dequeue info \n ${dequeues}`)).toBe('valid');
 });
 
-function verdictOf(text: string): string {
+function getVerdict(text: string): string {
   const result = check(historyOf(text), 'fifo-queue');
   expect(result.results[0]?.engine).toBe('fifo-queue');
   return result.verdict;

@@ -1,4 +1,4 @@
-import { NONE, NULL_VALUE } from './columns.ts';
+import { INITIAL_VALUE, NONE } from './columns.ts';
 import type { CasCycle, WrongOrder } from './conflict.ts';
 import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
@@ -18,7 +18,7 @@ export interface Blocks {
 }
 
 /**
- * Finds all blocks.
+ * Finds all blocks, or two operations in one block whose order contradicts real time.
  *
  * @returns 'cas cycle' if some cas belongs to no block
  */
@@ -28,12 +28,12 @@ export function findBlocks(
 ): Blocks | WrongOrder | 'cas cycle' {
   const { columns, required, writers } = register;
   const { isRequired } = required;
-  const { versionWritten, writerOf } = writers;
-  const firstReturned = new Int32Array(writerOf.length).fill(NONE);
-  const lastCalled = new Int32Array(writerOf.length).fill(NONE);
+  const { versionWritten, writerByVersion } = writers;
+  const firstReturned = new Int32Array(writerByVersion.length).fill(NONE);
+  const lastCalled = new Int32Array(writerByVersion.length).fill(NONE);
   const walker = new BlockWalker(register, readers);
-  let problem = walker.walk(NULL_VALUE);
-  lastCalled[NULL_VALUE] = walker.lastCalled;
+  let problem = walker.walk(INITIAL_VALUE);
+  lastCalled[INITIAL_VALUE] = walker.lastCalled;
   for (let at = 0; at < isRequired.length && problem === null; at++) {
     const isWrite = columns.valueRead[at] === NONE;
     if (isRequired[at] === 0 || !isWrite) continue;
@@ -61,7 +61,7 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
     while (isCas(at) && visitedFrom[at] === 0) {
       visitedFrom[at] = start + 1;
       path.push(at);
-      at = writers.writerOf[valueRead[at] as number] as number;
+      at = writers.writerByVersion[valueRead[at] as number] as number;
     }
     if (!isCas(at) || visitedFrom[at] !== start + 1) continue;
     return { kind: 'cas cycle', members: path.slice(path.indexOf(at)).reverse() };
@@ -102,7 +102,7 @@ class BlockWalker {
     const [writers, readers] = [this.#writers, this.#readers];
     this.firstReturned = NONE;
     this.lastCalled = NONE;
-    if (first !== NULL_VALUE) this.#visit(writers.writerOf[first] as number);
+    if (first !== INITIAL_VALUE) this.#visit(writers.writerByVersion[first] as number);
     for (let version = first; ; ) {
       const read = readers.firstReturned[version] as number;
       if (read !== NONE) {
@@ -117,7 +117,7 @@ class BlockWalker {
       this.casCount += 1;
       version = writers.versionWritten[cas] as number;
     }
-    if (first === NULL_VALUE) this.firstReturned = NONE;
+    if (first === INITIAL_VALUE) this.firstReturned = NONE;
     return null;
   }
 

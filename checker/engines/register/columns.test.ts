@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import { ListRows } from '../../history/table/rows.ts';
-import { countCalledAtReturn, ValueNumbers } from './columns.ts';
+import { countCalledAtReturn, ValueIds } from './columns.ts';
 
 const SEED = 20_261_126;
 
-function rowsOf(intervals: readonly (readonly [number, number])[]): ListRows {
+function createRows(intervals: readonly (readonly [number, number])[]): ListRows {
   const operations = intervals.map(
     ([callAt, returnAt], id): Operation => ({
       ...{ id, process: id, f: 'write', key: null, input: id, output: undefined, outcome: 'ok' },
@@ -19,7 +19,7 @@ function rowsOf(intervals: readonly (readonly [number, number])[]): ListRows {
 
 function expectCorrectCounts(intervals: readonly (readonly [number, number])[]): void {
   const naive = intervals.map(([, end]) => intervals.filter(([call]) => call <= end).length);
-  expect([...countCalledAtReturn(rowsOf(intervals))]).toEqual(naive);
+  expect([...countCalledAtReturn(createRows(intervals))]).toEqual(naive);
 }
 
 test(`counts the calls up to each return, for times of any size (seed ${SEED})`, () => {
@@ -86,22 +86,22 @@ test.each<[string, readonly (readonly [number, number])[]]>([
   expectCorrectCounts(intervals);
 });
 
-test('equal values have the same number, different values different ones, and null has 0', () => {
-  const numbers = new ValueNumbers();
+test('equal values get the same id, different values get different ids, and null gets 0', () => {
+  const numbers = new ValueIds();
   const values: Json[] = [
     ...[null, 0, 1, -1, 2 ** 31 - 1, -(2 ** 31), 2 ** 31, 1.5, true, false, ''],
     ...['1', '[1]', '"x', 'null', [1], [null], {}, [], { a: 1, b: [2] }],
   ];
-  expect(values.map((value) => numbers.numberOf(value))).toEqual([...values.keys()]);
-  expect(numbers.numberOf({ b: [2], a: 1 })).toBe(values.length - 1);
-  expect(numbers.numberOf(-0)).toBe(1);
+  expect(values.map((value) => numbers.getId(value))).toEqual([...values.keys()]);
+  expect(numbers.getId({ b: [2], a: 1 })).toBe(values.length - 1);
+  expect(numbers.getId(-0)).toBe(1);
   expect(numbers.count).toBe(values.length);
 });
 
-test('numbers many integers that are far apart', () => {
-  const numbers = new ValueNumbers();
+test('assigns ids to many integers that are far apart', () => {
+  const numbers = new ValueIds();
   const integers = Array.from({ length: 20_000 }, (_, n) => (n % 50) * 1_000_003 + n * 64 - 9_000);
-  const first = integers.map((value) => numbers.numberOf(value));
+  const first = integers.map((value) => numbers.getId(value));
   expect(new Set(first).size).toBe(new Set(integers).size);
-  expect(integers.map((value) => numbers.numberOf(value))).toEqual(first);
+  expect(integers.map((value) => numbers.getId(value))).toEqual(first);
 });

@@ -12,7 +12,7 @@ export const OK = 1;
 export const MISMATCH = 2;
 
 /** The id of the register's initial value, which is usually `null`. */
-export const NULL_VALUE = 0;
+export const INITIAL_VALUE = 0;
 
 /** `ValueIds` stores integers below `ARRAY_FACTOR * expected` in an array instead of a `Map`. */
 const ARRAY_FACTOR = 3;
@@ -48,17 +48,17 @@ export function buildColumns(operations: Rows, initialValue: Json): Columns | nu
   const valueRead = new Int32Array(count).fill(NONE);
   const valueWritten = new Int32Array(count).fill(NONE);
   const answers = new Uint8Array(count);
-  const numbers = new ValueNumbers(operations.length / 2, initialValue);
+  const ids = new ValueIds(operations.length / 2, initialValue);
   for (let at = 0; at < count; at++) {
     const operation = operations.at(at);
     const { f, input, outcome } = operation;
     answers[at] = outcome === 'ok' ? OK : outcome === 'mismatch' ? MISMATCH : 0;
-    if (f === 'read' || f === 'get') valueRead[at] = numbers.numberOf(operation.output ?? null);
-    else if (f === 'write' || f === 'put') valueWritten[at] = numbers.numberOf(input ?? null);
-    else if (f === 'delete') valueWritten[at] = numbers.numberOf(null);
+    if (f === 'read' || f === 'get') valueRead[at] = ids.getId(operation.output ?? null);
+    else if (f === 'write' || f === 'put') valueWritten[at] = ids.getId(input ?? null);
+    else if (f === 'delete') valueWritten[at] = ids.getId(null);
     else if (f === 'cas' && isList(input)) {
-      valueRead[at] = numbers.numberOf(input[0] ?? null);
-      if (outcome !== 'mismatch') valueWritten[at] = numbers.numberOf(input[1] ?? null);
+      valueRead[at] = ids.getId(input[0] ?? null);
+      if (outcome !== 'mismatch') valueWritten[at] = ids.getId(input[1] ?? null);
     } else return null;
   }
   if (!isSortedByCall(operations)) return null;
@@ -68,7 +68,7 @@ export function buildColumns(operations: Rows, initialValue: Json): Columns | nu
     valueRead,
     valueWritten,
     calledAtReturn: countCalledAtReturn(operations),
-    valueCount: numbers.count,
+    valueCount: ids.count,
   };
 }
 
@@ -93,7 +93,7 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
   if (length === 0) return counts;
   const firstAt = callsAt[0] as number;
   const lastAt = callsAt[length - 1] as number;
-  const perUnit = bucketsPerUnit(firstAt, lastAt, length);
+  const perUnit = computeBucketsPerUnit(firstAt, lastAt, length);
   const starts = findBucketStarts(callsAt, length, perUnit);
   for (let at = 0; at < length; at++) {
     const moment = returnsAt[at] as number;
@@ -112,7 +112,7 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
  * Returns the number of buckets per unit of time. If that is not finite, for example because all
  * calls have the same time, it returns 0, which puts everything into one bucket.
  */
-function bucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
+function computeBucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);
   return Number.isFinite(perUnit) ? perUnit : 0;
 }
@@ -144,7 +144,7 @@ function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number
  * Assigns consecutive ids, from 0, to the distinct values of a history. Small integers, the most
  * common values, have a fast path.
  */
-export class ValueNumbers {
+export class ValueIds {
   /** The number of ids assigned so far. */
   count = 0;
   #null = NONE;
@@ -162,33 +162,33 @@ export class ValueNumbers {
    */
   constructor(expected = 0, first: Json = null) {
     this.#small = new Int32Array(Math.ceil(ARRAY_FACTOR * expected));
-    this.numberOf(first);
+    this.getId(first);
   }
 
-  numberOf(value: Json): number {
+  getId(value: Json): number {
     if (value === null) {
       if (this.#null === NONE) this.#null = this.count++;
       return this.#null;
     }
-    if (typeof value === 'number' && (value | 0) === value) return this.#numberOfInteger(value);
-    if (typeof value === 'string') return this.#numberOfKey(this.#strings, value);
-    return this.#numberOfKey(this.#others, jsonKey(value));
+    if (typeof value === 'number' && (value | 0) === value) return this.#getIntegerId(value);
+    if (typeof value === 'string') return this.#getKeyId(this.#strings, value);
+    return this.#getKeyId(this.#others, jsonKey(value));
   }
 
-  #numberOfKey<K>(numbers: Map<K, number>, key: K): number {
-    const known = numbers.get(key);
+  #getKeyId<K>(ids: Map<K, number>, key: K): number {
+    const known = ids.get(key);
     if (known !== undefined) return known;
-    numbers.set(key, this.count);
+    ids.set(key, this.count);
     return this.count++;
   }
 
-  #numberOfInteger(value: number): number {
+  #getIntegerId(value: number): number {
     if (value >= 0 && value < this.#small.length) {
-      const number = this.#small[value] as number;
-      if (number !== 0) return number - 1;
+      const id = this.#small[value] as number;
+      if (id !== 0) return id - 1;
       this.#small[value] = this.count + 1;
       return this.count++;
     }
-    return this.#numberOfKey(this.#others, value);
+    return this.#getKeyId(this.#others, value);
   }
 }

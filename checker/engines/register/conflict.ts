@@ -1,6 +1,6 @@
 /** Two operations of a block that force it to come both before and after another block. */
 export interface BlockEnds {
-  /** The block's first version. */
+  /** The version that the block's first write created. It identifies the block. */
   readonly first: number;
   /** An operation that precedes the other block's `late`. NONE stands for the initial value. */
   readonly early: number;

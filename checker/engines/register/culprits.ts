@@ -18,7 +18,7 @@ export function collectCulprits(
     if (at === NONE || culprits.has(at)) continue;
     culprits.add(at);
     const value = columns.valueRead[at] as number;
-    if (value !== NONE) todo.push(writers.writerOf[value] as number);
+    if (value !== NONE) todo.push(writers.writerByVersion[value] as number);
     todo.push(required.provenBy.get(at) ?? NONE);
   }
   return [...culprits].sort((a, b) => a - b);
@@ -51,7 +51,7 @@ export function simplifyConflict(
 ): ConflictingBlocks {
   let best = conflict;
   let fewest = Number.POSITIVE_INFINITY;
-  for (const candidate of candidatesFor(register, conflict)) {
+  for (const candidate of listCandidates(register, conflict)) {
     const { one, other } = candidate;
     if (!precedes(register, one.early, other.late)) continue;
     if (!precedes(register, other.early, one.late)) continue;
@@ -61,19 +61,19 @@ export function simplifyConflict(
   return best;
 }
 
-function* candidatesFor(
+function* listCandidates(
   register: Register,
   { one, other }: ConflictingBlocks,
 ): Generator<ConflictingBlocks> {
   const kind = 'conflicting blocks';
   for (const stale of [one, other]) {
-    for (const ends of alternativesTo(register, stale)) {
+    for (const ends of listAlternativeEnds(register, stale)) {
       const between = findWriteBetween(register, ends);
       if (between !== null) yield { kind, one: ends, other: between };
     }
   }
-  for (const a of alternativesTo(register, one)) {
-    for (const b of alternativesTo(register, other)) yield { kind, one: a, other: b };
+  for (const a of listAlternativeEnds(register, one)) {
+    for (const b of listAlternativeEnds(register, other)) yield { kind, one: a, other: b };
   }
 }
 
@@ -82,13 +82,13 @@ function* candidatesFor(
  * culprits anyway: the two ends, the block's first write, and the writer of the value that `late`
  * read.
  */
-function alternativesTo(
+function listAlternativeEnds(
   { columns, writers }: Register,
   { first, early, late }: BlockEnds,
 ): BlockEnds[] {
   const value = columns.valueRead[late] as number;
-  const writer = value === NONE ? NONE : (writers.writerOf[value] as number);
-  const some = [writer, writers.writerOf[first] as number, late, early];
+  const writer = value === NONE ? NONE : (writers.writerByVersion[value] as number);
+  const some = [writer, writers.writerByVersion[first] as number, late, early];
   const members = [...new Set(some)].filter((at) => at !== NONE);
   const earlies = early === NONE ? [NONE] : members;
   const lates = [late, ...members.filter((at) => at !== late)];

@@ -31,11 +31,11 @@ function findGaps(
   mismatches: readonly number[],
 ): Int32Array | null {
   const limits = new GapLimits(columns.calledAtReturn, order);
-  const held = versionsHeld(writers.versionWritten, order);
-  const nextChange = nextChangesOf(held);
+  const held = listVersionsByGap(writers.versionWritten, order);
+  const nextChange = findNextChanges(held);
   const gaps = new Int32Array(mismatches.length);
   const byReturn = Array.from(mismatches.keys()).sort(
-    (a, b) => calledAtReturnOf(columns, mismatches, a) - calledAtReturnOf(columns, mismatches, b),
+    (a, b) => getCalledAtReturn(columns, mismatches, a) - getCalledAtReturn(columns, mismatches, b),
   );
   let returned = 0;
   /** The highest gap assigned to a failed cas that precedes the current cas. */
@@ -43,7 +43,7 @@ function findGaps(
   for (const [one, at] of mismatches.entries()) {
     for (; returned < byReturn.length; returned++) {
       const earlier = byReturn[returned] as number;
-      if (calledAtReturnOf(columns, mismatches, earlier) > at) break;
+      if (getCalledAtReturn(columns, mismatches, earlier) > at) break;
       lowest = Math.max(lowest, gaps[earlier] as number);
     }
     let gap = Math.max(lowest, limits.first(at));
@@ -54,7 +54,7 @@ function findGaps(
   return gaps;
 }
 
-function calledAtReturnOf(
+function getCalledAtReturn(
   { calledAtReturn }: Register['columns'],
   mismatches: readonly number[],
   one: number,
@@ -63,7 +63,7 @@ function calledAtReturnOf(
 }
 
 /** Returns the register's version after each prefix of the order. */
-function versionsHeld(versionWritten: Int32Array, order: Int32Array): Int32Array {
+function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);
   order.forEach((at, index) => {
     const version = versionWritten[at] as number;
@@ -73,7 +73,7 @@ function versionsHeld(versionWritten: Int32Array, order: Int32Array): Int32Array
 }
 
 /** Returns, for each gap, the next gap with a different version; `held.length` if there is none. */
-function nextChangesOf(held: Int32Array): Int32Array {
+function findNextChanges(held: Int32Array): Int32Array {
   const next = new Int32Array(held.length).fill(held.length);
   for (let gap = held.length - 2; gap >= 0; gap--) {
     next[gap] = held[gap] === held[gap + 1] ? (next[gap + 1] as number) : gap + 1;
@@ -87,18 +87,18 @@ function nextChangesOf(held: Int32Array): Int32Array {
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
   /** For each gap, the earliest return among the operations after it. */
-  readonly #returnBehind: Int32Array;
+  readonly #returnAfter: Int32Array;
   /** For each gap, the latest call among the operations before it. */
   readonly #callBefore: Int32Array;
 
   constructor(calledAtReturn: Int32Array, order: Int32Array) {
     const length = order.length;
     this.#calledAtReturn = calledAtReturn;
-    this.#returnBehind = new Int32Array(length + 1).fill(calledAtReturn.length + 1);
+    this.#returnAfter = new Int32Array(length + 1).fill(calledAtReturn.length + 1);
     this.#callBefore = new Int32Array(length + 1).fill(NONE);
     for (let gap = length - 1; gap >= 0; gap--) {
       const returned = calledAtReturn[order[gap] as number] as number;
-      this.#returnBehind[gap] = Math.min(returned, this.#returnBehind[gap + 1] as number);
+      this.#returnAfter[gap] = Math.min(returned, this.#returnAfter[gap + 1] as number);
     }
     for (let gap = 1; gap <= length; gap++) {
       this.#callBefore[gap] = Math.max(
@@ -110,23 +110,26 @@ class GapLimits {
 
   /** Returns the first gap that comes after all operations that precede operation `at`. */
   first(at: number): number {
-    return firstWhere(this.#returnBehind.length, (gap) => (this.#returnBehind[gap] as number) > at);
+    return findFirstMatch(
+      this.#returnAfter.length,
+      (gap) => (this.#returnAfter[gap] as number) > at,
+    );
   }
 
   /** Returns the last gap that comes before all operations that operation `at` precedes. */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;
     const isTooLate = (gap: number) => (this.#callBefore[gap] as number) >= returned;
-    return firstWhere(this.#callBefore.length, isTooLate) - 1;
+    return findFirstMatch(this.#callBefore.length, isTooLate) - 1;
   }
 }
 
 /**
  * Finds the first number that matches, by binary search; `limit` if there is none.
  *
- * @param matches must be true for every number after the first match, too
+ * @param matches must be monotonic: false up to some number, and true from then on
  */
-function firstWhere(limit: number, matches: (number: number) => boolean): number {
+function findFirstMatch(limit: number, matches: (number: number) => boolean): number {
   let [low, high] = [0, limit];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -1,5 +1,5 @@
 import type { Blocks } from './blocks.ts';
-import { NONE, NULL_VALUE } from './columns.ts';
+import { INITIAL_VALUE, NONE } from './columns.ts';
 import type { ConflictingBlocks } from './conflict.ts';
 import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
@@ -28,14 +28,14 @@ export function orderBlocks(
   const forward = new Int32Array(count + 1).fill(NONE);
   /** For each call, the block whose backward zone begins with that call. */
   const backward = new Int32Array(count).fill(NONE);
-  const endsOf = (first: number) => ({
+  const getEnds = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },
   });
   const conflict = (one: number, other: number): ConflictingBlocks => ({
-    ...{ kind: 'conflicting blocks', one: endsOf(one), other: endsOf(other) },
+    ...{ kind: 'conflicting blocks', one: getEnds(one), other: getEnds(other) },
   });
   let blocks = 1;
-  for (let version = 1; version < writers.writerOf.length; version++) {
+  for (let version = 1; version < writers.writerByVersion.length; version++) {
     if (firstReturned[version] === NONE) continue;
     blocks += 1;
     const start = calledAtReturn[firstReturned[version] as number] as number;
@@ -45,9 +45,9 @@ export function orderBlocks(
     else return conflict(forward[start] as number, version);
   }
   const order = new Int32Array(blocks);
-  order[0] = NULL_VALUE;
+  order[0] = INITIAL_VALUE;
   let ordered = 1;
-  let lastForward = NULL_VALUE;
+  let lastForward = INITIAL_VALUE;
   const isAfterLastForward = (version: number) =>
     (calledAtReturn[firstReturned[version] as number] as number) >
     (lastCalled[lastForward] as number);
@@ -76,11 +76,11 @@ export function buildLinearization(
   readers: Readers,
   firstVersions: Int32Array,
 ): Int32Array {
-  const { versionWritten, writerOf } = writers;
+  const { versionWritten, writerByVersion } = writers;
   const order = new Int32Array(required.isRequired.length);
   let count = 0;
   for (const first of firstVersions) {
-    if (writerOf[first] !== NONE) order[count++] = writerOf[first] as number;
+    if (writerByVersion[first] !== NONE) order[count++] = writerByVersion[first] as number;
     for (let version = first; ; ) {
       let read = readers.firstCalled[version] as number;
       for (; read !== NONE; read = readers.next[read] as number) order[count++] = read;

@@ -22,7 +22,7 @@ export interface Readers {
 export function findReaders({ columns, writers, required }: Register): Readers | ReplacedTwice {
   const { valueRead, valueWritten, calledAtReturn } = columns;
   const { isRequired } = required;
-  const perVersion = () => new Int32Array(writers.writerOf.length).fill(NONE);
+  const perVersion = () => new Int32Array(writers.writerByVersion.length).fill(NONE);
   const [firstCalled, lastCalled] = [perVersion(), perVersion()];
   const [firstReturned, replacedBy] = [perVersion(), perVersion()];
   const next = new Int32Array(valueRead.length).fill(NONE);

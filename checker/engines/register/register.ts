@@ -1,4 +1,4 @@
-import { type Columns, NONE, NULL_VALUE, OK } from './columns.ts';
+import { type Columns, INITIAL_VALUE, NONE, OK } from './columns.ts';
 
 import type { NeverWritten } from './conflict.ts';
 
@@ -16,7 +16,7 @@ export interface Register {
  */
 export interface Writers {
   /** For each version, the operation that wrote it; NONE for initial and unwritten values. */
-  readonly writerOf: Int32Array;
+  readonly writerByVersion: Int32Array;
   /** For each operation, the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
   /** For each value, 1 if it has several sources. Being the initial value counts as one source. */
@@ -36,27 +36,27 @@ interface RequiredOperations {
 export function findWriters({ valueWritten, valueCount }: Columns): Writers {
   const isRepeated = new Uint8Array(valueCount);
   const versions = valueCount + countRepeats(valueWritten, valueCount);
-  const writerOf = new Int32Array(versions).fill(NONE);
+  const writerByVersion = new Int32Array(versions).fill(NONE);
   const versionWritten = valueWritten.slice();
   let next = valueCount;
   for (let at = 0; at < valueWritten.length; at++) {
     const value = valueWritten[at] as number;
     if (value === NONE) continue;
-    if (value !== NULL_VALUE && writerOf[value] === NONE) {
-      writerOf[value] = at;
+    if (value !== INITIAL_VALUE && writerByVersion[value] === NONE) {
+      writerByVersion[value] = at;
       continue;
     }
     isRepeated[value] = 1;
-    writerOf[next] = at;
+    writerByVersion[next] = at;
     versionWritten[at] = next;
     next += 1;
   }
-  return { isRepeated, writerOf, versionWritten };
+  return { isRepeated, writerByVersion, versionWritten };
 }
 
 function countRepeats(valueWritten: Int32Array, valueCount: number): number {
   const isKnown = new Uint8Array(valueCount);
-  isKnown[NULL_VALUE] = 1;
+  isKnown[INITIAL_VALUE] = 1;
   let repeats = 0;
   for (let at = 0; at < valueWritten.length; at++) {
     const value = valueWritten[at] as number;
@@ -87,8 +87,8 @@ export function findRequired(columns: Columns, writers: Writers): RequiredOperat
       if (value === NONE || isRead[value] === 1) break;
       isRead[value] = 1;
       if (writers.isRepeated[value] === 1) return null;
-      if (value === NULL_VALUE) break;
-      const writer = writers.writerOf[value] as number;
+      if (value === INITIAL_VALUE) break;
+      const writer = writers.writerByVersion[value] as number;
       if (writer === NONE) {
         return { isRequired, provenBy, problem: { kind: 'never written', reader } };
       }

@@ -72,7 +72,7 @@ test.each(mistakes)('the comparison with brute force notices if %s', (_, engine,
   );
 });
 
-function decisionOf(text: string): Decision | null {
+function getDecision(text: string): Decision | null {
   const [subject] = subjectsOf(historyOf(text));
   return subject === undefined ? null : zones.decide(subject);
 }
@@ -85,20 +85,20 @@ test.each([
     '0 1 2 write 9 info \n 1 5 6 cas null 3 mismatch',
   ],
 ])('zones do not decide %s', (_, text) => {
-  expect(decisionOf(text)).toBeNull();
+  expect(getDecision(text)).toBeNull();
 });
 
 test('values that are never read may be written more than once', () => {
   const text =
     '0 1 2 write 1 \n 1 3 4 write 1 \n 2 5 6 write null \n 3 7 8 write 2 \n 0 9 10 read 2';
-  expect(decisionOf(text)).toEqual({ verdict: 'valid', order: [0, 2, 4, 6, 8] });
+  expect(getDecision(text)).toEqual({ verdict: 'valid', order: [0, 2, 4, 6, 8] });
 });
 
-test('a failed cas comes where the register holds another value', () => {
+test('a failed cas is inserted where the register holds another value', () => {
   const text = `
     0 1 20 write 1
     1 2 30 cas null 5 mismatch
     2 3 40 cas 1 6 mismatch
     3 4 50 read 1`;
-  expect(decisionOf(text)).toEqual({ verdict: 'valid', order: [2, 0, 1, 3] });
+  expect(getDecision(text)).toEqual({ verdict: 'valid', order: [2, 0, 1, 3] });
 });

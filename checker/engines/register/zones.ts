@@ -15,10 +15,10 @@ import { findReaders } from './readers.ts';
 import { findRequired, findWriters, type Register } from './register.ts';
 
 /** The maximum number of initial values to try. Each costs a pass over the history. */
-const MAX_VALUES = 64;
+const MAX_INITIAL_VALUES = 64;
 
 /** How many operations `hasAmbiguousReads` examines. Repeated values usually show up early. */
-const MAX_EXAMINED = 64;
+const MAX_EXAMINED_OPERATIONS = 64;
 
 /**
  * Decides registers in linear time if every read identifies the write that it saw. That is, each
@@ -80,7 +80,7 @@ function violation(register: Register, conflict: Conflict): Decision {
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
   const violations: Decision[] = [];
-  for (const value of values.slice(0, MAX_VALUES)) {
+  for (const value of values.slice(0, MAX_INITIAL_VALUES)) {
     const decision = zones.decide(subject, value);
     if (decision?.verdict === 'valid') return decision;
     if (decision !== null) violations.push(decision);
@@ -102,7 +102,7 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
  * short histories with few values reach the search quickly.
  */
 function hasAmbiguousReads(operations: Rows): boolean {
-  const count = Math.min(operations.length, MAX_EXAMINED);
+  const count = Math.min(operations.length, MAX_EXAMINED_OPERATIONS);
   // Three sets of values, as bit masks.
   let written = 0;
   let repeated = 0;

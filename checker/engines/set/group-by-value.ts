@@ -29,7 +29,7 @@ export function groupByValue(operations: readonly Operation[]): SetOperations | 
   for (const operation of operations) {
     const { f, input, output } = operation;
     if (f === 'read') continue;
-    const own = draftOf(byValue, jsonKey(input ?? null));
+    const own = getOrCreateDraft(byValue, jsonKey(input ?? null));
     if (f === 'contains') (output === true ? own.found : own.missed).push(operation);
     else if (f === 'add') {
       if (own.add !== null) return null;
@@ -43,7 +43,7 @@ export function groupByValue(operations: readonly Operation[]): SetOperations | 
   return { byValue, hasRemoves };
 }
 
-function draftOf(byValue: Map<JsonKey, Draft>, value: JsonKey): Draft {
+function getOrCreateDraft(byValue: Map<JsonKey, Draft>, value: JsonKey): Draft {
   let draft = byValue.get(value);
   if (draft === undefined) {
     draft = { add: null, remove: null, found: [], missed: [] };
@@ -53,13 +53,13 @@ function draftOf(byValue: Map<JsonKey, Draft>, value: JsonKey): Draft {
 }
 
 /** The operation for which `by` gives the smallest number; null if there are no operations. */
-export function leastBy(
+export function minBy(
   operations: readonly Operation[],
   by: (operation: Operation) => number,
 ): Operation | null {
-  let least: Operation | null = null;
+  let min: Operation | null = null;
   for (const operation of operations) {
-    if (least === null || by(operation) < by(least)) least = operation;
+    if (min === null || by(operation) < by(min)) min = operation;
   }
-  return least;
+  return min;
 }

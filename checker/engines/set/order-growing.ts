@@ -1,9 +1,9 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { NeverAdded, WrongOrder } from '../../models/set/explain.ts';
-import { leastBy, type ValueOperations } from './group-by-value.ts';
+import { minBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
-import { type SortedReads, valuesOf } from './reads.ts';
+import { getReadValues, type SortedReads } from './reads.ts';
 
 /**
  * The span in which a value's add can take effect: from the call of `from` to the return of `to`.
@@ -12,7 +12,7 @@ interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
   /** The index of the first sorted read that saw the value; `reads.length` if none did. */
-  readonly place: number;
+  readonly readIndex: number;
   readonly from: Operation;
   readonly to: Operation;
 }
@@ -33,25 +33,25 @@ export function orderGrowing(
     const seenBy = reads[first];
     const add = byValue.get(value)?.add ?? null;
     if (add !== null || seenBy === undefined) continue;
-    const unknown = valuesOf(seenBy).find((one) => jsonKey(one) === value) ?? null;
+    const unknown = getReadValues(seenBy).find((one) => jsonKey(one) === value) ?? null;
     return { kind: 'never added', seenBy, value: unknown };
   }
   const points: LinearizationPoint[] = [];
   const windows: Window[] = [];
-  const bounds = boundsOf(reads);
+  const bounds = findBounds(reads);
   for (const [value, operations] of byValue) {
     const { add, found, missed } = operations;
     for (const operation of missed) points.push({ operation, at: operation.callAt, rank: -1 });
-    const place = seen.get(value)?.first ?? reads.length;
-    const isSeen = place < reads.length || found.length > 0;
+    const readIndex = seen.get(value)?.first ?? reads.length;
+    const isSeen = readIndex < reads.length || found.length > 0;
     const [seenBy] = found;
     if (add === null && seenBy !== undefined) {
       return { kind: 'never added', seenBy, value: seenBy.input ?? null };
     }
     if (add === null || (add.outcome === 'info' && !isSeen)) continue;
-    windows.push(windowOf(operations, add, place, bounds));
+    windows.push(buildWindow(operations, add, readIndex, bounds));
   }
-  windows.sort((a, b) => a.place - b.place);
+  windows.sort((a, b) => a.readIndex - b.readIndex);
   return orderGroups(reads, windows, points);
 }
 
@@ -63,9 +63,9 @@ function orderGroups(
   /** The window that opens last, among the groups processed so far. */
   let latest: Window | null = null;
   let next = 0;
-  for (let place = 0; place <= reads.length; place++) {
+  for (let readIndex = 0; readIndex <= reads.length; readIndex++) {
     const latestBefore: Window | null = latest;
-    for (let one = windows[next]; one?.place === place; one = windows[next]) {
+    for (let one = windows[next]; one?.readIndex === readIndex; one = windows[next]) {
       const isDelayed = latestBefore !== null && latestBefore.from.callAt > one.from.callAt;
       const start = isDelayed ? latestBefore : one;
       if (start.from.callAt > one.to.returnAt) return wrongOrder(start, one, reads);
@@ -73,19 +73,19 @@ function orderGroups(
       if (latest === null || one.from.callAt > latest.from.callAt) latest = one;
       next += 1;
     }
-    const read = reads[place];
+    const read = reads[readIndex];
     const at = Math.max(read?.callAt ?? 0, latest?.from.callAt ?? 0);
-    if (read !== undefined) points.push({ operation: read, at, rank: 2 * place + 1 });
+    if (read !== undefined) points.push({ operation: read, at, rank: 2 * readIndex + 1 });
   }
   return points;
 }
 
 function addPoints(
   points: LinearizationPoint[],
-  { add, operations, place }: Window,
+  { add, operations, readIndex }: Window,
   at: number,
 ): void {
-  points.push({ operation: add, at, rank: 2 * place });
+  points.push({ operation: add, at, rank: 2 * readIndex });
   for (const operation of operations.found) {
     const rank = Number.POSITIVE_INFINITY;
     points.push({ operation, at: Math.max(operation.callAt, at), rank });
@@ -93,7 +93,7 @@ function addPoints(
 }
 
 function wrongOrder(first: Window, second: Window, reads: readonly Operation[]): GrowthConflict {
-  const between = first === second ? null : (reads[first.place] ?? null);
+  const between = first === second ? null : (reads[first.readIndex] ?? null);
   return {
     kind: 'wrong order',
     first: first.from,
@@ -112,32 +112,32 @@ interface Bounds {
   readonly firstFrom: readonly (Operation | null)[];
 }
 
-function boundsOf(reads: readonly Operation[]): Bounds {
+function findBounds(reads: readonly Operation[]): Bounds {
   const lastBefore: (Operation | null)[] = [null];
-  for (const [place, read] of reads.entries()) {
-    const before = lastBefore[place] ?? null;
+  for (const [readIndex, read] of reads.entries()) {
+    const before = lastBefore[readIndex] ?? null;
     lastBefore.push(before !== null && before.callAt >= read.callAt ? before : read);
   }
   const firstFrom: (Operation | null)[] = Array.from({ length: reads.length + 1 }, () => null);
-  for (let place = reads.length - 1; place >= 0; place--) {
-    const [after, read] = [firstFrom[place + 1] ?? null, reads[place] ?? null];
-    firstFrom[place] =
+  for (let readIndex = reads.length - 1; readIndex >= 0; readIndex--) {
+    const [after, read] = [firstFrom[readIndex + 1] ?? null, reads[readIndex] ?? null];
+    firstFrom[readIndex] =
       after !== null && read !== null && after.returnAt <= read.returnAt ? after : read;
   }
   return { lastBefore, firstFrom };
 }
 
-function windowOf(
+function buildWindow(
   operations: ValueOperations,
   add: Operation,
-  place: number,
+  readIndex: number,
   { lastBefore, firstFrom }: Bounds,
 ): Window {
-  const missed = leastBy(operations.missed, ({ callAt }) => -callAt);
-  const found = leastBy(operations.found, ({ returnAt }) => returnAt);
-  const before = [add, missed, lastBefore[place] ?? null].filter((one) => one !== null);
-  const after = [add, found, firstFrom[place] ?? null].filter((one) => one !== null);
-  const from = leastBy(before, ({ callAt }) => -callAt) ?? add;
-  const to = leastBy(after, ({ returnAt }) => returnAt) ?? add;
-  return { operations, add, place, from, to };
+  const missed = minBy(operations.missed, ({ callAt }) => -callAt);
+  const found = minBy(operations.found, ({ returnAt }) => returnAt);
+  const before = [add, missed, lastBefore[readIndex] ?? null].filter((one) => one !== null);
+  const after = [add, found, firstFrom[readIndex] ?? null].filter((one) => one !== null);
+  const from = minBy(before, ({ callAt }) => -callAt) ?? add;
+  const to = minBy(after, ({ returnAt }) => returnAt) ?? add;
+  return { operations, add, readIndex, from, to };
 }

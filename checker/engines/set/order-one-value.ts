@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/operation.ts';
-import { leastBy, type ValueOperations } from './group-by-value.ts';
+import { minBy, type ValueOperations } from './group-by-value.ts';
 
 /** The moment at which an operation takes effect. At equal moments, lower ranks come first. */
 export interface LinearizationPoint {
@@ -29,8 +29,8 @@ export function orderOneValue(operations: ValueOperations): LinearizationPoint[]
     const others = remove === null ? missed : [...missed, remove];
     return others.map((operation) => ({ operation, at: operation.callAt, rank: 0 }));
   }
-  const firstFound = leastBy(found, ({ returnAt }) => returnAt);
-  const lastFound = leastBy(found, ({ callAt }) => -callAt);
+  const firstFound = minBy(found, ({ returnAt }) => returnAt);
+  const lastFound = minBy(found, ({ callAt }) => -callAt);
   const latestAdd = Math.min(add.returnAt, firstFound?.returnAt ?? Number.POSITIVE_INFINITY);
   const earliestRemove = Math.max(
     remove?.callAt ?? Number.POSITIVE_INFINITY,
@@ -43,7 +43,7 @@ export function orderOneValue(operations: ValueOperations): LinearizationPoint[]
     const points = addThenRemove(operations, add, latestAdd, earliestRemove);
     if (points !== null) return points;
   }
-  const lastMissed = leastBy(missed, ({ callAt }) => -callAt);
+  const lastMissed = minBy(missed, ({ callAt }) => -callAt);
   const points =
     remove === null ? null : removeThenAdd(operations, add, remove, latestAdd, lastMissed);
   if (points !== null) return points;

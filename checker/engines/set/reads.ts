@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Duplicate, IncomparableReads } from '../../models/set/explain.ts';
 
 /** The indexes of the first and the last sorted read that saw a value. */
-export interface Seen {
+export interface ReadRange {
   readonly first: number;
   last: number;
 }
@@ -13,7 +13,7 @@ export interface Seen {
 export interface SortedReads {
   /** The reads, sorted by size. In a grow-only set, each is a superset of the previous one. */
   readonly reads: readonly Operation[];
-  readonly seen: ReadonlyMap<JsonKey, Seen>;
+  readonly seen: ReadonlyMap<JsonKey, ReadRange>;
   /** The first read that returned a value more than once, and that value. */
   readonly duplicate: Duplicate | null;
   /** Two reads of which neither contains the other, which is impossible in a grow-only set. */
@@ -21,7 +21,7 @@ export interface SortedReads {
 }
 
 /** The values that a read of the whole set returned. */
-export function valuesOf({ output }: Operation): readonly Json[] {
+export function getReadValues({ output }: Operation): readonly Json[] {
   return isList(output) ? output : [];
 }
 
@@ -30,26 +30,26 @@ export function valuesOf({ output }: Operation): readonly Json[] {
  * proportional to the number of distinct values, not to the total size of the reads.
  */
 export function sortReads(unsorted: readonly Operation[]): SortedReads {
-  const sizeOf = (read: Operation) => valuesOf(read).length;
-  const reads = unsorted.toSorted((a, b) => sizeOf(a) - sizeOf(b) || a.callAt - b.callAt);
-  const seen = new Map<JsonKey, Seen>();
+  const getSize = (read: Operation) => getReadValues(read).length;
+  const reads = unsorted.toSorted((a, b) => getSize(a) - getSize(b) || a.callAt - b.callAt);
+  const seen = new Map<JsonKey, ReadRange>();
   let incomparable: IncomparableReads | null = null;
-  for (const [place, read] of reads.entries()) {
+  for (const [readIndex, read] of reads.entries()) {
     let known = 0;
-    for (const value of valuesOf(read)) {
+    for (const value of getReadValues(read)) {
       const key = jsonKey(value);
       const by = seen.get(key);
-      if (by === undefined) seen.set(key, { first: place, last: place });
-      else if (by.last === place)
+      if (by === undefined) seen.set(key, { first: readIndex, last: readIndex });
+      else if (by.last === readIndex)
         return { reads, seen, duplicate: findDuplicate(unsorted), incomparable };
       else {
-        by.last = place;
+        by.last = readIndex;
         known += 1;
       }
     }
     // So far the reads form a chain, so this read must contain as many known values as the last.
-    const previous = reads[place - 1];
-    if (previous === undefined || known === sizeOf(previous)) continue;
+    const previous = reads[readIndex - 1];
+    if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);
   }
   return { reads, seen, duplicate: null, incomparable };
@@ -58,8 +58,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
 /** Builds the conflict for two reads that each contain a value that the other lacks. */
 function compare(one: Operation, other: Operation): IncomparableReads {
   const onlyIn = (first: Operation, second: Operation) => {
-    const known = new Set(valuesOf(second).map(jsonKey));
-    return valuesOf(first).find((value) => !known.has(jsonKey(value))) ?? null;
+    const known = new Set(getReadValues(second).map(jsonKey));
+    return getReadValues(first).find((value) => !known.has(jsonKey(value))) ?? null;
   };
   return {
     kind: 'incomparable',
@@ -73,7 +73,7 @@ function compare(one: Operation, other: Operation): IncomparableReads {
 function findDuplicate(reads: readonly Operation[]): Duplicate | null {
   for (const read of reads) {
     const known = new Set<JsonKey>();
-    for (const value of valuesOf(read)) {
+    for (const value of getReadValues(read)) {
       if (known.has(jsonKey(value))) return { kind: 'duplicate', read, value };
       known.add(jsonKey(value));
     }

@@ -1,11 +1,11 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainSet, type SetConflict } from '../../models/set/explain.ts';
-import { type Decision, type Engine, type Subject, violationOfValues } from '../engine.ts';
+import { createValueViolation, type Decision, type Engine, type Subject } from '../engine.ts';
 import { groupByValue, type SetOperations, type ValueOperations } from './group-by-value.ts';
 import { type GrowthConflict, orderGrowing } from './order-growing.ts';
 import { type LinearizationPoint, orderOneValue } from './order-one-value.ts';
-import { type SortedReads, sortReads, valuesOf } from './reads.ts';
+import { getReadValues, type SortedReads, sortReads } from './reads.ts';
 
 /**
  * Decides sets in which every value is added at most once and removed at most once, in O(n log n)
@@ -50,7 +50,7 @@ function decideGrowing(operations: SetOperations, sorted: SortedReads): Decision
   const result = orderGrowing(sorted, operations.byValue);
   if ('kind' in result) {
     const culprits = withAdds(listOperations(result), operations);
-    return violation(culprits, valuesIn(result), result);
+    return violation(culprits, listConflictValues(result), result);
   }
   return valid(result);
 }
@@ -62,7 +62,7 @@ function listOperations(conflict: GrowthConflict): Operation[] {
   return between === null ? all : [...all, between];
 }
 
-function valuesIn(conflict: GrowthConflict): JsonKey[] {
+function listConflictValues(conflict: GrowthConflict): JsonKey[] {
   if (conflict.kind === 'never added') return [jsonKey(conflict.value)];
   return [conflict.firstAdd, conflict.secondAdd].map(({ input }) => jsonKey(input ?? null));
 }
@@ -70,14 +70,14 @@ function valuesIn(conflict: GrowthConflict): JsonKey[] {
 /** Returns the operations plus the add of every value that they mention. */
 function withAdds(operations: readonly Operation[], { byValue }: SetOperations): Operation[] {
   const all = new Set(operations);
-  const includeAddOf = (value: JsonKey) => {
+  const includeAdd = (value: JsonKey) => {
     const add = byValue.get(value)?.add ?? null;
     if (add !== null) all.add(add);
   };
   for (const operation of operations) {
     if (operation.f === 'read')
-      for (const value of valuesOf(operation)) includeAddOf(jsonKey(value));
-    else includeAddOf(jsonKey(operation.input ?? null));
+      for (const value of getReadValues(operation)) includeAdd(jsonKey(value));
+    else includeAdd(jsonKey(operation.input ?? null));
   }
   return [...all];
 }
@@ -97,7 +97,7 @@ function violation(
   values: readonly JsonKey[],
   conflict: SetConflict,
 ): Decision {
-  return violationOfValues(culprits, values, (history) => explainSet(history, conflict));
+  return createValueViolation(culprits, values, (history) => explainSet(history, conflict));
 }
 
 function valid(points: LinearizationPoint[]): Decision {

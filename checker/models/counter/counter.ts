@@ -1,17 +1,17 @@
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
+import { interpretFailure } from '../failures.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  missingValue,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+  rejectUnknownOperation,
 } from '../objections.ts';
-import { singleValue } from '../state-operations.ts';
+import { createSingleValueStates } from '../state-operations.ts';
 import { explainCounter } from './explain.ts';
-import { counterOutlook } from './outlook.ts';
+import { createCounterOutlook } from './outlook.ts';
 
 const OPERATIONS = ['add', 'read'];
 
@@ -34,22 +34,24 @@ export const counter: Model<Json> = {
   onlyValuesCount: true,
   init: (value = 0) => value,
   objectionToInitial: (value) =>
-    Number.isSafeInteger(value) ? null : wrongType('the initial value', 'a whole number', value),
-  possibleInitialValues: possibleFirstSums,
+    Number.isSafeInteger(value)
+      ? null
+      : describeWrongType('the initial value', 'a whole number', value),
+  possibleInitialValues: listInitialSums,
   step: stepCounter,
   keyOf: Number,
   isPure: ({ f, input }) => f === 'read' || input === 0,
   interpret: (operation) =>
-    operation.f === 'read' && findingOf(operation) === 'not found'
+    operation.f === 'read' && interpretFailure(operation) === 'not found'
       ? { outcome: 'ok', output: 0 }
       : operation,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToCounter,
-  relevant: withoutLateCrashes,
-  firstWrong: firstWrongOnCounter,
-  states: singleValue('add', 'read'),
-  outlook: counterOutlook,
+  objection: validateCounterOperation,
+  relevant: dropLateCrashedAdds,
+  firstWrong: verifyCounterOrder,
+  states: createSingleValueStates('add', 'read'),
+  outlook: createCounterOutlook,
   explain: explainCounter,
 };
 
@@ -63,7 +65,7 @@ function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof 
  * precede this read, minus any subset of the adds that overlap it. Null if there are more than
  * `max`.
  */
-function possibleFirstSums(operations: readonly Operation[], max: number): number[] | null {
+function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   if (reads.length === 0) return [0];
   const first = reads.reduce((a, b) => (b.returnAt < a.returnAt ? b : a));
@@ -79,29 +81,32 @@ function possibleFirstSums(operations: readonly Operation[], max: number): numbe
   return Array.from(sums, (sum) => left - sum);
 }
 
-function objectionToCounter(operation: Operation): string | null {
+function validateCounterOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (outcome !== 'ok' || Number.isSafeInteger(output)) return null;
-    return missingAnswer(operation) ?? wrongType('the value of a read', 'a whole number', output);
+    return (
+      rejectMissingAnswer(operation) ??
+      describeWrongType('the value of a read', 'a whole number', output)
+    );
   }
-  const missing = missingValue(operation);
+  const missing = rejectMissingArgument(operation);
   if (missing !== null) return missing;
   if (!Number.isSafeInteger(input))
-    return wrongType('the value of an add', 'a whole number', input);
+    return describeWrongType('the value of an add', 'a whole number', input);
   if (Math.abs(Number(input)) > MAX_AMOUNT) {
-    return wrongType('the value of an add', 'a whole number of 2^32 at most', input);
+    return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
-  const different = differentAnswer(operation);
+  const different = rejectDifferentAnswer(operation);
   // Some stores return the sum before the add and others the sum after it, so neither is checked.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
 
 /** Drops the crashed adds that were called after the last read returned. */
-function withoutLateCrashes(operations: readonly Operation[]): readonly Operation[] {
+function dropLateCrashedAdds(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
     (last, { f, returnAt }) => (f === 'read' ? Math.max(last, returnAt) : last),
     Number.NEGATIVE_INFINITY,
@@ -115,7 +120,7 @@ function withoutLateCrashes(operations: readonly Operation[]): readonly Operatio
  * @param initial the value before the first operation
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnCounter(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
+function verifyCounterOrder(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
   let sum = BigInt(Number(initial));
   for (const operation of order) {
     if (operation.f === 'add') sum += BigInt(Number(operation.input));

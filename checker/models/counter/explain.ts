@@ -2,7 +2,7 @@ import type { Operation } from '../../history/operation.ts';
 import { plural, readText } from '../../history/text.ts';
 import type { Violation } from '../model.ts';
 import { type Wording, wordViolation } from '../wording.ts';
-import { findCommonDivisor, possibleSums } from './possible-sums.ts';
+import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
 
 const NOUN = 'the counter';
 
@@ -44,15 +44,15 @@ function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: strin
 /** Explains a sum that is smaller or larger than the adds allow at the time of the read. */
 function explainRange(read: Operation, sum: number, adds: readonly Operation[]): string | null {
   const inCallOrder = [...adds, read].sort((a, b) => a.callAt - b.callAt);
-  const [least, most] = possibleSums(inCallOrder).get(read.id) ?? [sum, sum];
-  if (least <= sum && sum <= most) return null;
+  const [min, max] = computeSumRanges(inCallOrder).get(read.id) ?? [sum, sum];
+  if (min <= sum && sum <= max) return null;
   if (adds.some(({ input }) => Number(input) < 0)) {
-    const range = least === most ? least : `between ${least} and ${most}`;
+    const range = min === max ? min : `between ${min} and ${max}`;
     return `the adds that can have happened by then sum to ${range}`;
   }
-  return sum < least
-    ? `the adds that had finished before sum to ${least}`
-    : `all adds that had been called by then sum to ${most}`;
+  return sum < min
+    ? `the adds that had finished before sum to ${min}`
+    : `all adds that had been called by then sum to ${max}`;
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
 /** The maximum number of subset sums to track. Beyond it, the step is assumed to be possible. */
-const MAX_SUMS = 8;
+const MAX_SUBSET_SUMS = 8;
 
 /**
  * Creates the search's look-ahead for a counter. If all adds have the same sign, the counter is
@@ -13,7 +13,7 @@ const MAX_SUMS = 8;
  *
  * @returns null if the adds have both signs, unless there is exactly one read
  */
-export function counterOutlook(operations: readonly Operation[]): Outlook | null {
+export function createCounterOutlook(operations: readonly Operation[]): Outlook | null {
   const amounts = operations.map(({ f, input }) => (f === 'add' ? Number(input) : 0));
   const isRising = amounts.every((amount) => amount >= 0);
   if (!isRising && amounts.some((amount) => amount > 0)) {
@@ -32,7 +32,7 @@ class CounterOutlook implements Outlook {
   readonly #amounts: readonly number[];
   /** The indexes of the reads, sorted by result. A read's position in this list is its rank. */
   readonly #reads: readonly number[];
-  readonly #rankOf = new Map<number, number>();
+  readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
   /** All reads below rank `#firstRead` and all adds below index `#firstAdd` are linearized. */
   #firstRead = 0;
@@ -46,14 +46,14 @@ class CounterOutlook implements Outlook {
     this.#reads = [...operations.keys()]
       .filter((index) => operations[index]?.f === 'read')
       .sort((a, b) => saw(a) - saw(b));
-    for (const [rank, index] of this.#reads.entries()) this.#rankOf.set(index, rank);
+    for (const [rank, index] of this.#reads.entries()) this.#rankByIndex.set(index, rank);
     this.#isLinearized = operations.map(() => false);
   }
 
   count(index: number, change: 1 | -1): void {
     this.#isLinearized[index] = change === 1;
     if (change === 1) return;
-    const rank = this.#rankOf.get(index);
+    const rank = this.#rankByIndex.get(index);
     if (rank === undefined) this.#firstAdd = Math.min(this.#firstAdd, index);
     else this.#firstRead = Math.min(this.#firstRead, rank);
   }
@@ -61,7 +61,7 @@ class CounterOutlook implements Outlook {
   allows(next: Json, index: number): boolean {
     while (this.#isLinearized[this.#reads[this.#firstRead] ?? -1] === true) this.#firstRead += 1;
     const read = this.#operations[this.#reads[this.#firstRead] ?? -1];
-    if (read === undefined || this.#rankOf.has(index)) return true;
+    if (read === undefined || this.#rankByIndex.has(index)) return true;
     const missing = (Number(read.output) - Number(next)) * this.#sign;
     if (missing === 0 || (missing > 0 && this.#canAddUpTo(missing, read, index))) return true;
     this.refusedForAt = Math.max(this.refusedForAt, read.returnAt);
@@ -83,7 +83,7 @@ class CounterOutlook implements Outlook {
         if (sum === missing) return true;
         if (sum < missing && !sums.includes(sum)) sums.push(sum);
       }
-      if (sums.length > MAX_SUMS) return true;
+      if (sums.length > MAX_SUBSET_SUMS) return true;
     }
     return false;
   }

@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 
-export type Range = readonly [least: number, most: number];
+export type SumRange = readonly [min: number, max: number];
 
 /**
  * Computes the range of values that each read can return, for a counter that starts at 0. The
@@ -12,12 +12,12 @@ export type Range = readonly [least: number, most: number];
  * @param operations in call order, without failed operations
  * @returns the range of each read, by its id
  */
-export function possibleSums(operations: readonly Operation[]): ReadonlyMap<number, Range> {
+export function computeSumRanges(operations: readonly Operation[]): ReadonlyMap<number, SumRange> {
   const returned = operations.filter(({ returnAt }) => Number.isFinite(returnAt));
   returned.sort((a, b) => a.returnAt - b.returnAt);
   const [called, finished] = [new Sums(), new Sums()];
-  const atCall = new Map<number, Range>();
-  const ranges = new Map<number, Range>();
+  const atCall = new Map<number, SumRange>();
+  const ranges = new Map<number, SumRange>();
   let next = 0;
   for (const operation of returned) {
     for (; (operations[next]?.callAt ?? Number.POSITIVE_INFINITY) <= operation.returnAt; next++) {
@@ -46,7 +46,11 @@ class Sums {
 }
 
 /** True if the read's result is outside its range, for a counter that starts at `start`. */
-export function isImpossible({ output }: Operation, range: Range | undefined, start = 0): boolean {
+export function isImpossible(
+  { output }: Operation,
+  range: SumRange | undefined,
+  start = 0,
+): boolean {
   if (range === undefined) return false;
   const sum = Number(output) - start;
   return sum < range[0] || sum > range[1];
@@ -92,7 +96,7 @@ export class SingleReadOutlook implements Outlook {
     if (!this.#isChecked) {
       this.#isChecked = true;
       const start = Number(next) - this.#sum - this.#amount(index);
-      const range = possibleSums(this.#operations).get(this.#read.id);
+      const range = computeSumRanges(this.#operations).get(this.#read.id);
       if (isImpossible(this.#read, range, start)) this.refusedForAt = this.#read.returnAt;
     }
     return !this.isHopeless;

@@ -1,7 +1,7 @@
 import { explainHolding } from '../lock/explain.ts';
 import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
-import { tokenOf } from './token.ts';
+import { readToken } from './token.ts';
 
 /** Explains a token that did not increase, or else an ordinary lock violation; null if neither. */
 export function explainFencedLock(violation: Violation): string | null {
@@ -11,13 +11,15 @@ export function explainFencedLock(violation: Violation): string | null {
 /** Explains an acquire whose token is not larger than the token of an acquire that precedes it. */
 function explainToken(violation: Violation): string | null {
   const { operations, violatingOperation: acquire } = violation;
-  const token = tokenOf(acquire);
+  const token = readToken(acquire);
   if (token === null) return null;
   const earlier = operations.find(
     (one) =>
-      one.outcome === 'ok' && one.returnAt < acquire.callAt && (tokenOf(one) ?? token - 1) >= token,
+      one.outcome === 'ok' &&
+      one.returnAt < acquire.callAt &&
+      (readToken(one) ?? token - 1) >= token,
   );
   if (earlier === undefined) return null;
   const say = wordViolation(violation, 'the lock', earlier.returnAt);
-  return `process ${acquire.process} got the fencing token ${token} ${say.when(acquire)}, but process ${earlier.process} had already got ${tokenOf(earlier)} at ${say.at(earlier.returnAt)}, and tokens must grow`;
+  return `process ${acquire.process} got the fencing token ${token} ${say.when(acquire)}, but process ${earlier.process} had already got ${readToken(earlier)} at ${say.at(earlier.returnAt)}, and tokens must grow`;
 }

@@ -1,11 +1,11 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
-import { firstWrongOnLock, withoutLastCrashes } from '../lock/lock.ts';
+import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
+import { dropUnreleasedCrashedAcquires, verifyLockOrder } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainFencedLock } from './explain.ts';
-import { tokenOf } from './token.ts';
+import { readToken } from './token.ts';
 
 /**
  * A lock per key whose acquires return a fencing token: a number larger than all earlier tokens. A
@@ -26,9 +26,9 @@ export const fencedLock: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
   operationNames: LOCK_OPERATIONS,
-  objection: objectionToFencedLock,
-  relevant: withoutLastCrashes,
-  firstWrong: firstWrongOnFencedLock,
+  objection: validateFencedLockOperation,
+  relevant: dropUnreleasedCrashedAcquires,
+  firstWrong: verifyFencedLockOrder,
   explain: explainFencedLock,
 };
 
@@ -40,16 +40,16 @@ function stepFencedLock(state: Json, operation: Operation): Json | typeof REFUSE
   if (outcome === 'mismatch') return isPossible ? REFUSED : state;
   if (!isPossible) return REFUSED;
   if (f === 'release') return [null, last];
-  const token = tokenOf(operation);
+  const token = readToken(operation);
   if (token === null) return [process, last];
   return last === null || token > Number(last) ? [process, token] : REFUSED;
 }
 
-function objectionToFencedLock(operation: Operation): string | null {
-  const objection = objectionToLock(operation);
+function validateFencedLockOperation(operation: Operation): string | null {
+  const objection = validateLockOperation(operation);
   const { f, outcome, output = null } = operation;
   if (objection !== null || f !== 'acquire' || outcome !== 'ok') return objection;
-  if (tokenOf(operation) !== null) return null;
+  if (readToken(operation) !== null) return null;
   return `expected the ok of acquire to carry its fencing token as a number, or as {"fence":7}, got ${JSON.stringify(output)}`;
 }
 
@@ -58,12 +58,12 @@ function objectionToFencedLock(operation: Operation): string | null {
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnFencedLock(order: Iterable<Operation>): Operation | null {
+function verifyFencedLockOrder(order: Iterable<Operation>): Operation | null {
   let last = Number.NEGATIVE_INFINITY;
   for (const operation of order) {
-    const token = tokenOf(operation) ?? Number.POSITIVE_INFINITY;
+    const token = readToken(operation) ?? Number.POSITIVE_INFINITY;
     if (token <= last) return operation;
     if (token !== Number.POSITIVE_INFINITY) last = token;
   }
-  return firstWrongOnLock(order);
+  return verifyLockOrder(order);
 }

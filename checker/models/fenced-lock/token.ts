@@ -3,12 +3,14 @@ import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
 /** Properties that may hold the token. In EDN a key is usually a keyword, which keeps its colon. */
-const NAMES = ['fence', 'token', ':fence', ':token'];
+const TOKEN_PROPERTIES = ['fence', 'token', ':fence', ':token'];
 
 /** Returns the fencing token in an acquire's answer; null if there is none. */
-export function tokenOf({ f, output }: Pick<Operation, 'f' | 'output'>): number | null {
+export function readToken({ f, output }: Pick<Operation, 'f' | 'output'>): number | null {
   if (f !== 'acquire') return null;
-  const token = isMap(output) ? NAMES.map((name) => output[name]).find(Number.isFinite) : output;
+  const token = isMap(output)
+    ? TOKEN_PROPERTIES.map((name) => output[name]).find(Number.isFinite)
+    : output;
   return typeof token === 'number' ? token : null;
 }
 

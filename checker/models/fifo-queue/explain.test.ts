@@ -4,7 +4,7 @@ import type { TimedOperation } from '../../history/timed-operation.ts';
 
 const HINT = '; if this is how an empty queue answers, record null.';
 
-function explanationOf(output: string): string {
+function getExplanation(output: string): string {
   const operations: TimedOperation[] = [
     { f: 'enqueue', input: 'a', callAt: 1, returnAt: 2 },
     { f: 'dequeue', output: 'a', callAt: 3, returnAt: 4 },
@@ -16,10 +16,10 @@ function explanationOf(output: string): string {
 test.each(['', 'leer', 'none', 'EMPTY', 'queue_empty', '-', 'N/A'])(
   'a dequeue of %j may have found nothing',
   (output) => {
-    expect(explanationOf(output)).toContain(`was never enqueued${HINT}`);
+    expect(getExplanation(output)).toContain(`was never enqueued${HINT}`);
   },
 );
 
 test.each(['b', 'nonempty', 'leerer'])('a dequeue of %j found something', (output) => {
-  expect(explanationOf(output)).toMatch(/ was never enqueued\.$/);
+  expect(getExplanation(output)).toMatch(/ was never enqueued\.$/);
 });

@@ -12,7 +12,7 @@ import { foundEmpty } from './facts.ts';
 
 const NOUN = 'the queue';
 /** The maximum number of items to name in one sentence. */
-const MAX_NAMED = 5;
+const MAX_NAMED_ITEMS = 5;
 
 /**
  * One item that passed through the queue. The four times bound when its enqueue and its dequeue
@@ -159,14 +159,15 @@ function explainReversed(history: ObjectHistory, { first, second }: WrongOrder):
 function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: NeverEmpty): string {
   const taken = after === null ? [] : [after.enqueue];
   const say = createWording(history, NOUN, [dequeue, ...taken, ...cover.flatMap(listOperations)]);
-  const stays = cover.slice(0, MAX_NAMED).map((one) => {
+  const stays = cover.slice(0, MAX_NAMED_ITEMS).map((one) => {
     const until =
       one.dequeue === null
         ? 'never dequeued'
         : `dequeued no earlier than ${say.at(one.dequeueFrom)}`;
     return `${valueText(one.enqueue.input)} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
   });
-  const more = cover.length > MAX_NAMED ? `; and ${cover.length - MAX_NAMED} more after that` : '';
+  const more =
+    cover.length > MAX_NAMED_ITEMS ? `; and ${cover.length - MAX_NAMED_ITEMS} more after that` : '';
   const since =
     after === null
       ? 'during that time'
@@ -205,8 +206,10 @@ function listOperations({ enqueue, dequeue }: QueueItem): Operation[] {
 
 /** Lists values, for example `1, 2, 3, 4, 5 and 7 more`. */
 function describeValues(values: readonly Json[]): string {
-  const named = values.slice(0, MAX_NAMED).map(valueText).join(', ');
-  return values.length > MAX_NAMED ? `${named} and ${values.length - MAX_NAMED} more` : named;
+  const named = values.slice(0, MAX_NAMED_ITEMS).map(valueText).join(', ');
+  return values.length > MAX_NAMED_ITEMS
+    ? `${named} and ${values.length - MAX_NAMED_ITEMS} more`
+    : named;
 }
 
 /** Describes why `first` entered the queue before `second`. */

@@ -11,7 +11,7 @@ import { testOf } from '../../testing/histories/model-tests.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
 
 /** Returns the verdict, which must be the same for a stream. */
-function verdictOf(history: readonly HistoryEvent[]): string {
+function getVerdict(history: readonly HistoryEvent[]): string {
   const { verdict } = check(history, 'fifo-queue');
   expect(check(history, 'fifo-queue', { engines: [] }).verdict).toBe(verdict);
   const checker = new Checker('fifo-queue', { cutEvery: 1 });
@@ -39,7 +39,7 @@ test.each([
   ['violation', '0 7 8 drain [1,2,3] \n 0 9 10 dequeue 3'],
   ['violation', '0 7 8 drain []'],
 ])('%s: a drain after three enqueues, %j', (verdict, text) => {
-  expect(verdictOf(historyOf(`${ENQUEUED} \n ${text}`))).toBe(verdict);
+  expect(getVerdict(historyOf(`${ENQUEUED} \n ${text}`))).toBe(verdict);
 });
 
 test('a lost message is explained, and the ids are those of recorded operations', () => {
@@ -55,15 +55,15 @@ test('a lost message is explained, and the ids are those of recorded operations'
 });
 
 test('a drain without an answer is refused, and one that found the queue empty is an answer', () => {
-  expect(() => verdictOf(historyOf(`${ENQUEUED} \n 0 7 8 drain info`))).toThrow(
+  expect(() => getVerdict(historyOf(`${ENQUEUED} \n 0 7 8 drain info`))).toThrow(
     'expected drain to be answered, because it may have taken any number of values',
   );
   const empty = historyOf('0 1 2 enqueue 1 \n 0 3 4 drain fail');
-  expect(verdictOf(empty)).toBe('valid');
+  expect(getVerdict(empty)).toBe('valid');
   const failed = empty.map((event) =>
     event.type === 'fail' ? { ...event, error: 'empty' } : event,
   );
-  expect(verdictOf(failed)).toBe('violation');
+  expect(getVerdict(failed)).toBe('violation');
 });
 
 /** Merges consecutive dequeues of one process into a drain, if the last finds the queue empty. */
@@ -103,8 +103,8 @@ function withSwaps(history: readonly HistoryEvent[], chance: Chance): HistoryEve
     const { f, type, value } = event;
     if (f !== 'drain' || type !== 'ok' || !Array.isArray(value)) return event;
     if (value.length < 2 || chance.int(2) === 0) return event;
-    const place = chance.int(value.length - 1);
-    return { ...event, value: value.with(place, value[place + 1]).with(place + 1, value[place]) };
+    const index = chance.int(value.length - 1);
+    return { ...event, value: value.with(index, value[index + 1]).with(index + 1, value[index]) };
   });
 }
 
@@ -126,7 +126,7 @@ function asDequeues(history: readonly HistoryEvent[]): Operation[] {
 test('a value that a drain took before an impossible one is still explained', () => {
   const chance = new Chance(3_011_272);
   const plan = { ...smallPlan('fifo-queue', chance, 12), merged: false };
-  expect(verdictOf(withSwaps(withDrains(randomRun(plan, chance)), chance))).toBe('violation');
+  expect(getVerdict(withSwaps(withDrains(randomRun(plan, chance)), chance))).toBe('violation');
 });
 
 test('agrees with brute force on 300 random histories with drains', () => {
@@ -141,7 +141,7 @@ test('agrees with brute force on 300 random histories with drains', () => {
       ? 'valid'
       : 'violation';
     tally[verdict] += 1;
-    expect(verdictOf(history), `seed ${seed}`).toBe(verdict);
+    expect(getVerdict(history), `seed ${seed}`).toBe(verdict);
   }
   expect(tally.valid).toBeGreaterThan(60);
   expect(tally.violation).toBeGreaterThan(60);
@@ -155,7 +155,7 @@ test('if dequeues are possible, so is one drain that did the same (1,000 histori
     const drains = withDrains(randomRun(plan, chance));
     if (!drains.some(({ f }) => f === 'drain')) continue;
     drained += 1;
-    expect(verdictOf(drains)).toBe('valid');
+    expect(getVerdict(drains)).toBe('valid');
   }
   expect(drained).toBeGreaterThan(200);
 });

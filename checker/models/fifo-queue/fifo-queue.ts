@@ -1,20 +1,20 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
+import { interpretFailure } from '../failures.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  missingValue,
-  unexpectedValue,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectArgument,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+  rejectUnknownOperation,
 } from '../objections.ts';
 import { operation } from '../state-operations.ts';
 import { foundEmpty } from './facts.ts';
-import { queueOutlook } from './outlook.ts';
+import { createQueueOutlook } from './outlook.ts';
 
 const OPERATIONS = ['enqueue', 'dequeue', 'drain'];
 
@@ -41,15 +41,15 @@ export const fifoQueue: Model<Json> = {
   keyOf: jsonKey,
   isPure: (operation) => foundEmpty(operation),
   interpret: (operation) =>
-    ['dequeue', 'drain'].includes(operation.f) && findingOf(operation) === 'empty'
+    ['dequeue', 'drain'].includes(operation.f) && interpretFailure(operation) === 'empty'
       ? { f: 'dequeue', outcome: 'ok', output: null }
       : operation,
   interpretsOnlyErrors: true,
   expand: expandDrain,
   operationNames: OPERATIONS,
-  objection: objectionToQueue,
-  relevant: withoutUnseenEnqueues,
-  firstWrong: firstWrongOnQueue,
+  objection: validateQueueOperation,
+  relevant: dropUnseenEnqueues,
+  firstWrong: verifyQueueOrder,
   states: {
     reach: (state) => (isList(state) ? state : []).map((value) => operation('enqueue', value)),
     confirm: (state) =>
@@ -57,7 +57,7 @@ export const fifoQueue: Model<Json> = {
         operation('dequeue', undefined, value),
       ),
   },
-  outlook: queueOutlook,
+  outlook: createQueueOutlook,
 };
 
 function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
@@ -83,26 +83,30 @@ function expandDrain(operation: Operation): readonly Operation[] | null {
   return taken.map((value) => ({ ...operation, f: 'dequeue', output: value }));
 }
 
-function objectionToQueue(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, OPERATIONS);
+function validateQueueOperation(operation: Operation): string | null {
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
-  if (operation.f === 'drain') return objectionToDrain(operation);
-  if (operation.f === 'dequeue') return unexpectedValue(operation) ?? missingAnswer(operation);
+  if (operation.f === 'drain') return validateDrain(operation);
+  if (operation.f === 'dequeue') return rejectArgument(operation) ?? rejectMissingAnswer(operation);
   if (operation.input === null) {
     return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
   }
-  return missingValue(operation) ?? differentAnswer(operation);
+  return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
 }
 
-function objectionToDrain(operation: Operation): string | null {
+function validateDrain(operation: Operation): string | null {
   const { outcome, output = null } = operation;
   if (outcome === 'info') {
     return 'expected drain to be answered, because it may have taken any number of values; record each of its dequeues instead';
   }
   if (outcome === 'ok' && output !== null && !isList(output)) {
-    return wrongType('the value of an ok drain', 'the list of the values that it took', output);
+    return describeWrongType(
+      'the value of an ok drain',
+      'the list of the values that it took',
+      output,
+    );
   }
-  return unexpectedValue(operation);
+  return rejectArgument(operation);
 }
 
 /**
@@ -112,7 +116,7 @@ function objectionToDrain(operation: Operation): string | null {
  * Crashed dequeues are always kept, even if answered dequeues account for every value. The checker
  * also examines prefixes of the history, and a prefix may need a crashed dequeue to take a value.
  */
-function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
+function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
@@ -132,7 +136,7 @@ function withoutUnseenEnqueues(operations: readonly Operation[]): readonly Opera
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnQueue(order: Iterable<Operation>): Operation | null {
+function verifyQueueOrder(order: Iterable<Operation>): Operation | null {
   const texts: string[] = [];
   let dequeued = 0;
   for (const operation of order) {

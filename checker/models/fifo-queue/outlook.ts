@@ -5,7 +5,7 @@ import type { Outlook } from '../hints.ts';
 import { foundEmpty } from './facts.ts';
 
 /** `findWrongEmpty` is skipped if (empty dequeues × operations) exceeds this limit. */
-const MAX_COUNTED = 5_000_000;
+const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
@@ -27,7 +27,7 @@ interface QueueValue {
 }
 
 /** Creates the search's look-ahead for a queue: see `QueueOutlook`. */
-export function queueOutlook(operations: readonly Operation[]): Outlook {
+export function createQueueOutlook(operations: readonly Operation[]): Outlook {
   return new QueueOutlook(operations);
 }
 
@@ -43,10 +43,10 @@ class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly isHopeless: boolean;
   readonly #operations: readonly Operation[];
-  readonly #valueOf: readonly (QueueValue | null)[];
+  readonly #valueByIndex: readonly (QueueValue | null)[];
   readonly #deadlines: Deadlines;
   /** The deadline of each answered dequeue, by the dequeue's index. */
-  readonly #deadlineOf = new Map<number, number>();
+  readonly #deadlineByIndex = new Map<number, number>();
   /** The indexes of the dequeues that may take a value, in call order. */
   readonly #takers: readonly number[];
   /** How many `#takers` were called by the first unmet deadline, and how many of them crashed. */
@@ -66,25 +66,25 @@ class QueueOutlook implements Outlook {
     const wrongAt = findWrongEmpty(operations);
     this.isHopeless = wrongAt !== null;
     if (wrongAt !== null) this.refusedForAt = wrongAt;
-    this.#valueOf = collectValues(operations);
+    this.#valueByIndex = collectValues(operations);
     const dequeues = [...operations.keys()].filter((index) => operations[index]?.f === 'dequeue');
     this.#takers = dequeues.filter((index) => !foundEmpty(operations[index] as Operation));
-    const returnOf = (index: number) => operations[index]?.returnAt as number;
+    const getReturnTime = (index: number) => operations[index]?.returnAt as number;
     const byReturn = dequeues
-      .filter((index) => returnOf(index) !== Number.POSITIVE_INFINITY)
-      .sort((a, b) => returnOf(a) - returnOf(b));
-    this.#deadlines = new Deadlines(byReturn.map(returnOf));
+      .filter((index) => getReturnTime(index) !== Number.POSITIVE_INFINITY)
+      .sort((a, b) => getReturnTime(a) - getReturnTime(b));
+    this.#deadlines = new Deadlines(byReturn.map(getReturnTime));
     for (const [deadline, index] of byReturn.entries()) {
-      this.#deadlineOf.set(index, deadline);
-      this.#valueOf[index]?.deadlines.push(deadline);
+      this.#deadlineByIndex.set(index, deadline);
+      this.#valueByIndex[index]?.deadlines.push(deadline);
     }
     this.#countCalled();
   }
 
   count(index: number, change: 1 | -1): void {
-    const value = this.#valueOf[index] ?? null;
+    const value = this.#valueByIndex[index] ?? null;
     if (this.#operations[index]?.f === 'dequeue') {
-      const deadline = this.#deadlineOf.get(index);
+      const deadline = this.#deadlineByIndex.get(index);
       if (value === null && deadline !== undefined) this.#meet(deadline, change);
       else this.#dequeue(value === null, change);
     } else if (value !== null) this.#enqueue(value, change);
@@ -92,9 +92,9 @@ class QueueOutlook implements Outlook {
 
   allows(_: Json, index: number): boolean {
     if (this.#operations[index]?.f === 'enqueue')
-      return this.#mayEnqueue(this.#valueOf[index] as QueueValue);
+      return this.#mayEnqueue(this.#valueByIndex[index] as QueueValue);
     // A crashed dequeue must not take an item that an answered dequeue needs.
-    return this.#deadlineOf.has(index) || this.#mayLose(this.#enqueued[this.#dequeued]);
+    return this.#deadlineByIndex.has(index) || this.#mayLose(this.#enqueued[this.#dequeued]);
   }
 
   #mayEnqueue({ enqueued, takers, spare, lastAt }: QueueValue): boolean {
@@ -134,22 +134,22 @@ class QueueOutlook implements Outlook {
   /** Counts the dequeues that were called by the first unmet deadline. */
   #countCalled(): void {
     const { first } = this.#deadlines;
-    while (this.#called < this.#takers.length && this.#callOf(this.#called) <= first) {
+    while (this.#called < this.#takers.length && this.#getCallTime(this.#called) <= first) {
       this.#countTaker(this.#called, 1);
       this.#called += 1;
     }
-    while (this.#called > 0 && this.#callOf(this.#called - 1) > first) {
+    while (this.#called > 0 && this.#getCallTime(this.#called - 1) > first) {
       this.#called -= 1;
       this.#countTaker(this.#called, -1);
     }
   }
 
-  #callOf(taker: number): number {
+  #getCallTime(taker: number): number {
     return this.#operations[this.#takers[taker] as number]?.callAt as number;
   }
 
   #countTaker(taker: number, change: 1 | -1): void {
-    const value = this.#valueOf[this.#takers[taker] as number] ?? null;
+    const value = this.#valueByIndex[this.#takers[taker] as number] ?? null;
     if (value === null) {
       this.#crashed += change;
       return;
@@ -172,7 +172,7 @@ class QueueOutlook implements Outlook {
  */
 function findWrongEmpty(operations: readonly Operation[]): number | null {
   const empties = operations.filter(foundEmpty);
-  if (empties.length * operations.length > MAX_COUNTED) return null;
+  if (empties.length * operations.length > MAX_EMPTY_CHECK_STEPS) return null;
   const wrong = empties.filter((empty) => {
     const left = new Map<JsonKey, number>();
     let crashed = 0;
@@ -227,7 +227,7 @@ class Deadlines {
   readonly #isMet: boolean[];
   #first = 0;
 
-  /** @param times in ascending order; a deadline is identified by its index in this list */
+  /** @param times the deadlines in ascending order. Each is identified by its index */
   constructor(times: readonly number[]) {
     this.#times = times;
     this.#isMet = times.map(() => false);

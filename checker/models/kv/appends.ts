@@ -3,7 +3,7 @@ import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Holding, Simplified } from '../hints.ts';
 import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
-import { relevantOnRegister } from '../register/relevance.ts';
+import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
  * The `f` of a rewritten append whose value is never read. It sets the state to `[]`, which here
@@ -12,7 +12,7 @@ import { relevantOnRegister } from '../register/relevance.ts';
 export const UNREAD_APPEND = 'append unread';
 
 /** An append whose value appears in a list that a read or cas observed. */
-interface Seen {
+interface ObservedAppend {
   /** The short name of the list before the append (see `rewriteAppendsAsCas`), or null. */
   readonly before: Json;
   /** The return time of the first operation that observed the value. `id` identifies it. */
@@ -28,15 +28,18 @@ interface Seen {
  * @param initial the value before the first operation
  * @returns null if nothing was appended, or a list can have been built in several ways
  */
-export function withoutAppends(operations: readonly Operation[], initial: Json): Simplified | null {
-  const appended = appendedOnce(operations, initial);
+export function rewriteAppendsAsCas(
+  operations: readonly Operation[],
+  initial: Json,
+): Simplified | null {
+  const appended = collectUniqueAppends(operations, initial);
   if (appended === null) return null;
-  const seen = findSeen(operations, appended);
+  const seen = findObservedAppends(operations, appended);
   if (operations.some((one) => mayCompare(one, appended, seen))) return null;
-  const nameOf = (value: Json | undefined = null): Json => {
+  const toShortName = (value: Json | undefined = null): Json => {
     const last = isList(value) ? value.at(-1) : undefined;
     if (!isList(value) || last === undefined || !appended.has(jsonKey(last))) return value;
-    const isSeen = appendsIn(value, appended).every(([one, before]) => {
+    const isSeen = listAppends(value, appended).every(([one, before]) => {
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
@@ -46,8 +49,8 @@ export function withoutAppends(operations: readonly Operation[], initial: Json):
   let knownAt = Number.NEGATIVE_INFINITY;
   const simpler = operations.map((operation): Operation => {
     const { f, input = null, output } = operation;
-    if (isRead(f)) return { ...operation, output: nameOf(output) };
-    if (f === 'cas' && isList(input)) return { ...operation, input: input.map(nameOf) };
+    if (isRead(f)) return { ...operation, output: toShortName(output) };
+    if (f === 'cas' && isList(input)) return { ...operation, input: input.map(toShortName) };
     if (f !== 'append') return operation;
     const known = seen.get(jsonKey(input));
     if (known === undefined) return { ...operation, f: UNREAD_APPEND, input: [] };
@@ -55,14 +58,17 @@ export function withoutAppends(operations: readonly Operation[], initial: Json):
     return { ...operation, f: 'cas', input: [known.before, [input]], output: undefined };
   });
   return {
-    operations: relevantOnKey(simpler),
+    operations: dropUnobservedKvWrites(simpler),
     knownAt,
-    states: [...statesAfter(simpler, initial).values()],
+    states: [...collectStates(simpler, initial).values()],
     withSources: (ids) => withSources(ids, operations, seen),
   };
 }
 
-function statesAfter(operations: readonly Operation[], initial: Json): ReadonlyMap<JsonKey, Json> {
+function collectStates(
+  operations: readonly Operation[],
+  initial: Json,
+): ReadonlyMap<JsonKey, Json> {
   const states = new Map<JsonKey, Json>([[jsonKey(initial), initial]]);
   for (const operation of operations) {
     const state = registerHolding.sets(operation);
@@ -78,7 +84,7 @@ function statesAfter(operations: readonly Operation[], initial: Json): ReadonlyM
 function withSources(
   ids: readonly number[],
   operations: readonly Operation[],
-  seen: ReadonlyMap<JsonKey, Seen>,
+  seen: ReadonlyMap<JsonKey, ObservedAppend>,
 ): readonly number[] {
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
   const appends = new Map<JsonKey, number>();
@@ -89,7 +95,8 @@ function withSources(
   // Iterating over a Set also visits the ids that are added during the loop.
   for (const id of all) {
     const operation = byId.get(id) as Operation;
-    const value = operation.f === 'append' ? [operation.input ?? null] : valueIn(operation);
+    const value =
+      operation.f === 'append' ? [operation.input ?? null] : getObservedValue(operation);
     for (const one of isList(value) ? value : []) {
       for (const source of [appends.get(jsonKey(one)), seen.get(jsonKey(one))?.id]) {
         if (source !== undefined) all.add(source);
@@ -100,7 +107,7 @@ function withSources(
 }
 
 /** Returns the appended values; null if there are none, or if one may have been written twice. */
-function appendedOnce(
+function collectUniqueAppends(
   operations: readonly Operation[],
   initial: Json,
 ): ReadonlySet<JsonKey> | null {
@@ -120,15 +127,15 @@ function appendedOnce(
 }
 
 /** Finds the list that each append extended, according to the first operation that observed it. */
-function findSeen(
+function findObservedAppends(
   operations: readonly Operation[],
   appended: ReadonlySet<JsonKey>,
-): ReadonlyMap<JsonKey, Seen> {
-  const seen = new Map<JsonKey, Seen>();
+): ReadonlyMap<JsonKey, ObservedAppend> {
+  const seen = new Map<JsonKey, ObservedAppend>();
   for (const operation of operations) {
     const { id, outcome, returnAt: at } = operation;
     if (outcome !== 'ok') continue;
-    for (const [value, before] of appendsIn(valueIn(operation), appended)) {
+    for (const [value, before] of listAppends(getObservedValue(operation), appended)) {
       const known = seen.get(jsonKey(value));
       if (known === undefined || at < known.at) seen.set(jsonKey(value), { before, at, id });
     }
@@ -140,9 +147,9 @@ function findSeen(
 function mayCompare(
   operation: Operation,
   appended: ReadonlySet<JsonKey>,
-  seen: ReadonlyMap<JsonKey, Seen>,
+  seen: ReadonlyMap<JsonKey, ObservedAppend>,
 ): boolean {
-  const value = valueIn(operation);
+  const value = getObservedValue(operation);
   if (!isList(value)) return false;
   return (
     value.length === 0 || value.some((one) => appended.has(jsonKey(one)) && !seen.has(jsonKey(one)))
@@ -150,12 +157,12 @@ function mayCompare(
 }
 
 /** Returns the value that a read returned, or that a cas compared with. */
-function valueIn(operation: Operation): Json | undefined {
+function getObservedValue(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
 
 /** Pairs each appended element of a list with the short name of the list before that element. */
-function appendsIn(
+function listAppends(
   list: Json | undefined,
   appended: ReadonlySet<JsonKey>,
 ): readonly (readonly [value: Json, before: Json])[] {
@@ -163,8 +170,8 @@ function appendsIn(
   const start = list.findIndex((value) => appended.has(jsonKey(value)));
   if (start < 0) return [];
   const base = start === 0 ? null : list.slice(0, start);
-  return list.slice(start).map((value, place, all) => {
-    return [value, place === 0 ? base : [all[place - 1] as Json]];
+  return list.slice(start).map((value, index, all) => {
+    return [value, index === 0 ? base : [all[index - 1] as Json]];
   });
 }
 
@@ -173,14 +180,14 @@ function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
 
-/** Leaves out crashed operations that nothing depends on. */
-export function relevantOnKey(operations: readonly Operation[]): readonly Operation[] {
+/** Drops crashed writes that nothing observed. Keeps everything if there are plain appends. */
+export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
   if (operations.some(({ f }) => f === 'append')) return operations;
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);
-  return relevantOnRegister(operations, hasUnread ? isNeeded : undefined);
+  return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** The `holding` hint for operations that `withoutAppends` has rewritten. */
+/** The `holding` hint for operations that `rewriteAppendsAsCas` has rewritten. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** Whether an append may have happened. */

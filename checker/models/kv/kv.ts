@@ -1,23 +1,29 @@
 import type { Json } from '../../history/event.ts';
 import { beginsWith, isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { untilValueIsKnown, valuesBefore } from '../growing-states.ts';
+import { listStartValues, takeUntilValueIsKnown } from '../growing-states.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  missingValue,
-  severalAtOnce,
-  unexpectedArgument,
-  unexpectedValue,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectArgument,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+  rejectReadArgument,
+  rejectTransaction,
+  rejectUnknownOperation,
 } from '../objections.ts';
 import { neverChangesRegister, registerHolding } from '../register/facts.ts';
-import { interpretFailures } from '../register/registers.ts';
-import { singleValue } from '../state-operations.ts';
-import { hasAppend, listHolding, relevantOnKey, UNREAD_APPEND, withoutAppends } from './appends.ts';
+import { createRegisterInterpreter } from '../register/registers.ts';
+import { createSingleValueStates } from '../state-operations.ts';
+import {
+  dropUnobservedKvWrites,
+  hasAppend,
+  listHolding,
+  rewriteAppendsAsCas,
+  UNREAD_APPEND,
+} from './appends.ts';
 import { explainKv } from './explain.ts';
 
 const OPERATIONS = ['get', 'put', 'cas', 'delete', 'append'];
@@ -42,19 +48,19 @@ export const kv: Model<Json> = {
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
-  possibleInitialValues: (operations) => valuesBefore(untilValueIsKnown(operations)),
+  possibleInitialValues: (operations) => listStartValues(takeUntilValueIsKnown(operations)),
   step: stepKv,
   keyOf: jsonKey,
   isPure: neverChangesRegister,
-  interpret: interpretFailures('get', true),
+  interpret: createRegisterInterpreter('get', true),
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToKv,
-  relevant: relevantOnKey,
-  simplify: withoutAppends,
+  objection: validateKvOperation,
+  relevant: dropUnobservedKvWrites,
+  simplify: rewriteAppendsAsCas,
   holding: (operations) => (hasAppend(operations) ? null : listHolding),
-  firstWrong: firstWrongOnKv,
-  states: singleValue('put', 'get'),
+  firstWrong: verifyKvOrder,
+  states: createSingleValueStates('put', 'get'),
   growth: {
     replaces: ({ f }) => f !== 'append' && f !== 'get',
     becomes: (operation) => registerHolding.sets(operation) ?? null,
@@ -65,7 +71,7 @@ export const kv: Model<Json> = {
       const length = isList(state) ? state.length : 0;
       return f !== 'get' || (isList(output) && sameJson(output[length] ?? null, input));
     },
-    startsFor: valuesBefore,
+    startsFor: listStartValues,
   },
   explain: explainKv,
 };
@@ -92,18 +98,18 @@ function stepKv(state: Json, { f, input, output, outcome }: Operation): Json | t
   }
 }
 
-function objectionToKv(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, OPERATIONS);
+function validateKvOperation(operation: Operation): string | null {
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input } = operation;
-  if (f === 'get') return missingAnswer(operation) ?? unexpectedArgument(operation);
-  if (f === 'delete') return unexpectedValue(operation) ?? differentAnswer(operation, true);
-  const missing = missingValue(operation);
+  if (f === 'get') return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
+  if (f === 'delete') return rejectArgument(operation) ?? rejectDifferentAnswer(operation, true);
+  const missing = rejectMissingArgument(operation);
   if (missing !== null) return missing;
   if (f === 'cas' && !(isList(input) && input.length === 2)) {
-    return wrongType('the value of a cas', '[from, to]', input);
+    return describeWrongType('the value of a cas', '[from, to]', input);
   }
-  return severalAtOnce(operation) ?? differentAnswer(operation);
+  return rejectTransaction(operation) ?? rejectDifferentAnswer(operation);
 }
 
 /**
@@ -113,7 +119,7 @@ function objectionToKv(operation: Operation): string | null {
  * @param initial the value before the first operation
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnKv(order: Iterable<Operation>, initial: unknown = null): Operation | null {
+function verifyKvOrder(order: Iterable<Operation>, initial: unknown = null): Operation | null {
   let held: string | string[] = toJsonText(initial);
   for (const operation of order) {
     const { f, input, output, outcome } = operation;

@@ -17,7 +17,7 @@ interface Step {
 }
 
 /** Generates 400 operations by 8 clients on one key. The store loses one acknowledged append. */
-function stepsOf(chance: Chance): { steps: readonly Step[]; lost: Step } {
+function generateSteps(chance: Chance): { steps: readonly Step[]; lost: Step } {
   const freeAt = Array.from({ length: CLIENTS }, () => 0);
   const steps = Array.from({ length: 400 }, (_, value): Step => {
     const process = freeAt.indexOf(Math.min(...freeAt));
@@ -66,7 +66,7 @@ test.each([
   `%s names the first get without a lost append (20 histories from seed ${SEED})`,
   (model, asText) => {
     for (let seed = SEED; seed < SEED + 20; seed++) {
-      const { steps, lost } = stepsOf(new Chance(seed));
+      const { steps, lost } = generateSteps(new Chance(seed));
       const history = historyOf(steps, asText);
       const { counterexample } = check(history, model, { nowMs: () => 0 });
       const isLater = ({ callAt }: Step) => callAt > lost.returnAt;

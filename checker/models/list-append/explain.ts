@@ -9,12 +9,12 @@ import {
   type ObjectHistory,
   type Wording,
 } from '../wording.ts';
-import { listSeen } from './list-append.ts';
+import { getReadList } from './list-append.ts';
 
-/** How many elements of a list are shown. */
-const MAX_SHOWN = 4;
+/** The maximum number of list elements to show in an explanation. */
+const MAX_SHOWN_ELEMENTS = 4;
 
-/** Why a list has no linearization. */
+/** The reason why a list history is not linearizable. */
 export type ListConflict =
   | { readonly kind: 'never appended'; readonly read: Operation; readonly value: Json }
   /** The read contains the value more often than it was appended. */
@@ -46,7 +46,7 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): str
       return `${describeRead(conflict.read, say)}, but ${describeUnwritten(conflict.value, 'appended', history.operations)}`;
     case 'duplicate': {
       const { read, value, appends } = conflict;
-      const count = listSeen(read).filter((one) => sameJson(one, value)).length;
+      const count = getReadList(read).filter((one) => sameJson(one, value)).length;
       const [what, often] = [valueText(value), count === 2 ? 'twice' : timesText(count)];
       return `${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
     }
@@ -86,13 +86,13 @@ function describeInversion({ first, second, read }: Inversion, say: Wording): st
 
 function sees(read: Operation, append: Operation): boolean {
   const value = jsonKey(append.input ?? null);
-  return listSeen(read).some((other) => jsonKey(other) === value);
+  return getReadList(read).some((other) => jsonKey(other) === value);
 }
 
 function describeRead(read: Operation, say: Wording): string {
-  const list = listSeen(read);
-  const end = list.slice(-MAX_SHOWN).map(valueText).join(',');
+  const list = getReadList(read);
+  const end = list.slice(-MAX_SHOWN_ELEMENTS).map(valueText).join(',');
   const short = read.output === null ? 'null' : `[${end}]`;
-  const text = list.length <= MAX_SHOWN ? short : `${list.length} elements, […,${end}],`;
+  const text = list.length <= MAX_SHOWN_ELEMENTS ? short : `${list.length} elements, […,${end}],`;
   return `process ${read.process} ${readText(read, text)} from ${say.where} ${say.when(read)}`;
 }

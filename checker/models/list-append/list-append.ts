@@ -1,17 +1,17 @@
 import type { Json } from '../../history/event.ts';
 import { beginsWith, isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
-import { listsBefore } from '../growing-states.ts';
+import { interpretFailure } from '../failures.ts';
+import { listPrefixStates } from '../growing-states.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  missingValue,
-  unexpectedArgument,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+  rejectReadArgument,
+  rejectUnknownOperation,
 } from '../objections.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
@@ -37,15 +37,15 @@ export const listAppend: Model<Json> = {
   keyOf: jsonKey,
   isPure: ({ f }) => f === 'read',
   interpret: (operation) =>
-    operation.f === 'read' && findingOf(operation) === 'not found'
+    operation.f === 'read' && interpretFailure(operation) === 'not found'
       ? { outcome: 'ok', output: null }
       : operation,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToList,
-  relevant: withoutUnseenCrashes,
+  objection: validateListOperation,
+  relevant: dropUnseenCrashes,
   restrict: restrictToValues,
-  firstWrong: firstWrongOnList,
+  firstWrong: verifyListOrder,
   states: {
     reach: (state) => (isList(state) ? state : []).map((value) => operation('append', value)),
     confirm: (state) => [operation('read', undefined, state)],
@@ -53,25 +53,25 @@ export const listAppend: Model<Json> = {
   growth: {
     replaces: () => false,
     becomes: () => [],
-    leadsTo: (state, seen) => beginsWith(listSeen(seen), state),
+    leadsTo: (state, seen) => beginsWith(getReadList(seen), state),
     staysOn: (state, { input }, seen) =>
-      isList(state) && sameJson(listSeen(seen)[state.length] ?? null, input ?? null),
+      isList(state) && sameJson(getReadList(seen)[state.length] ?? null, input ?? null),
     startsFor(operations) {
       const reads = operations.filter(({ f }) => f === 'read');
-      return listsBefore(reads.map(listSeen), operations.length - reads.length);
+      return listPrefixStates(reads.map(getReadList), operations.length - reads.length);
     },
   },
 };
 
 /** Returns the list that a read returned; null counts as the empty list. */
-export function listSeen({ output }: Operation): readonly Json[] {
+export function getReadList({ output }: Operation): readonly Json[] {
   return isList(output) ? output : [];
 }
 
 function stepList(state: Json, operation: Operation): Json | typeof REFUSED {
   const list = isList(state) ? state : [];
   if (operation.f === 'append') return [...list, operation.input ?? null];
-  const seen = listSeen(operation);
+  const seen = getReadList(operation);
   if (seen.length !== list.length) return REFUSED;
   // Compare from the end, where lists usually differ.
   for (let i = list.length - 1; i >= 0; i--) {
@@ -80,26 +80,31 @@ function stepList(state: Json, operation: Operation): Json | typeof REFUSED {
   return state;
 }
 
-function objectionToList(operation: Operation): string | null {
+function validateListOperation(operation: Operation): string | null {
   const { f, output } = operation;
-  const unknown = unknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
-  if (f === 'append') return missingValue(operation) ?? differentAnswer(operation);
+  if (f === 'append') return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
   if (output === undefined || output === null || isList(output)) {
-    return missingAnswer(operation) ?? unexpectedArgument(operation);
+    return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
   }
-  return wrongType('the value of a read', 'the whole list, or null where it is empty', output);
+  return describeWrongType(
+    'the value of a read',
+    'the whole list, or null where it is empty',
+    output,
+  );
 }
 
 /**
  * Drops crashed appends of values that no read saw. Such an append can only come after all reads,
  * so any valid order is also valid without it.
  */
-function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
+function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
   for (const operation of operations) {
-    if (operation.f === 'read') for (const value of listSeen(operation)) seen.add(jsonKey(value));
+    if (operation.f === 'read')
+      for (const value of getReadList(operation)) seen.add(jsonKey(value));
   }
   return operations.filter(
     ({ outcome, input }) => outcome !== 'info' || seen.has(jsonKey(input ?? null)),
@@ -111,7 +116,7 @@ function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operat
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnList(order: Iterable<Operation>): Operation | null {
+function verifyListOrder(order: Iterable<Operation>): Operation | null {
   const held: unknown[] = [];
   for (const operation of order) {
     if (operation.f === 'append') {

@@ -71,10 +71,10 @@ function explainRelease(
 ): string | null {
   const { process, callAt, returnAt } = violatingOperation;
   const others = operations.filter((one) => one !== violatingOperation);
-  const least = countHeld(others, (acquire) => acquire.returnAt < callAt, calledBy(returnAt));
-  if (isRefused) return (least.get(process) ?? 0) > 0 ? 'it held it' : null;
-  const most = countHeld(others, calledBy(returnAt), (release) => release.returnAt < callAt);
-  return (most.get(process) ?? 0) > 0 ? null : 'it did not hold it';
+  const minHeld = countHeld(others, (acquire) => acquire.returnAt < callAt, calledBy(returnAt));
+  if (isRefused) return (minHeld.get(process) ?? 0) > 0 ? 'it held it' : null;
+  const maxHeld = countHeld(others, calledBy(returnAt), (release) => release.returnAt < callAt);
+  return (maxHeld.get(process) ?? 0) > 0 ? null : 'it did not hold it';
 }
 
 /** Explains an acquire that was refused although the lock, or a permit, was certainly free. */
@@ -84,9 +84,9 @@ function explainRefusal(
   isReentrant: boolean,
 ): string | null {
   const { process, callAt, returnAt } = violatingOperation;
-  const most = countHeld(operations, calledBy(returnAt), (release) => release.returnAt < callAt);
-  if (isReentrant) most.delete(process);
-  const held = [...most.values()].reduce((sum, count) => sum + Math.max(0, count), 0);
+  const maxHeld = countHeld(operations, calledBy(returnAt), (release) => release.returnAt < callAt);
+  if (isReentrant) maxHeld.delete(process);
+  const held = [...maxHeld.values()].reduce((sum, count) => sum + Math.max(0, count), 0);
   if (held >= permits) return null;
   return permits === 1 ? 'no other process held it' : 'not all permits were taken';
 }
@@ -98,10 +98,10 @@ function explainAcquire(
   isReentrant: boolean,
 ): string | null {
   const { process, returnAt } = violatingOperation;
-  const least = countHeld(operations, (one) => one.returnAt <= returnAt, calledBy(returnAt));
-  const own = least.get(process) ?? 0;
-  least.delete(process);
-  const holders = [...least].filter(([, count]) => count > 0);
+  const minHeld = countHeld(operations, (one) => one.returnAt <= returnAt, calledBy(returnAt));
+  const own = minHeld.get(process) ?? 0;
+  minHeld.delete(process);
+  const holders = [...minHeld].filter(([, count]) => count > 0);
   const held = holders.reduce((sum, [, count]) => sum + count, 0);
   if (own < 1 || held + (isReentrant ? 1 : own) <= permits) return null;
   if (holders.length === 0) return 'it still held what it had acquired before';

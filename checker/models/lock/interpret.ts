@@ -1,8 +1,8 @@
 import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
-import { isZero, unknownOperation } from '../objections.ts';
+import { interpretFailure } from '../failures.ts';
+import { isZeroValue, rejectUnknownOperation } from '../objections.ts';
 
 export const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release'];
 
@@ -24,7 +24,7 @@ export function nameLockOperation(operation: Operation): Meaning {
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);
   const f = meaning.f ?? operation.f;
-  const isRefused = findingOf(operation) === (f === 'acquire' ? 'locked' : 'not held');
+  const isRefused = interpretFailure(operation) === (f === 'acquire' ? 'locked' : 'not held');
   return isRefused ? { f, outcome: 'mismatch', output: undefined } : meaning;
 }
 
@@ -33,14 +33,14 @@ export function interpretLock(operation: Operation): Meaning {
  * argument is rejected, because it might name a lock. The exception is an argument whose answer is
  * an object: `"a1"` answered with `{"uid":"a1","fence":3}`.
  */
-export function objectionToLock(operation: Operation): string | null {
+export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, LOCK_OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, LOCK_OPERATIONS);
   if (unknown !== null || outcome !== 'ok') return unknown;
   if (output === false) {
     return `expected the ok of ${f} to mean that it succeeded, got false; write fail if it did not`;
   }
-  if (isZero(input) || isMap(output)) return null;
+  if (isZeroValue(input) || isMap(output)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}; if it names the lock, write it as key`;
 }
 

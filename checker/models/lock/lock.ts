@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { operation } from '../state-operations.ts';
 import { explainLock } from './explain.ts';
-import { interpretLock, LOCK_OPERATIONS, objectionToLock } from './interpret.ts';
+import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from './interpret.ts';
 
 /**
  * A lock per key, initially free. Only the process that acquired the lock can release it, and it
@@ -26,13 +26,15 @@ export const lock: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
   operationNames: LOCK_OPERATIONS,
-  objection: objectionToLock,
-  relevant: withoutLastCrashes,
+  objection: validateLockOperation,
+  relevant: dropUnreleasedCrashedAcquires,
   explain: explainLock,
-  firstWrong: firstWrongOnLock,
+  firstWrong: verifyLockOrder,
   states: {
-    reach: (holder) => (holder === null ? [] : [operationBy(holder, 'acquire')]),
-    confirm: (holder) => [holder === null ? operation('acquire') : operationBy(holder, 'release')],
+    reach: (holder) => (holder === null ? [] : [createOperationBy(holder, 'acquire')]),
+    confirm: (holder) => [
+      holder === null ? operation('acquire') : createOperationBy(holder, 'release'),
+    ],
   },
 };
 
@@ -47,7 +49,7 @@ function stepLock(holder: Json, { f, process, outcome }: Operation): Json | type
 }
 
 /** Creates a successful operation `f` by the process `holder`. */
-export function operationBy(holder: Json, f: string): Operation {
+export function createOperationBy(holder: Json, f: string): Operation {
   return { ...operation(f), process: holder as Operation['process'] };
 }
 
@@ -56,7 +58,9 @@ export function operationBy(holder: Json, f: string): Operation {
  * processes, so any valid order is also valid without it. Nothing is dropped if the history has
  * refused operations, because a crashed acquire may explain a refusal.
  */
-export function withoutLastCrashes(operations: readonly Operation[]): readonly Operation[] {
+export function dropUnreleasedCrashedAcquires(
+  operations: readonly Operation[],
+): readonly Operation[] {
   const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);
   if (!some('info') || some('mismatch')) return operations;
   const lastRelease = new Map<Operation['process'], number>();
@@ -77,7 +81,7 @@ export function withoutLastCrashes(operations: readonly Operation[]): readonly O
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-export function firstWrongOnLock(order: Iterable<Operation>): Operation | null {
+export function verifyLockOrder(order: Iterable<Operation>): Operation | null {
   let holder: Operation['process'] | null = null;
   for (const operation of order) {
     const { f, process, outcome } = operation;

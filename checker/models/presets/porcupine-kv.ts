@@ -1,15 +1,20 @@
 import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
-import { textsBefore, untilValueIsKnown } from '../growing-states.ts';
+import { listTextPrefixStates, takeUntilValueIsKnown } from '../growing-states.ts';
 import type { Growth } from '../hints.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
 import { type Model, REFUSED } from '../model.ts';
-import { differentAnswer, missingAnswer, unknownOperation, wrongType } from '../objections.ts';
+import {
+  describeWrongType,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectUnknownOperation,
+} from '../objections.ts';
 import { registerHolding } from '../register/facts.ts';
-import { singleValue } from '../state-operations.ts';
+import { createSingleValueStates } from '../state-operations.ts';
 import { explainLostText } from './explain.ts';
-import { keyOfText, withoutTexts } from './texts.ts';
+import { rewriteTextsAsRegister, toTextKey } from './texts.ts';
 
 const OPERATIONS = ['get', 'put', 'append'];
 
@@ -24,7 +29,7 @@ const growth: Growth = {
     const gets = operations.filter(({ f }) => f === 'get');
     const appends = operations.filter(({ f }) => f === 'append');
     const appended = appends.reduce((sum, { input }) => sum + text(input).length, 0);
-    return textsBefore(
+    return listTextPrefixStates(
       gets.map(({ output }) => text(output)),
       appended,
     );
@@ -39,17 +44,17 @@ export const porcupineKv: Model = {
   onlyValuesCount: true,
   init: (value = '') => value,
   objectionToInitial: (value) =>
-    typeof value === 'string' ? null : wrongType('the initial value', 'a text', value),
-  possibleInitialValues: (operations) => growth.startsFor(untilValueIsKnown(operations)),
+    typeof value === 'string' ? null : describeWrongType('the initial value', 'a text', value),
+  possibleInitialValues: (operations) => growth.startsFor(takeUntilValueIsKnown(operations)),
   step: stepText,
-  keyOf: keyOfText,
+  keyOf: toTextKey,
   isPure: ({ f }) => f === 'get',
   operationNames: OPERATIONS,
-  objection: objectionToTexts,
+  objection: validateTextOperation,
   growth,
-  simplify: withoutTexts,
+  simplify: rewriteTextsAsRegister,
   holding: (operations) => (operations.some(({ f }) => f === 'append') ? null : registerHolding),
-  states: singleValue('put', 'get'),
+  states: createSingleValueStates('put', 'get'),
   explain: explainLostText,
   firstWrong: (order, initial) => {
     let parts: string[] = [text(initial)];
@@ -66,22 +71,22 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // The remaining cases also handle the operations that `withoutTexts` creates.
+  // The remaining cases also handle the operations that `rewriteTextsAsRegister` creates.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;
 }
 
-function objectionToTexts(operation: Operation): string | null {
-  const unknown = unknownOperation(operation, OPERATIONS);
+function validateTextOperation(operation: Operation): string | null {
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   const { f, input, output, outcome } = operation;
   if (f !== 'get') {
-    if (typeof input !== 'string') return wrongType(`the value of ${f}`, 'a text', input);
-    return differentAnswer(operation);
+    if (typeof input !== 'string') return describeWrongType(`the value of ${f}`, 'a text', input);
+    return rejectDifferentAnswer(operation);
   }
-  if (outcome !== 'ok' || typeof output === 'string') return missingAnswer(operation);
-  return wrongType('the answer of get', 'a text', output);
+  if (outcome !== 'ok' || typeof output === 'string') return rejectMissingAnswer(operation);
+  return describeWrongType('the answer of get', 'a text', output);
 }
 
 function text(value: Json | undefined): string {

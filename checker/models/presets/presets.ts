@@ -1,8 +1,8 @@
 import { jsonKey } from '../../history/json.ts';
-import { LOCK_OPERATIONS, nameLockOperation, objectionToLock } from '../lock/interpret.ts';
+import { LOCK_OPERATIONS, nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainRegister } from '../register/explain.ts';
-import { casRegister, firstWrongOnRegister } from '../register/registers.ts';
+import { casRegister, verifyRegisterOrder } from '../register/registers.ts';
 import { operation } from '../state-operations.ts';
 import { porcupineKv } from './porcupine-kv.ts';
 
@@ -37,7 +37,7 @@ const knossosCasRegister: Model = {
     return hasNoAnswer ? { outcome: 'info', output: undefined } : operation;
   },
   interpretsOnlyErrors: false,
-  firstWrong: (order, value = 0) => firstWrongOnRegister(order, value),
+  firstWrong: (order, value = 0) => verifyRegisterOrder(order, value),
   explain: (violation) => explainRegister({ initialValue: 0, ...violation }),
 };
 
@@ -57,7 +57,7 @@ const knossosMutex: Model = {
     confirm: (isHeld) => [operation(isHeld === true ? 'release' : 'acquire')],
   },
   operationNames: LOCK_OPERATIONS,
-  objection: objectionToLock,
+  objection: validateLockOperation,
   firstWrong: (order) => {
     let expected = 'acquire';
     for (const operation of order) {

@@ -2,25 +2,29 @@ import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Simplified } from '../hints.ts';
-import { withoutAppends } from '../kv/appends.ts';
+import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
 /** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
-const MAX_TEXT = 50_000_000;
+const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
 /** The prefix that distinguishes the key of a list state from the key of a string state. */
-const OF_LISTS = '\0';
+const LIST_KEY_PREFIX = '\0';
 
 /**
  * Rewrites the history of a string-valued key as a register history, which has far fewer states.
- * Each answer is split into the strings that were put and appended; `withoutAppends` does the rest.
+ * Each answer is split into its put and appended strings; `rewriteAppendsAsCas` does the rest.
  *
  * @param initial the string before the first operation
  * @returns null if an answer can be split in several ways
  */
-export function withoutTexts(operations: readonly Operation[], initial: Json): Simplified | null {
+export function rewriteTextsAsRegister(
+  operations: readonly Operation[],
+  initial: Json,
+): Simplified | null {
   if (!operations.some(({ f }) => f === 'append')) return null;
   const texts = [initial, ...operations.map(({ input }) => input)];
-  if (texts.some((text) => typeof text === 'string' && text.startsWith(OF_LISTS))) return null;
-  const parts = new Parts(operations, initial);
+  if (texts.some((text) => typeof text === 'string' && text.startsWith(LIST_KEY_PREFIX)))
+    return null;
+  const parts = new TextSplitter(operations, initial);
   const lists: Operation[] = [];
   let length = 0;
   for (const operation of operations) {
@@ -28,21 +32,21 @@ export function withoutTexts(operations: readonly Operation[], initial: Json): S
     if (f === 'append') {
       if (input === '') return null;
       lists.push(operation);
-    } else if (f === 'put') lists.push({ ...operation, input: whole(input) });
+    } else if (f === 'put') lists.push({ ...operation, input: toPutPart(input) });
     else if (typeof output !== 'string') lists.push(operation);
     else {
       length += output.length;
-      const list = length > MAX_TEXT ? 'several' : parts.of(output);
+      const list = length > MAX_TOTAL_TEXT_LENGTH ? 'several' : parts.split(output);
       if (list === 'several') return null;
       lists.push({ ...operation, output: list });
     }
   }
-  const simpler = withoutAppends(lists, whole(initial));
+  const simpler = rewriteAppendsAsCas(lists, toPutPart(initial));
   if (simpler === null) return null;
   return {
     ...simpler,
-    operations: simpler.operations.map(withoutNull),
-    states: simpler.states.map(textOf),
+    operations: simpler.operations.map(restoreTexts),
+    states: simpler.states.map(restoreText),
   };
 }
 
@@ -50,30 +54,30 @@ export function withoutTexts(operations: readonly Operation[], initial: Json): S
  * Converts a put string to a list of one part, `[[text]]`, or to null if it is empty. The inner
  * brackets distinguish it from an appended part, which is a bare string.
  */
-function whole(text: Json | undefined): Json {
+function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
 
-/** Undoes `whole`: converts a value without appended parts back to its original string. */
-function textOf(value: Json): Json {
+/** Undoes `toPutPart`: converts a value without appended parts back to its original string. */
+function restoreText(value: Json): Json {
   const [first, ...more] = isList(value) ? value : [''];
   return isList(first) && more.length === 0 ? (first[0] ?? '') : (value ?? '');
 }
 
-function withoutNull(operation: Operation): Operation {
+function restoreTexts(operation: Operation): Operation {
   const { f, input, output } = operation;
-  if (f === 'get') return { ...operation, output: textOf(output ?? null) };
-  if (f === 'cas' && isList(input)) return { ...operation, input: input.map(textOf) };
-  return { ...operation, input: textOf(input ?? null) };
+  if (f === 'get') return { ...operation, output: restoreText(output ?? null) };
+  if (f === 'cas' && isList(input)) return { ...operation, input: input.map(restoreText) };
+  return { ...operation, input: restoreText(input ?? null) };
 }
 
 /** Strings grouped by length, to look up which of them occur at an offset of a longer string. */
-type ByLength = Map<number, Set<string>>;
+type TextsByLength = Map<number, Set<string>>;
 
 /** Splits the result of a get into the strings that were put and appended. */
-class Parts {
-  readonly #put: ByLength = new Map();
-  readonly #appended: ByLength = new Map();
+class TextSplitter {
+  readonly #put: TextsByLength = new Map();
+  readonly #appended: TextsByLength = new Map();
   readonly #known = new Map<string, Json | 'several'>();
 
   constructor(operations: readonly Operation[], initial: Json) {
@@ -88,7 +92,7 @@ class Parts {
    * Returns the parts of a string, or `several` if the split is ambiguous. A string that cannot be
    * split gets a value that no operation writes.
    */
-  of(text: string): Json | 'several' {
+  split(text: string): Json | 'several' {
     const known = this.#known.get(text);
     if (known !== undefined) return known;
     const parts = this.#divide(text);
@@ -100,7 +104,7 @@ class Parts {
     if (text === '') return null;
     /** Maps the end offset of a part to its start offset, or to `several` if that is ambiguous. */
     const from = new Map<number, number | 'several'>([[0, 0]]);
-    const reach = (begin: number, texts: ByLength) => {
+    const reach = (begin: number, texts: TextsByLength) => {
       for (const [length, some] of texts) {
         const end = begin + length;
         if (length === 0 || end > text.length || !some.has(text.slice(begin, end))) continue;
@@ -109,8 +113,8 @@ class Parts {
     };
     reach(0, this.#put);
     const bases = new Set(from.keys());
-    for (let place = 0; place < text.length; place++) {
-      if (from.has(place)) reach(place, this.#appended);
+    for (let offset = 0; offset < text.length; offset++) {
+      if (from.has(offset)) reach(offset, this.#appended);
     }
     const parts: Json[] = [];
     for (let end = text.length; end > 0; ) {
@@ -124,15 +128,15 @@ class Parts {
   }
 }
 
-function add(texts: ByLength, text: Json | undefined): void {
+function add(texts: TextsByLength, text: Json | undefined): void {
   if (typeof text !== 'string') return;
   const some = texts.get(text.length);
   if (some === undefined) texts.set(text.length, new Set([text]));
   else some.add(text);
 }
 
-/** Returns the `Map` key for a string, or for a list state that `withoutTexts` created. */
-export function keyOfText(state: Json): JsonKey {
+/** Returns the `Map` key for a string, or for a list state from `rewriteTextsAsRegister`. */
+export function toTextKey(state: Json): JsonKey {
   // Strings can be long, so avoid the copy that `jsonKey` would make.
-  return typeof state === 'string' ? state : `${OF_LISTS}${jsonKey(state)}`;
+  return typeof state === 'string' ? state : `${LIST_KEY_PREFIX}${jsonKey(state)}`;
 }

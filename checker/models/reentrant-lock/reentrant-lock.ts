@@ -2,8 +2,8 @@ import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
-import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
-import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
+import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
+import { createOperationBy, dropUnreleasedCrashedAcquires } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
 
 /**
@@ -20,14 +20,14 @@ export const reentrantLock: Model<Json> = {
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
   operationNames: LOCK_OPERATIONS,
-  objection: objectionToLock,
-  relevant: withoutLastCrashes,
-  firstWrong: firstWrongOnReentrantLock,
+  objection: validateLockOperation,
+  relevant: dropUnreleasedCrashedAcquires,
+  firstWrong: verifyReentrantLockOrder,
   states: {
     reach: (state) => repeat(state, 'acquire'),
     confirm: (state) => [
       ...repeat(state, 'release'),
-      operationBy(isList(state) ? `not ${state[0]}` : 0, 'acquire'),
+      createOperationBy(isList(state) ? `not ${state[0]}` : 0, 'acquire'),
     ],
   },
   explain: (violation) => explainHolding(violation, 1, true),
@@ -50,7 +50,7 @@ function stepReentrantLock(state: Json, { f, process, outcome }: Operation): Jso
 
 function repeat(state: Json, f: string): Operation[] {
   const [holder = null, count] = isList(state) ? state : [null, 0];
-  return Array.from({ length: Number(count) }, () => operationBy(holder, f));
+  return Array.from({ length: Number(count) }, () => createOperationBy(holder, f));
 }
 
 /**
@@ -59,7 +59,7 @@ function repeat(state: Json, f: string): Operation[] {
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnReentrantLock(order: Iterable<Operation>): Operation | null {
+function verifyReentrantLockOrder(order: Iterable<Operation>): Operation | null {
   const held: Operation[] = [];
   for (const operation of order) {
     const { f, outcome, process } = operation;

@@ -14,7 +14,7 @@ import { comparedValue, isRead, neverChangesRegister } from './facts.ts';
 
 const NOUN = 'the register';
 /** The maximum number of cas operations to name in one sentence. */
-const MAX_NAMED = 3;
+const MAX_NAMED_CAS = 3;
 
 /** A write or cas, with the value that it sets if it happens. */
 interface Change {
@@ -31,7 +31,7 @@ interface Change {
 export function explainRegister(violation: Violation): string | null {
   const { violatingOperation, initialValue = null } = violation;
   if (violatingOperation.outcome === 'mismatch') return explainMismatch(violation);
-  const value = observedValue(violatingOperation);
+  const value = getObservedValue(violatingOperation);
   if (value === undefined) return null;
   const writers = listChanges(violation.operations).filter(
     ({ operation, to }) => operation !== violatingOperation && sameJson(to, value),
@@ -81,7 +81,7 @@ function explainReplaced(
   later: Operation | undefined,
 ): string | null {
   const { operations, violatingOperation, initialValue = null } = violation;
-  const lastSourceAt = lastReturn(sources);
+  const lastSourceAt = findLastReturn(sources);
   const isOnlySource = sources.length === 1 && !sameJson(value, initialValue);
   const hadFound = (operation: Operation) => {
     const compared = isOnlySource ? comparedValue(operation) : undefined;
@@ -123,11 +123,11 @@ function explainExcessCas(
     .map(({ operation }) => operation);
   const timesSet = sources.length + (sameJson(value, initialValue) ? 1 : 0);
   if (violatingOperation.f !== 'cas' || takers.length <= timesSet) return null;
-  const named = takers.slice(-MAX_NAMED);
+  const named = takers.slice(-MAX_NAMED_CAS);
   const moments = named.map(({ returnAt }) => returnAt);
   const { where, at } = createWording({ key: violatingOperation.key, clock }, NOUN, moments);
   const list = named.map((one) => `${describeCall(one)}, answered at ${at(one.returnAt)}`);
-  const only = takers.length > MAX_NAMED ? `, the last ${MAX_NAMED}` : '';
+  const only = takers.length > MAX_NAMED_CAS ? `, the last ${MAX_NAMED_CAS}` : '';
   const what = valueText(value);
   return `${takers.length} cas from ${what} on ${where} succeeded (${list.join('; ')}${only}), but ${where} was set to ${what} at most ${timesText(timesSet)}`;
 }
@@ -145,9 +145,9 @@ function explainMismatch(violation: Violation): string | null {
     const say = wordViolation(violation, NOUN);
     return `${describeAnswer(cas, say)}, but nothing had been written: ${say.where} still held ${what}`;
   }
-  const lastOtherAt = lastReturn(others);
+  const lastOtherAt = findLastReturn(others);
   const proof = operations.findLast((operation) => {
-    const held = valueAfter(operation);
+    const held = getValueAfter(operation);
     if (held === undefined || !sameJson(held, value)) return false;
     return lastOtherAt < operation.callAt && operation.returnAt < cas.callAt;
   });
@@ -169,22 +169,22 @@ function listChanges(operations: readonly Operation[]): Change[] {
 }
 
 /** The value that an `ok` read or cas found in the register; undefined for other operations. */
-function observedValue(operation: Operation): Json | undefined {
+function getObservedValue(operation: Operation): Json | undefined {
   if (operation.outcome !== 'ok') return undefined;
   return isRead(operation.f) ? (operation.output ?? null) : comparedValue(operation);
 }
 
 /** The register's value right after an `ok` operation; undefined for other outcomes. */
-function valueAfter(operation: Operation): Json | undefined {
+function getValueAfter(operation: Operation): Json | undefined {
   if (operation.outcome !== 'ok') return undefined;
   const [change] = listChanges([operation]);
-  return change === undefined ? observedValue(operation) : change.to;
+  return change === undefined ? getObservedValue(operation) : change.to;
 }
 
 /** Returns the operations that certainly left the register with a value other than `value`. */
 function findOtherValues(operations: readonly Operation[], value: Json): Operation[] {
   return operations.filter((operation) => {
-    const held = valueAfter(operation);
+    const held = getValueAfter(operation);
     return held !== undefined && !sameJson(held, value);
   });
 }
@@ -194,7 +194,7 @@ function findFirstReturned(operations: readonly Operation[]): Operation | undefi
 }
 
 /** The time of the last return; -Infinity if there are no operations. */
-function lastReturn(operations: readonly Operation[]): number {
+function findLastReturn(operations: readonly Operation[]): number {
   return operations.reduce(
     (last, { returnAt }) => Math.max(last, returnAt),
     Number.NEGATIVE_INFINITY,

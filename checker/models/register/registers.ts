@@ -1,22 +1,22 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
-import { untilValueIsKnown, valuesBefore } from '../growing-states.ts';
+import { interpretFailure } from '../failures.ts';
+import { listStartValues, takeUntilValueIsKnown } from '../growing-states.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
+  adviseOnAnswer,
   isConfirmation,
-  missingAnswer,
-  otherAnswer,
-  severalAtOnce,
-  unexpectedArgument,
-  unknownOperation,
+  rejectMissingAnswer,
+  rejectReadArgument,
+  rejectTransaction,
+  rejectUnknownOperation,
 } from '../objections.ts';
-import { singleValue } from '../state-operations.ts';
+import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
 import { isRead, neverChangesRegister, registerHolding } from './facts.ts';
-import { relevantOnRegister } from './relevance.ts';
+import { dropUnobservedWrites } from './relevance.ts';
 
 const WITHOUT_CAS = ['read', 'write'];
 const WITH_CAS = [...WITHOUT_CAS, 'cas'];
@@ -27,14 +27,14 @@ const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   onlyValuesCount: true,
   init: (value = null) => value,
   objectionToInitial: () => null,
-  possibleInitialValues: (operations) => valuesBefore(untilValueIsKnown(operations)),
+  possibleInitialValues: (operations) => listStartValues(takeUntilValueIsKnown(operations)),
   step: stepRegister,
   keyOf: jsonKey,
   isPure: neverChangesRegister,
-  relevant: relevantOnRegister,
+  relevant: dropUnobservedWrites,
   holding: () => registerHolding,
-  firstWrong: firstWrongOnRegister,
-  states: singleValue('write', 'read'),
+  firstWrong: verifyRegisterOrder,
+  states: createSingleValueStates('write', 'read'),
   explain: explainRegister,
   interpretsOnlyErrors: true,
 };
@@ -44,9 +44,9 @@ export const register: Model<Json> = {
   ...common,
   name: 'register',
   describe: 'a register per key with read and write, initially null',
-  interpret: interpretFailures('read', false),
+  interpret: createRegisterInterpreter('read', false),
   operationNames: WITHOUT_CAS,
-  objection: (operation) => objectionTo(operation, WITHOUT_CAS),
+  objection: (operation) => validateRegisterOperation(operation, WITHOUT_CAS),
 };
 
 /** A register with read, write and compare-and-set; initially null. */
@@ -54,9 +54,9 @@ export const casRegister: Model<Json> = {
   ...common,
   name: 'cas-register',
   describe: 'a register per key with read, write and cas, initially null',
-  interpret: interpretFailures('read', true),
+  interpret: createRegisterInterpreter('read', true),
   operationNames: WITH_CAS,
-  objection: (operation) => objectionTo(operation, WITH_CAS),
+  objection: (operation) => validateRegisterOperation(operation, WITH_CAS),
 };
 
 function stepRegister(
@@ -71,27 +71,27 @@ function stepRegister(
   return matches ? (to ?? null) : REFUSED;
 }
 
-function objectionTo(operation: Operation, known: readonly string[]): string | null {
+function validateRegisterOperation(operation: Operation, known: readonly string[]): string | null {
   const { f, input, output, outcome } = operation;
   // A fast path, because this is called for every operation of a history.
   const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known.length > 2);
-  if (!isKnown) return unknownOperation(operation, known);
+  if (!isKnown) return rejectUnknownOperation(operation, known);
   if (f === 'read') {
-    if (outcome === 'ok' && output === undefined) return missingAnswer(operation);
-    return input === undefined || input === null ? null : unexpectedArgument(operation);
+    if (outcome === 'ok' && output === undefined) return rejectMissingAnswer(operation);
+    return input === undefined || input === null ? null : rejectReadArgument(operation);
   }
   if (input === undefined) return `expected the invoke of a ${f} to carry a value, got none`;
   if (f === 'cas' && !(isList(input) && input.length === 2)) {
     return `expected the value of a cas to be [from, to], got ${JSON.stringify(input)}`;
   }
   if (isList(input) && f === 'write') {
-    const several = severalAtOnce(operation);
+    const several = rejectTransaction(operation);
     if (several !== null) return several;
   }
   if (output === undefined || output === null || sameJson(output, input)) return null;
   if (isConfirmation(output)) return null;
   const [got, sent] = [JSON.stringify(output), JSON.stringify(input)];
-  return `expected the ok of a ${f} to carry what its invoke carried, ${sent}, got ${got}; ${otherAnswer(output)}`;
+  return `expected the ok of a ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 
 /**
@@ -101,12 +101,12 @@ function objectionTo(operation: Operation, known: readonly string[]): string | n
  * @param read the name of the model's read operation: `read` or `get`
  * @param hasCas true if the model supports `cas`
  */
-export function interpretFailures(
+export function createRegisterInterpreter(
   read: string,
   hasCas: boolean,
 ): (operation: Operation) => Meaning {
   return (operation) => {
-    const finding = findingOf(operation);
+    const finding = interpretFailure(operation);
     if (finding === 'not found') return { f: read, input: null, outcome: 'ok', output: null };
     const isCas = hasCas && operation.f === 'cas';
     if (finding === 'other value' && isCas) return { outcome: 'mismatch', output: undefined };
@@ -126,7 +126,7 @@ function newValue({ f, input }: Operation): Json {
  * @param initial the register's initial value
  * @returns the first operation of the order whose answer is impossible, or null
  */
-export function firstWrongOnRegister(
+export function verifyRegisterOrder(
   order: Iterable<Operation>,
   initial: unknown = null,
 ): Operation | null {

@@ -12,14 +12,14 @@ import { isRead } from './facts.ts';
  *
  * @param isNeeded returns true for a value that an operation depends on without reading it
  */
-export function relevantOnRegister(
+export function dropUnobservedWrites(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean = () => false,
 ): readonly Operation[] {
-  const crashed = crashedByValue(operations, isNeeded);
+  const crashed = groupCrashedByValue(operations, isNeeded);
   if (crashed.size === 0) return operations;
   for (const operation of operations) {
-    const seen = observedBy(operation);
+    const seen = getObservedValue(operation);
     const same = seen === undefined ? undefined : crashed.get(jsonKey(seen));
     if (same !== undefined) same.observers += 1;
   }
@@ -28,28 +28,28 @@ export function relevantOnRegister(
 }
 
 /** The crashed operations that set the same value. */
-interface Crashed {
+interface CrashedWrites {
   readonly operations: Operation[];
   /** The number of operations that read the value or compare with it. */
   observers: number;
 }
 
 /** Groups crashed operations by the value they set, except any that a failed cas may have seen. */
-function crashedByValue(
+function groupCrashedByValue(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean,
-): ReadonlyMap<JsonKey, Crashed> {
+): ReadonlyMap<JsonKey, CrashedWrites> {
   let lastMismatchAt = Number.NEGATIVE_INFINITY;
   let hasCrashed = false;
   for (const { outcome, returnAt } of operations) {
     if (outcome === 'mismatch') lastMismatchAt = Math.max(lastMismatchAt, returnAt);
     hasCrashed ||= outcome === 'info';
   }
-  const crashed = new Map<JsonKey, Crashed>();
+  const crashed = new Map<JsonKey, CrashedWrites>();
   if (!hasCrashed) return crashed;
   for (const operation of operations) {
     if (operation.outcome !== 'info' || operation.callAt <= lastMismatchAt) continue;
-    const set = valueSetBy(operation);
+    const set = getWrittenValue(operation);
     if (isNeeded(set)) continue;
     const value = jsonKey(set);
     const same = crashed.get(value);
@@ -63,13 +63,13 @@ function crashedByValue(
  * Returns the crashed operations whose value has no observer. This cascades: a dropped cas no
  * longer observes the value that it compares with.
  */
-function dropUnobserved(crashed: ReadonlyMap<JsonKey, Crashed>): ReadonlySet<Operation> {
+function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
   const unobserved = [...crashed.values()].filter(({ observers }) => observers === 0);
   for (let one = unobserved.pop(); one !== undefined; one = unobserved.pop()) {
     for (const operation of one.operations) {
       dropped.add(operation);
-      const seen = observedBy(operation);
+      const seen = getObservedValue(operation);
       const found = seen === undefined ? undefined : crashed.get(jsonKey(seen));
       if (found === undefined) continue;
       found.observers -= 1;
@@ -80,12 +80,12 @@ function dropUnobserved(crashed: ReadonlyMap<JsonKey, Crashed>): ReadonlySet<Ope
 }
 
 /** The value that the operation reads or compares with; undefined for a write. */
-function observedBy({ f, input, output }: Operation): Json | undefined {
+function getObservedValue({ f, input, output }: Operation): Json | undefined {
   if (isRead(f)) return output;
   return isList(input) && f === 'cas' ? input[0] : undefined;
 }
 
 /** The value that a write or cas sets. */
-function valueSetBy({ f, input }: Operation): Json {
+function getWrittenValue({ f, input }: Operation): Json {
   return (isList(input) && f === 'cas' ? input[1] : input) ?? null;
 }

@@ -16,7 +16,7 @@ function oneByOne(
   ]);
 }
 
-function verdictOf(history: readonly RecordedEvent[]): string {
+function getVerdict(history: readonly RecordedEvent[]): string {
   const { verdict } = check(history, 'revision-kv');
   const checker = new Checker('revision-kv', { cutEvery: 1 });
   for (const event of history) checker.push(event);
@@ -26,11 +26,11 @@ function verdictOf(history: readonly RecordedEvent[]): string {
 
 test('a put gets any larger revision, and may ask for the current one', () => {
   const put = [1, 'put', ['a', null], 7] as const;
-  expect(verdictOf(oneByOne(put, [1, 'put', ['b', 7], 12], [2, 'get', null, ['b', 12]]))).toBe(
+  expect(getVerdict(oneByOne(put, [1, 'put', ['b', 7], 12], [2, 'get', null, ['b', 12]]))).toBe(
     'valid',
   );
-  expect(verdictOf(oneByOne(put, [1, 'put', ['b', 6], 12]))).toBe('violation');
-  expect(verdictOf(oneByOne(put, [1, 'put', ['b', null], 7]))).toBe('violation');
+  expect(getVerdict(oneByOne(put, [1, 'put', ['b', 6], 12]))).toBe('violation');
+  expect(getVerdict(oneByOne(put, [1, 'put', ['b', null], 7]))).toBe('violation');
 });
 
 test('a crashed put has one revision, which the first read shows', () => {
@@ -39,12 +39,12 @@ test('a crashed put has one revision, which the first read shows', () => {
     [2, 'put', ['b', null]],
   ] as const;
   expect(
-    verdictOf(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 9]])),
+    getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 9]])),
   ).toBe('valid');
   expect(
-    verdictOf(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 10]])),
+    getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 9]], [3, 'get', null, ['b', 10]])),
   ).toBe('violation');
-  expect(verdictOf(oneByOne(...crashed, [1, 'get', null, ['b', 7]]))).toBe('violation');
+  expect(getVerdict(oneByOne(...crashed, [1, 'get', null, ['b', 7]]))).toBe('violation');
 });
 
 test('two crashed puts have two revisions', () => {
@@ -56,23 +56,23 @@ test('two crashed puts have two revisions', () => {
       [4, 'get', null, ['b', 8]],
       [4, 'get', null, ['c', revision]],
     );
-  expect(verdictOf(history(9))).toBe('valid');
-  expect(verdictOf(history(8))).toBe('violation');
+  expect(getVerdict(history(9))).toBe('valid');
+  expect(getVerdict(history(8))).toBe('violation');
 });
 
-test('revisions never go back, also if the key was deleted meanwhile', () => {
+test('revisions never decrease, even after a delete', () => {
   const deleted = [
     [1, 'put', ['a', null], 10],
     [1, 'delete', null, null],
   ] as const;
   expect(
-    verdictOf(oneByOne(...deleted, [1, 'put', ['b', 0], 12], [2, 'get', null, ['b', 12]])),
+    getVerdict(oneByOne(...deleted, [1, 'put', ['b', 0], 12], [2, 'get', null, ['b', 12]])),
   ).toBe('valid');
-  expect(verdictOf(oneByOne(...deleted, [1, 'put', ['b', null], 4]))).toBe('violation');
-  expect(verdictOf(oneByOne(...deleted, [1, 'put', ['b', 0], 10]))).toBe('violation');
+  expect(getVerdict(oneByOne(...deleted, [1, 'put', ['b', null], 4]))).toBe('violation');
+  expect(getVerdict(oneByOne(...deleted, [1, 'put', ['b', 0], 10]))).toBe('violation');
   const timedOut = [deleted[0], [2, 'delete', null]] as const;
   const history = oneByOne(...timedOut, [1, 'put', ['b', null], 4]);
-  expect(verdictOf(history)).toBe('violation');
+  expect(getVerdict(history)).toBe('violation');
   expect(check(history, 'revision-kv').counterexample?.explanation).toBe(
     'process 1 put "b" with revision 4 into the key (called at event 4, answered at event 5), but process 1 put "a" with revision 10 before, at event 1.',
   );

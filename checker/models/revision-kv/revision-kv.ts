@@ -3,8 +3,8 @@ import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
-import { unknownOperation, wrongType } from '../objections.ts';
-import { interpretVersions, objectionToVersions } from '../versioned-kv/versioned-kv.ts';
+import { describeWrongType, rejectUnknownOperation } from '../objections.ts';
+import { interpretVersions, validateVersionOperation } from '../versioned-kv/versioned-kv.ts';
 import { explainRevision } from './explain.ts';
 
 const OPERATIONS = ['get', 'put', 'delete'];
@@ -33,9 +33,9 @@ export const revisionKv: Model<Json> = {
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToRevisions,
-  relevant: withoutUnseenCrashes,
-  firstWrong: firstWrongOnRevisions,
+  objection: validateRevisionOperation,
+  relevant: dropUnseenCrashes,
+  firstWrong: verifyRevisionOrder,
   explain: explainRevision,
 };
 
@@ -67,16 +67,16 @@ function stepRevisionKv(
     return expected === null || (isKnown === true && fits(expected)) ? REFUSED : state;
   }
   if (expected !== null && !fits(expected)) return REFUSED;
-  const least = Math.max(last, Number(expected ?? 0)) + 1;
-  if (typeof output !== 'number') return [value, least, false];
-  return output >= least ? [value, output, true] : REFUSED;
+  const min = Math.max(last, Number(expected ?? 0)) + 1;
+  if (typeof output !== 'number') return [value, min, false];
+  return output >= min ? [value, output, true] : REFUSED;
 }
 
 /**
  * Drops unanswered gets, and crashed puts of values that no get returned. If the history has a
  * conditional put, all puts are kept, because it may depend on their revisions.
  */
-function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
+function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
   let hasConditions = false;
@@ -91,16 +91,17 @@ function withoutUnseenCrashes(operations: readonly Operation[]): readonly Operat
   });
 }
 
-function objectionToRevisions(operation: Operation): string | null {
+function validateRevisionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  if (f !== 'put') return unknownOperation(operation, OPERATIONS) ?? objectionToVersions(operation);
+  if (f !== 'put')
+    return rejectUnknownOperation(operation, OPERATIONS) ?? validateVersionOperation(operation);
   const expected = isList(input) && input.length === 2 ? input[1] : undefined;
   if (expected !== null && !Number.isSafeInteger(expected)) {
-    return wrongType('the value of a put', '[value, revision], or [value, null]', input);
+    return describeWrongType('the value of a put', '[value, revision], or [value, null]', input);
   }
   if (outcome !== 'ok' || output === undefined || output === null) return null;
   if (Number.isSafeInteger(output) || sameJson(output, input ?? null)) return null;
-  return wrongType('the value of an ok put', 'the new revision', output);
+  return describeWrongType('the value of an ok put', 'the new revision', output);
 }
 
 /**
@@ -110,33 +111,33 @@ function objectionToRevisions(operation: Operation): string | null {
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnRevisions(order: Iterable<Operation>): Operation | null {
-  let [held, least, most, last] = ['null', 0, 0, 0];
+function verifyRevisionOrder(order: Iterable<Operation>): Operation | null {
+  let [held, min, max, last] = ['null', 0, 0, 0];
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
     if (f === 'delete') {
-      [held, least, most] = ['null', 0, 0];
+      [held, min, max] = ['null', 0, 0];
       continue;
     }
     const [value, at] = (f === 'get' ? (output ?? [null, 0]) : input) as [unknown, number | null];
-    const isPossible = at === null || (at >= least && at <= most);
+    const isPossible = at === null || (at >= min && at <= max);
     if (outcome === 'mismatch') {
-      if (at === null || (at === least && at === most)) return operation;
+      if (at === null || (at === min && at === max)) return operation;
       continue;
     }
     if (!isPossible || (f === 'get' && toJsonText(value) !== held)) return operation;
     if (f === 'get') {
-      [least, most] = [at ?? least, at ?? most];
-      last = Math.max(last, least);
+      [min, max] = [at ?? min, at ?? max];
+      last = Math.max(last, min);
       continue;
     }
     held = toJsonText(value);
-    least = Math.max(last, at ?? 0) + 1;
-    last = least;
-    most = Number.POSITIVE_INFINITY;
+    min = Math.max(last, at ?? 0) + 1;
+    last = min;
+    max = Number.POSITIVE_INFINITY;
     if (typeof output !== 'number') continue;
-    if (output < least) return operation;
-    [least, most, last] = [output, output, output];
+    if (output < min) return operation;
+    [min, max, last] = [output, output, output];
   }
   return null;
 }

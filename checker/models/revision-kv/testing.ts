@@ -11,45 +11,45 @@ import {
 /** The key's revision is in the range [`min`, `max`]. A `max` of null means no upper bound. */
 interface State {
   readonly value: unknown;
-  readonly least: number;
-  readonly most: number | null;
+  readonly min: number;
+  readonly max: number | null;
   /** Set after a delete: the revision that the next put must exceed. */
   readonly above?: number;
 }
 
 function spec(state: string, { f, input, ...request }: Request): Answer {
-  const known = (JSON.parse(state) ?? { value: null, least: 0, most: 0 }) as State;
-  const { value, least, most, above = least } = known;
+  const known = (JSON.parse(state) ?? { value: null, min: 0, max: 0 }) as State;
+  const { value, min, max, above = min } = known;
   const isAbsent = state === 'null' || known.above !== undefined;
   if (f === 'delete') {
-    return changeTo(isAbsent ? JSON.parse(state) : { value: null, least: 0, most: 0, above });
+    return changeTo(isAbsent ? JSON.parse(state) : { value: null, min: 0, max: 0, above });
   }
   const isTried = 'output' in request;
   const isIn = (revision: unknown) =>
-    Number(revision) >= least && (most === null || Number(revision) <= most);
+    Number(revision) >= min && (max === null || Number(revision) <= max);
   if (f === 'get') {
     if (isAbsent) return { ...answer(state, null), error: 'ErrNoKey' };
     const seen = Array.isArray(request.output) ? request.output[1] : null;
-    const revision = isTried && isIn(seen) ? Number(seen) : least;
+    const revision = isTried && isIn(seen) ? Number(seen) : min;
     // A get without an answer reveals nothing, so the state stays the same.
     const next = isTried && request.output === undefined ? state : null;
-    return answer(next ?? JSON.stringify({ value, least: revision, most: revision }), [
+    return answer(next ?? JSON.stringify({ value, min: revision, max: revision }), [
       value,
       revision,
     ]);
   }
   const [written, expected] = input as readonly [unknown, number | null];
-  const isCertain = expected === null || (least === most && expected === least);
+  const isCertain = expected === null || (min === max && expected === min);
   const isRefused =
     request.outcome === 'mismatch' ? !isCertain : expected !== null && !isIn(expected);
   if (isRefused) return mismatch(state, 'ErrVersion');
   const next = Math.max(expected ?? 0, above) + 1;
   if (isTried && typeof request.output !== 'number') {
-    return changeTo({ value: written, least: next, most: null });
+    return changeTo({ value: written, min: next, max: null });
   }
   // Skip a revision, as if another key had been changed in between.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
-  return answer(JSON.stringify({ value: written, least: got, most: got }), got);
+  return answer(JSON.stringify({ value: written, min: got, max: got }), got);
 }
 
 export const tests: TestingModule['tests'] = {
@@ -59,9 +59,9 @@ export const tests: TestingModule['tests'] = {
       const { chance, state, style } = context;
       const f = chance.pick(['get', 'get', 'put', 'put', 'put', style.removes ? 'delete' : 'get']);
       if (f !== 'put') return { f };
-      const { least } = (JSON.parse(state) ?? { least: 0 }) as { least: number };
+      const { min } = (JSON.parse(state) ?? { min: 0 }) as { min: number };
       const isFree = style.reads || chance.percent(20);
-      const expected = isFree ? null : chance.pick([least, least, least, chance.int(4)]);
+      const expected = isFree ? null : chance.pick([min, min, min, chance.int(4)]);
       return { f, input: [newValue(context), expected] };
     },
     change: (seen, chance) => {

@@ -13,7 +13,7 @@ const twoPermits: Spec = (state, { f, process }) => {
   const held = (JSON.parse(state) ?? []) as unknown[];
   const at = held.indexOf(process);
   if (f === 'acquire') return held.length < 2 ? changeTo([...held, process]) : mismatch(state);
-  return at < 0 ? mismatch(state) : changeTo(held.filter((_, place) => place !== at));
+  return at < 0 ? mismatch(state) : changeTo(held.filter((_, index) => index !== at));
 };
 
 test('a semaphore with two permits agrees with brute force on 2,000 histories', () => {

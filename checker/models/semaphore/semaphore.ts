@@ -2,10 +2,10 @@ import type { Json } from '../../history/event.ts';
 import { isList, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { explainHolding } from '../lock/explain.ts';
-import { interpretLock, LOCK_OPERATIONS, objectionToLock } from '../lock/interpret.ts';
-import { operationBy, withoutLastCrashes } from '../lock/lock.ts';
+import { interpretLock, LOCK_OPERATIONS, validateLockOperation } from '../lock/interpret.ts';
+import { createOperationBy, dropUnreleasedCrashedAcquires } from '../lock/lock.ts';
 import { type Model, REFUSED } from '../model.ts';
-import { wrongType } from '../objections.ts';
+import { describeWrongType } from '../objections.ts';
 
 /**
  * A semaphore per key, with one permit unless `withInitialValue` sets another number. Only a
@@ -20,21 +20,21 @@ export const semaphore: Model<Json> = {
   objectionToInitial: (permits) =>
     Number.isSafeInteger(permits) && Number(permits) > 0
       ? null
-      : wrongType('the initial value', 'a number of permits from 1', permits),
+      : describeWrongType('the initial value', 'a number of permits from 1', permits),
   step: stepSemaphore,
   keyOf: jsonKey,
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretLock,
   operationNames: LOCK_OPERATIONS,
-  objection: objectionToLock,
-  relevant: withoutLastCrashes,
-  firstWrong: firstWrongOnSemaphore,
+  objection: validateLockOperation,
+  relevant: dropUnreleasedCrashedAcquires,
+  firstWrong: verifySemaphoreOrder,
   states: {
-    reach: (state) => holdersIn(state).map((holder) => operationBy(holder, 'acquire')),
+    reach: (state) => listHolders(state).map((holder) => createOperationBy(holder, 'acquire')),
     confirm: (state) => {
-      const holders = holdersIn(state);
-      if (holders.length === 0) return [operationBy(0, 'acquire')];
-      return holders.map((holder) => operationBy(holder, 'release'));
+      const holders = listHolders(state);
+      if (holders.length === 0) return [createOperationBy(0, 'acquire')];
+      return holders.map((holder) => createOperationBy(holder, 'release'));
     },
   },
   explain: (violation) => explainHolding(violation, Number(violation.initialValue ?? 1)),
@@ -47,11 +47,11 @@ function stepSemaphore(state: Json, { f, process, outcome }: Operation): Json | 
   const isPossible = f === 'acquire' ? Number(free) > 0 : at >= 0;
   if (outcome === 'mismatch') return isPossible ? REFUSED : state;
   if (!isPossible) return REFUSED;
-  if (f === 'release') return [Number(free) + 1, ...holders.filter((_, place) => place !== at)];
+  if (f === 'release') return [Number(free) + 1, ...holders.filter((_, index) => index !== at)];
   return [Number(free) - 1, ...[...holders, process].sort(compare)];
 }
 
-function holdersIn(state: Json): readonly Json[] {
+function listHolders(state: Json): readonly Json[] {
   return isList(state) ? state.slice(1) : [];
 }
 
@@ -66,7 +66,7 @@ function compare(a: Json, b: Json): number {
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnSemaphore(order: Iterable<Operation>, permits: unknown = 1): Operation | null {
+function verifySemaphoreOrder(order: Iterable<Operation>, permits: unknown = 1): Operation | null {
   const held = new Map<Operation['process'], number>();
   let free = Number(permits);
   for (const operation of order) {

@@ -12,7 +12,7 @@ import {
 
 const NOUN = 'the set';
 /** A read that returned more values than this is summarized instead of listed. */
-const MAX_SHOWN = 4;
+const MAX_SHOWN_ELEMENTS = 4;
 
 /** The reason why a set history is not linearizable, as found by the set engine. */
 export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongOrder;
@@ -126,7 +126,7 @@ function describe(operation: Operation, say: Wording, relevant: readonly Json[] 
     case 'contains':
       return `process ${process} ${output === true ? 'found' : 'did not find'} ${value} in ${where}`;
     default: {
-      const isLong = isList(output) && output.length > MAX_SHOWN;
+      const isLong = isList(output) && output.length > MAX_SHOWN_ELEMENTS;
       const text = isLong ? summarizeList(output, relevant) : valueText(output);
       return `process ${process} read ${text} from ${where}`;
     }

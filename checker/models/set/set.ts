@@ -1,16 +1,16 @@
 import type { Json } from '../../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
+import { interpretFailure } from '../failures.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  missingValue,
-  unexpectedArgument,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+  rejectReadArgument,
+  rejectUnknownOperation,
 } from '../objections.ts';
 import { restrictToValues } from '../restrict-to-values.ts';
 import { operation } from '../state-operations.ts';
@@ -42,18 +42,18 @@ export const set: Model<Json> = {
   interpret: interpretSet,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToSet,
-  relevant: withoutUnseenAdds,
+  objection: validateSetOperation,
+  relevant: dropUnseenAdds,
   restrict: restrictToValues,
-  firstWrong: firstWrongOnSet,
+  firstWrong: verifySetOrder,
   states: {
-    reach: (state) => decodeMembers(state).map((value) => operation('add', value)),
-    confirm: (state) => [operation('read', undefined, decodeMembers(state))],
+    reach: (state) => decodeElements(state).map((value) => operation('add', value)),
+    confirm: (state) => [operation('read', undefined, decodeElements(state))],
   },
 };
 
 function interpretSet(operation: Operation): Meaning {
-  const finding = findingOf(operation);
+  const finding = interpretFailure(operation);
   if (finding === 'exists' && operation.f === 'add') {
     return { f: 'contains', outcome: 'ok', output: true };
   }
@@ -64,52 +64,58 @@ function interpretSet(operation: Operation): Meaning {
 
 /** The state is a sorted list of the set's elements, each encoded as a string. */
 function stepSet(state: Json, { f, input, output }: Operation): Json | typeof REFUSED {
-  const members = isList(state) ? state : [];
-  if (f === 'read') return sameMembers(members, isList(output) ? output : []) ? state : REFUSED;
-  const member = memberText(input ?? null);
-  const isIn = members.includes(member);
+  const elements = isList(state) ? state : [];
+  if (f === 'read')
+    return hasSameElements(elements, isList(output) ? output : []) ? state : REFUSED;
+  const element = encodeElement(input ?? null);
+  const isIn = elements.includes(element);
   if (f === 'contains') return isIn === output ? state : REFUSED;
-  if (f === 'add') return isIn ? state : [...members, member].sort();
-  return isIn ? members.filter((other) => other !== member) : state;
+  if (f === 'add') return isIn ? state : [...elements, element].sort();
+  return isIn ? elements.filter((other) => other !== element) : state;
 }
 
-function sameMembers(members: readonly Json[], seen: readonly Json[]): boolean {
+function hasSameElements(elements: readonly Json[], seen: readonly Json[]): boolean {
   // Comparing lengths also rejects a read that returned an element twice.
-  const texts = new Set<Json>(seen.map(memberText));
-  return seen.length === members.length && members.every((member) => texts.has(member));
+  const texts = new Set<Json>(seen.map(encodeElement));
+  return seen.length === elements.length && elements.every((element) => texts.has(element));
 }
 
 /** Encodes an element as a string, so that the number 1 differs from the string "1". */
-function memberText(value: Json): string {
+function encodeElement(value: Json): string {
   const key = jsonKey(value);
   return typeof key === 'string' ? key : `=${key}`;
 }
 
 /** Decodes the elements of a state, which look like `"abc`, `=5` and `[1,2]`. */
-function decodeMembers(state: Json): Json[] {
-  return (isList(state) ? state : []).map((member) => {
-    const text = String(member);
+function decodeElements(state: Json): Json[] {
+  return (isList(state) ? state : []).map((element) => {
+    const text = String(element);
     if (text.startsWith('"')) return text.slice(1);
     return JSON.parse(text.startsWith('=') ? text.slice(1) : text) as Json;
   });
 }
 
-function objectionToSet(operation: Operation): string | null {
+function validateSetOperation(operation: Operation): string | null {
   const { f, output, outcome } = operation;
-  const unknown = unknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
   if (f === 'read') {
     if (output === undefined || output === null || isList(output)) {
-      return missingAnswer(operation) ?? unexpectedArgument(operation);
+      return rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
     }
-    return wrongType('the value of a read', 'a list of the members, or null for none', output);
+    return describeWrongType(
+      'the value of a read',
+      'a list of the members, or null for none',
+      output,
+    );
   }
-  const missing = missingValue(operation);
+  const missing = rejectMissingArgument(operation);
   if (missing !== null) return missing;
-  if (f !== 'contains') return differentAnswer(operation, true);
+  if (f !== 'contains') return rejectDifferentAnswer(operation, true);
   if (outcome !== 'ok' || typeof output === 'boolean') return null;
   return (
-    missingAnswer(operation) ?? wrongType('the value of an ok contains', 'true or false', output)
+    rejectMissingAnswer(operation) ??
+    describeWrongType('the value of an ok contains', 'true or false', output)
   );
 }
 
@@ -117,7 +123,7 @@ function objectionToSet(operation: Operation): string | null {
  * Drops crashed adds of values that were never seen in the set. No operation observed such an add,
  * so any valid order is also valid without it.
  */
-function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation[] {
+function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ f, outcome }) => f === 'add' && outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
   for (const { f, input, output } of operations) {
@@ -136,25 +142,25 @@ function withoutUnseenAdds(operations: readonly Operation[]): readonly Operation
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnSet(order: Iterable<Operation>): Operation | null {
-  const members = new Map<string | number, number>();
+function verifySetOrder(order: Iterable<Operation>): Operation | null {
+  const elements = new Map<string | number, number>();
   let reads = 0;
   for (const operation of order) {
     const { f, input, output } = operation;
-    if (f === 'add') members.set(toReferenceKey(input), reads);
-    else if (f === 'remove') members.delete(toReferenceKey(input));
+    if (f === 'add') elements.set(toReferenceKey(input), reads);
+    else if (f === 'remove') elements.delete(toReferenceKey(input));
     else if (f === 'contains') {
-      if (members.has(toReferenceKey(input)) !== output) return operation;
+      if (elements.has(toReferenceKey(input)) !== output) return operation;
     } else {
       const list = (output ?? []) as readonly unknown[];
-      if (list.length !== members.size) return operation;
+      if (list.length !== elements.size) return operation;
       reads += 1;
       for (const value of list) {
-        const member = toReferenceKey(value);
-        const lastRead = members.get(member);
+        const element = toReferenceKey(value);
+        const lastRead = elements.get(element);
         // The element is not in the set, or the read returned it twice.
         if (lastRead === undefined || lastRead === reads) return operation;
-        members.set(member, reads);
+        elements.set(element, reads);
       }
     }
   }

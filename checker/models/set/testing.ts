@@ -3,15 +3,15 @@ import type { TestingModule } from '../../testing/histories/model-tests.ts';
 import { type Answer, answer, changeTo, type Request } from '../../testing/histories/spec.ts';
 
 function spec(state: string, { f, input }: Request): Answer {
-  const members = (JSON.parse(state) ?? {}) as Record<string, unknown>;
+  const elements = (JSON.parse(state) ?? {}) as Record<string, unknown>;
   const name = JSON.stringify(input);
-  if (f === 'contains') return answer(state, name in members);
-  if (f === 'read') return answer(state, Object.values(members).sort());
+  if (f === 'contains') return answer(state, name in elements);
+  if (f === 'read') return answer(state, Object.values(elements).sort());
   if (f === 'remove') {
-    const { [name]: _, ...others } = members;
+    const { [name]: _, ...others } = elements;
     return changeTo(others);
   }
-  const all = { ...members, [name]: input };
+  const all = { ...elements, [name]: input };
   return changeTo(Object.fromEntries(Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 

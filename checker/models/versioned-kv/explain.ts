@@ -39,16 +39,16 @@ export function explainVersion(violation: Violation): string | null {
   // A delete resets the version to 0, so a lower version would prove nothing.
   if (happened.some((one) => one.f === 'delete')) return null;
   const newer = happened.find(
-    (one) => one.returnAt < callAt && one.outcome === 'ok' && versionAfter(one) > version,
+    (one) => one.returnAt < callAt && one.outcome === 'ok' && getVersionAfter(one) > version,
   );
   if (newer === undefined) return null;
   const say = wordViolation(violation, 'the key', newer.returnAt);
   const how = newer.f === 'get' ? 'had already read' : 'had already put';
-  return `${describe(say)}, but process ${newer.process} ${how} version ${versionAfter(newer)} at ${say.at(newer.returnAt)}`;
+  return `${describe(say)}, but process ${newer.process} ${how} version ${getVersionAfter(newer)} at ${say.at(newer.returnAt)}`;
 }
 
 /** The version that the key certainly had right after an operation with the outcome `ok`. */
-function versionAfter({ f, input, output }: Operation): number {
+function getVersionAfter({ f, input, output }: Operation): number {
   const [, version] = splitVersion(f === 'get' ? output : input);
   return (version ?? 0) + (f === 'put' ? 1 : 0);
 }

@@ -13,7 +13,7 @@ function oneByOne(...lines: readonly Line[]): RecordedEvent[] {
   ]);
 }
 
-function verdictOf(history: readonly RecordedEvent[]): string {
+function getVerdict(history: readonly RecordedEvent[]): string {
   const { verdict } = check(history, 'versioned-kv');
   const checker = new Checker('versioned-kv');
   for (const event of history) checker.push(event);
@@ -28,9 +28,9 @@ test('a put succeeds only with the version of the key, which then grows by one',
     [2, 'put', ['b', 0], 'ErrVersion'],
     [2, 'put', ['b', 1]],
   ];
-  expect(verdictOf(oneByOne(...puts, [1, 'get', ['b', 2]]))).toBe('valid');
-  expect(verdictOf(oneByOne(...puts, [1, 'get', ['b', 1]]))).toBe('violation');
-  expect(verdictOf(oneByOne(...puts, [1, 'put', ['c', 2], 'ErrVersion']))).toBe('violation');
+  expect(getVerdict(oneByOne(...puts, [1, 'get', ['b', 2]]))).toBe('valid');
+  expect(getVerdict(oneByOne(...puts, [1, 'get', ['b', 1]]))).toBe('violation');
+  expect(getVerdict(oneByOne(...puts, [1, 'put', ['c', 2], 'ErrVersion']))).toBe('violation');
 });
 
 test('a put that ended with ErrMaybe may have happened or not', () => {
@@ -38,9 +38,9 @@ test('a put that ended with ErrMaybe may have happened or not', () => {
     [1, 'put', ['a', 0]],
     [2, 'put', ['b', 1], 'ErrMaybe'],
   ];
-  expect(verdictOf(oneByOne(...maybe, [1, 'get', ['a', 1]]))).toBe('valid');
-  expect(verdictOf(oneByOne(...maybe, [1, 'get', ['b', 2]]))).toBe('valid');
-  expect(verdictOf(oneByOne(...maybe, [1, 'get', ['b', 1]]))).toBe('violation');
+  expect(getVerdict(oneByOne(...maybe, [1, 'get', ['a', 1]]))).toBe('valid');
+  expect(getVerdict(oneByOne(...maybe, [1, 'get', ['b', 2]]))).toBe('valid');
+  expect(getVerdict(oneByOne(...maybe, [1, 'get', ['b', 1]]))).toBe('violation');
 });
 
 test.each<[Line[], string]>([

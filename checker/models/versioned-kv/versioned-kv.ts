@@ -1,16 +1,16 @@
 import type { Json } from '../../history/event.ts';
 import { isList, jsonKey, sameJson } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
-import { findingOf } from '../failures.ts';
+import { interpretFailure } from '../failures.ts';
 import { toJsonText } from '../json-text.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
-  differentAnswer,
-  missingAnswer,
-  unexpectedArgument,
-  unexpectedValue,
-  unknownOperation,
-  wrongType,
+  describeWrongType,
+  rejectArgument,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectReadArgument,
+  rejectUnknownOperation,
 } from '../objections.ts';
 import { explainVersion } from './explain.ts';
 
@@ -42,13 +42,13 @@ export const versionedKv: Model<Json> = {
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
   operationNames: OPERATIONS,
-  objection: objectionToVersions,
-  firstWrong: firstWrongOnVersions,
+  objection: validateVersionOperation,
+  firstWrong: verifyVersionOrder,
   explain: explainVersion,
 };
 
 export function interpretVersions(operation: Operation): Meaning {
-  const finding = findingOf(operation);
+  const finding = interpretFailure(operation);
   if (finding === 'not found') return { f: 'get', input: null, outcome: 'ok', output: null };
   if (operation.f !== 'put') return operation;
   const isOther = finding === 'other version' || finding === 'other value';
@@ -75,20 +75,21 @@ function isAbsent(answer: Json | undefined): boolean {
   return isList(answer) && answer[1] === 0;
 }
 
-export function objectionToVersions(operation: Operation): string | null {
+export function validateVersionOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
-  const unknown = unknownOperation(operation, OPERATIONS);
+  const unknown = rejectUnknownOperation(operation, OPERATIONS);
   if (unknown !== null) return unknown;
-  if (f === 'delete') return unexpectedValue(operation) ?? differentAnswer(operation, true);
+  if (f === 'delete') return rejectArgument(operation) ?? rejectDifferentAnswer(operation, true);
   if (f === 'put') {
-    if (!isVersioned(input)) return wrongType('the value of a put', '[value, version]', input);
-    return differentAnswer(operation);
+    if (!isVersioned(input))
+      return describeWrongType('the value of a put', '[value, version]', input);
+    return rejectDifferentAnswer(operation);
   }
-  const objection = missingAnswer(operation) ?? unexpectedArgument(operation);
+  const objection = rejectMissingAnswer(operation) ?? rejectReadArgument(operation);
   if (objection !== null || outcome !== 'ok' || output === null || isVersioned(output)) {
     return objection;
   }
-  return wrongType('the value of a get', '[value, version], or null for none', output);
+  return describeWrongType('the value of a get', '[value, version], or null for none', output);
 }
 
 function isVersioned(value: Json | undefined): boolean {
@@ -102,7 +103,7 @@ function isVersioned(value: Json | undefined): boolean {
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
-function firstWrongOnVersions(order: Iterable<Operation>): Operation | null {
+function verifyVersionOrder(order: Iterable<Operation>): Operation | null {
   let [held, version] = ['null', 0];
   for (const operation of order) {
     const { f, input, output, outcome } = operation;
