@@ -39,7 +39,7 @@ export interface Findings {
   readonly hasTime: boolean;
 }
 
-/** Why the culprits have no order. */
+/** Why the operations of a counterexample have no linearization. */
 interface Reason {
   /** The explanation, without its final punctuation. */
   readonly text: string;
@@ -151,11 +151,11 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // The model may have interpreted an error such as `not-found` as another operation.
+    // After an error such as `not-found`, the model may have replaced the operation's name.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
-  // An answer may repeat the argument.
+  // Omit an output that only repeats the input.
   const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
   const bare = outcome === 'ok' ? undefined : outcome;
   const answer = hasValue ? `${outcome} ${describeOutput(output, relevant)}` : bare;

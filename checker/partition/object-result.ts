@@ -17,7 +17,7 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * Starts the timer for minimizing. Returns the `canContinue` function of {@link CounterexampleLimits}.
+ * Starts the timer for minimizing. Returns `canContinue` for {@link CounterexampleLimits}.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */
@@ -45,7 +45,7 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
   let [answered, happened] = [0, 0];
   for (let position = 0; position < rows.length; position++) {
     const outcome = outcomes[position];
-    // An operation that stands for several counts once.
+    // An operation with several sub-operations counts once.
     if (outcome === FAIL || !isRecordedId(ids[position] as number)) continue;
     happened += 1;
     if (outcome === OK || outcome === MISMATCH) answered += 1;

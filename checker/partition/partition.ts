@@ -25,7 +25,7 @@ import { isCandidate, splitIntoObjects } from './objects.ts';
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
-/** What the partitions of one check share. */
+/** The model, memory budget and engines that all partitions of a check share. */
 interface CheckContext {
   readonly model: Model;
   readonly memory: Memory;
@@ -96,7 +96,7 @@ export class Partition {
     return this.#phase;
   }
 
-  /** `rows` as a list. */
+  /** The operations of `rows`, as an array. */
   get operations(): readonly Operation[] {
     return this.rows.list;
   }
@@ -137,7 +137,7 @@ export class Partition {
     return { kind: 'searching', search, shortcuts: new Shortcuts(operations, this.rows, model) };
   }
 
-  /** @returns whether there is more to do */
+  /** Runs the search and any shortcut that is due. Returns true if there is more to do. */
   #continueSearch({ search, shortcuts }: Searching, steps: number): boolean {
     const status = search.run(steps, shortcuts.nextAttemptAt);
     if (status === 'refuted') this.#preferSmallerProof(shortcuts.tryAfterRefutation(search));

@@ -99,7 +99,7 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** Whether every crashed operation of the row is also in the mask. */
+  /** True if the row at `at` has linearized only crashed operations that `mask` has too. */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;

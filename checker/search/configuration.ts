@@ -117,7 +117,7 @@ export class Configuration {
     this.event += 1;
   }
 
-  /** Undoes the last steps until the trail has this length. */
+  /** Backtracks until the trail (the undo log) has this length. */
   undoTo(length: number): void {
     for (let left = this.trail.length; left > length; left--) {
       const entry = this.trail.pop() ?? 0;
@@ -161,7 +161,7 @@ export class Configuration {
     this.#open[slot >>> 5] = (this.#open[slot >>> 5] ?? 0) ^ (1 << (slot & 31));
   }
 
-  /** Linearizes the operation (1), or undoes that (-1). */
+  /** Linearizes the operation if `used` is 1, and undoes that if it is -1. */
   #toggle(position: number, used: 1 | -1): void {
     this.observer?.count(position, used);
     const slot = this.#slot(position);

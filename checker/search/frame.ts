@@ -8,13 +8,13 @@ const REQUIRED = -1;
 /** A stack frame of the search: a configuration, and which candidates have been tried from it. */
 export class Frame {
   readonly state: number;
-  /** The length of the trail at this configuration. */
+  /** The length of the trail (the search's undo log) at this configuration. */
   readonly trail: number;
   /** The position of an upcoming read that the state must be a prefix of, or NONE. */
   readonly answer: number;
   /** In a hard search, enumerates the crashed operations that are worth trying here. */
   insertions: Insertions | null = null;
-  /** The next candidate: REQUIRED, then the slots, then the classes of crashed operations. */
+  /** A cursor over the candidates: REQUIRED, then each slot, then each class of crashed ones. */
   #next = REQUIRED;
 
   constructor(state: number, trail: number, answer: number) {

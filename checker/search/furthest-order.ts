@@ -43,7 +43,7 @@ export class FurthestOrder {
     this.#shared = trail.length;
   }
 
-  /** Must be called when the search shortens its trail. */
+  /** Must be called when the search backtracks, with the new length of its trail. */
   undoTo(length: number): void {
     this.#shared = Math.min(this.#shared, length);
   }

@@ -48,7 +48,7 @@ export class Kinds {
   }
 
   #internF(f: string): number {
-    // There are only a few, and a loop is faster than a call.
+    // There are only a few names, and a loop is faster than `indexOf`.
     for (let number = 0; number < this.#fs.length; number++)
       if (this.#fs[number] === f) return number;
     return this.#fs.push(f) - 1;

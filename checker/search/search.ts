@@ -32,7 +32,7 @@ export interface SearchOptions {
 /** A configuration that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** The length of the trail to return to if this is a dead end. */
+  /** The length to which the trail (the undo log) is cut back if this is a dead end. */
   readonly trail: number;
 }
 
@@ -182,7 +182,7 @@ export class Search {
     return this.furthest.violatingOperation?.returnAt ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The refutation does not depend on calls and returns after this time. */
+  /** The proof of the violation uses no call or return after this time. */
   get refutedAt(): number {
     return Math.max(this.#violationAt, this.#refusedForAt);
   }
@@ -289,7 +289,7 @@ export class Search {
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
   }
 
-  /** Takes all forced steps, and adds a frame if the configuration after them is new. */
+  /** Takes all steps that need no choice, and pushes a frame if the result is unvisited. */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
       this.#current,

@@ -27,7 +27,7 @@ export interface Timeline {
   readonly returnOrder: readonly number[];
   /** For each return, the number of operations called before it. A last entry has the total. */
   readonly calledBefore: readonly number[];
-  /** The slot of an operation that returns, or the bit of a crashed one. */
+  /** For each operation, its bit in a mask: a reusable slot, or its own bit if it crashed. */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
@@ -35,7 +35,7 @@ export interface Timeline {
   readonly crashed: readonly (readonly number[])[];
   /** The class of each crashed operation, NONE for all others. */
   readonly classOf: readonly number[];
-  /** The operations that must take effect in a given order; null if there are none. */
+  /** The sub-operations, which must take effect in a given order; null if there are none. */
   readonly sequences: Sequences | null;
   /** How many 32-bit words the slots and the crashed operations take in a mask. */
   readonly slotWords: number;
@@ -63,7 +63,7 @@ export function buildTimeline(
     classOf,
     isPure,
   );
-  // Without object spread, which makes slower objects.
+  // Avoids object spread, which creates slower objects.
   return {
     operations,
     kinds,

@@ -8,7 +8,7 @@ import type { Search } from '../search/search.ts';
 import { decideByValue } from './one-value.ts';
 import { type RefutedWindow, Windows } from './windows.ts';
 
-/** The first attempt is due when the search has entered this many configurations. */
+/** Shortcuts are first tried when the search has entered this many configurations. */
 const FIRST_ATTEMPT_AT = 2_000;
 /** The step budget of an attempt, per configuration that the search has entered. */
 const STEPS_PER_CONFIGURATION = 10;
@@ -101,7 +101,7 @@ export class Shortcuts {
     return this.#model.simplify?.(this.#operations, this.#model.init()) ?? null;
   }
 
-  /** Replaces simplified culprits by the recorded operations that they depend on. */
+  /** Maps the simplified operations of a window back to the recorded ones they came from. */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));
     const culprits = pickByIds(this.#rows, ids);

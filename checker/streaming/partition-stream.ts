@@ -22,7 +22,7 @@ export class PartitionStream {
   status: PartitionStatus = 'undecided';
   /** How many operations there are, without failed ones. */
   operations = 0;
-  /** How many answers some order explains. */
+  /** The number of answers that have been linearized so far. */
   explained = 0;
   /** The first operation whose answer no order explains. */
   violatingOperation: Operation | null = null;

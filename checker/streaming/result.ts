@@ -37,7 +37,7 @@ export interface StreamPartitionResult {
   readonly engine: string;
   /** How many operations there were, without failed ones. */
   readonly operations: number;
-  /** How many answers were explained. */
+  /** The number of answers that were linearized. */
   readonly explained: number;
   /** For `inconclusive`: which limit was reached, and after how many operations. */
   readonly exhausted: string | null;

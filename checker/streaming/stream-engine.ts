@@ -27,13 +27,13 @@ export interface StreamEngine {
   readonly starts: readonly SegmentStart[];
 
   /**
-   * Takes the call of an operation whose completion is already known.
+   * Processes the call of an operation whose completion is already known.
    *
    * @returns false if the engine rejects the operation, so that another engine must take over
    */
   call(operation: Operation): boolean;
 
-  /** Takes the return of an operation. */
+  /** Processes the return of an operation. */
   passReturn(operation: Operation): ReturnResult;
 
   /**

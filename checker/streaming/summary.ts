@@ -56,6 +56,6 @@ function describeLimit(
   if (status === 'memory') return `the memory limit of ${memoryLimitBytes} bytes was reached`;
   if (status === 'time') return `the time limit of ${timeLimitMs} ms was reached`;
   if (status === 'allowance') return 'the configurations allowed for its events were used up';
-  // Undecided, and another object has a violation.
+  // The only remaining case: the object is undecided, and another one has a violation.
   return 'the check was stopped at the violation of another object';
 }

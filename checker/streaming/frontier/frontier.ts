@@ -148,7 +148,7 @@ export class Frontier implements StreamEngine {
     return { state: end, linearized };
   }
 
-  /** Forgets the crashed operations that every order has used: they cannot be used again. */
+  /** Drops the crashed operations that every configuration has already linearized. */
   #forgetUsedCrashes(): void {
     const pending = this.#pending;
     const isUsedUp = (operation: Operation) =>

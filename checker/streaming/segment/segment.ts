@@ -54,7 +54,7 @@ export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
-/** Makes a model whose `firstWrong` verifies an order from one state to the other. */
+/** Returns a model that verifies that an order leads from state `from` to state `to`. */
 function anchorModel(
   model: Model,
   { reach, confirm }: StateOperations,

@@ -12,7 +12,7 @@ export interface Value {
   block: Block | null;
   /** True if the writer is settled: its position in the order is final. More reads may follow. */
   isWriterSettled: boolean;
-  /** The reads of the value that returned and are not settled, in the order of their returns. */
+  /** The completed reads of the value that are not in the order yet, sorted by return. */
   readonly reads: Operation[];
   /** The value before this one in its block. */
   previous: Value | null;

@@ -34,7 +34,7 @@ export class Blocks {
   }
 
   /**
-   * Takes the return of an operation that read or wrote a value.
+   * Processes the return of an operation that read or wrote a value.
    *
    * An unknown value makes the answer impossible: either no write of it has been called, or it was
    * overwritten for good before this operation was called.

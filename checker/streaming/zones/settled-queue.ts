@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
 
-/** Operations of one block, in their order, that no later operation can precede. */
+/** The settled operations of one `Block`, in order. No future operation can precede them. */
 export interface SettledOperations {
   readonly operations: readonly Operation[];
   /** The earliest return in the whole block. */
@@ -11,7 +11,7 @@ export interface SettledOperations {
   readonly isPart: boolean;
 }
 
-/** Settled operations that are not in the order yet. */
+/** Holds operations whose position is final (settled) until they are appended to the order. */
 export class SettledQueue {
   #waiting: SettledOperations[] = [];
   /** The number of operations in the queue. */
