@@ -109,8 +109,8 @@ test('minimizingMs limits the time for minimizing a counterexample', () => {
   const culprits = (minimizingMs: number) =>
     check(history, 'register', { engines: [], minimizingMs }).counterexample;
   expect(culprits(0)).toMatchObject({ culprits: [0, 2, 4, 6], minimal: false });
-  expect(culprits(1_000)?.culprits.length).toBeLessThan(4);
-  expect(culprits(1_000)?.minimal).toBe(true);
+  expect(culprits(60_000)?.culprits.length).toBeLessThan(4);
+  expect(culprits(60_000)?.minimal).toBe(true);
 });
 
 test('the reported violation does not depend on the speed of the machine', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check } from './check.ts';
+import { check, NOTHING_ANSWERED } from './check.ts';
 import type { HistoryEvent, Json } from './history/event.ts';
 import { defineModel } from './models/define-model.ts';
 import { REFUSED } from './models/model.ts';
@@ -166,7 +166,8 @@ test('after a window has shown a violation, the answers before it are searched t
     const answer = history.findIndex(
       (event, at) => at > counterexample.violatingOperation && event.process === process,
     );
-    expect(check(history.slice(0, answer), 'kv').verdict, `seed ${seed}`).not.toBe('violation');
+    const { verdict, exhausted } = check(history.slice(0, answer), 'kv');
+    expect(exhausted === NOTHING_ANSWERED ? 'valid' : verdict, `seed ${seed}`).toBe('valid');
   }
   expect(windows).toBeGreaterThan(3);
 });

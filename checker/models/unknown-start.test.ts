@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { check } from '../check.ts';
+import { check, NOTHING_ANSWERED } from '../check.ts';
 import type { HistoryEvent, Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import { toOperations } from '../history/operations.ts';
@@ -68,9 +68,10 @@ test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`
     const chance = new Chance(seed);
     const plan = { ...smallPlan(name, chance, 12), wrongAnswers: 25 };
     const events = withoutBeginning(randomRun(plan, chance), chance.int(6));
-    const { verdict } = check(events, model);
+    const { verdict, exhausted } = check(events, model);
     counts[verdict] += 1;
-    if (verdict === 'inconclusive') continue;
+    if (exhausted === NOTHING_ANSWERED) continue;
+    expect(exhausted, `seed ${seed}`).toBeNull();
     expect(verdict === 'valid', `seed ${seed}`).toBe(hasOrderFromSomeValue(name, events));
     expect(check(events, model, { engines: [] }).verdict, `seed ${seed}`).toBe(verdict);
     if (check(events, name).verdict !== verdict) counts.onlyWithAny += 1;

@@ -19,18 +19,7 @@ import {
 const SEED = 20_261_218;
 const OPTIONS = [
   ...['--seed', '11', '--duration', '1m', '--quiet'],
-  ...[
-    '--nodes',
-    '5',
-    '--workload',
-    'register',
-    '--concurrency',
-    '10',
-    '--rate',
-    '200',
-    '--keys',
-    '10',
-  ],
+  ...['--nodes', '3', '--workload', 'register', '--rate', '100', '--faults', 'partition,crash'],
 ];
 
 const { path: results, remove } = temporaryFolder();

@@ -60,6 +60,8 @@ describe('splitbrain run in the simulator', () => {
         '77',
         '--duration',
         '20s',
+        '--rate',
+        '100',
         '--json',
         '--faults',
         'partition,crash,power-cut,pause,skew',

@@ -72,7 +72,7 @@ test('a folder may have a table for each client, but next to files with events a
     writeHistory(`${top}/summary.json`, []);
     expect(await getVerdicts([join(folder, top)])).toEqual(['violation', 'violation']);
     writeHistory(`${top}/ops.jsonl`, parseLines(WRITER));
-    expect(await getVerdicts([join(folder, top)])).not.toContain('violation');
+    expect(await getVerdicts([join(folder, top)])).toEqual(['valid']);
   }
 });
 

@@ -121,7 +121,8 @@ describe('the commands in the documents', () => {
       const { exitCode, stdout, stderr } = await shell(
         isRun ? `${command} --seed 1 --duration 10s` : command,
       );
-      expect([0, 1, 2], `${command}\n${stdout}${stderr}`).toContain(exitCode);
+      // A run of 10 s can be too short to prove anything.
+      expect(isRun ? [0, 1, 2] : [0, 1], `${command}\n${stdout}${stderr}`).toContain(exitCode);
       expect(withoutTimes(stdout)).toContain(withoutTimes(output.trim()));
     }
   });

@@ -41,7 +41,8 @@ const sentence = () => JSON.parse(fileOfRun('verdict.json')).sentence;
 
 describe('a command whose reader has gone', () => {
   it('finishes its run, and exits with the verdict', async () => {
-    await shell(`{ ${withExitCode('run --seed 1 --reads stale --results .')}; } 2>&1 | head -1`);
+    const run = 'run --seed 1 --reads stale --duration 15s --no-shrink --results .';
+    await shell(`{ ${withExitCode(run)}; } 2>&1 | head -1`);
     expect(read('code')).toBe('1\n');
     expect(fileOfRun('report.html')).not.toBe('');
   });
@@ -95,10 +96,14 @@ describe('a run whose parent process ends', () => {
   });
 
   it('continues if it was started with nohup and the terminal is closed', async () => {
-    const run = execa(process.execPath, [BIN, 'run', '--seed', '1', '--results', folder], {
-      reject: false,
-      env: { _: '/usr/bin/nohup' },
-    });
+    const run = execa(
+      process.execPath,
+      [BIN, 'run', '--seed', '1', '--rate', '60', '--results', folder],
+      {
+        reject: false,
+        env: { _: '/usr/bin/nohup' },
+      },
+    );
     await eventually('the run records', isRecording);
     run.kill('SIGHUP');
     expect((await run).exitCode).toBe(0);
