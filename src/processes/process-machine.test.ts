@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
+import { describeExit } from '../simulator/machine.ts';
 import { ProcessGuard } from './process-guard.ts';
 import { ProcessMachine } from './process-machine.ts';
 import { RealTime } from './real-time.ts';
@@ -28,7 +29,7 @@ function machineFor(command: string) {
       log: (bytes) => {
         seen.log += Buffer.from(bytes);
       },
-      ended: (how) => seen.ended.push(how),
+      ended: (exit) => seen.ended.push(describeExit(exit)),
     },
   });
   return { machine, seen };

@@ -3,7 +3,12 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import type { Scheduler } from '../base/clock.ts';
 import { LineSplitter } from '../base/line-splitter.ts';
-import type { Machine, MachineEvents } from '../simulator/machine.ts';
+import {
+  exitWithCode,
+  type Machine,
+  type MachineEvents,
+  type ProgramExit,
+} from '../simulator/machine.ts';
 import type { ProcessGuard } from './process-guard.ts';
 import { DATA_VARIABLE, signalProgram } from './signal-program.ts';
 
@@ -64,12 +69,14 @@ export class ProcessMachine implements Machine {
     child.stdin.on('error', () => {});
     this.#read(child);
     this.#ended = new Promise((resolve) => {
-      const end = (how: string) => {
+      const end = (exit: ProgramExit) => {
         if (child.pid !== undefined) guard.ended(child.pid);
         resolve();
-        this.#onEnd(child, how);
+        this.#onEnd(child, exit);
       };
-      child.on('error', (error) => end(`did not start: ${error.message}`));
+      child.on('error', (error) =>
+        end({ what: 'did not start', detail: error.message, mayBeMachine: true }),
+      );
       child.on('exit', () => {
         // Ends what the program left behind. Where a process in a session of its own stays, it
         // keeps the output open.
@@ -81,7 +88,8 @@ export class ProcessMachine implements Machine {
       });
       // Unlike `exit`, this comes after the last output.
       child.on('close', (code, signal) => {
-        end(signal === null ? `exited with code ${code}` : `was killed by ${signal}`);
+        if (signal === null) end(exitWithCode(code));
+        else end({ what: `was killed by ${signal}`, mayBeMachine: signal === 'SIGKILL' });
       });
     });
   }
@@ -121,7 +129,7 @@ export class ProcessMachine implements Machine {
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         this.#signal(child, 'SIGKILL');
-        this.#onEnd(child, `was killed because it wrote ${error.message}`);
+        this.#onEnd(child, { what: `was killed because it wrote ${error.message}` });
       }
     });
     child.stdout.on('end', () => lines.end());
@@ -132,10 +140,10 @@ export class ProcessMachine implements Machine {
     if (pid !== undefined) signalProgram(pid, this.#options.dataFolder, name);
   }
 
-  #onEnd(child: Child, how: string): void {
+  #onEnd(child: Child, exit: ProgramExit): void {
     // Nobody waits for the end of a program that was killed on purpose.
     if (this.#child !== child) return;
     this.#child = null;
-    this.#options.events.ended(how);
+    this.#options.events.ended(exit);
   }
 }

@@ -10,10 +10,31 @@ export interface MachineEvents {
   line(line: string, atNs: number): void;
   /** A part of what the program wrote to standard error. */
   log(bytes: Uint8Array): void;
-  /**
-   * The program ended by itself. `how` continues a sentence about the node: `exited with code 3`.
-   */
-  ended(how: string): void;
+  /** The program ended by itself. */
+  ended(exit: ProgramExit): void;
+}
+
+/** How a program ended. */
+export interface ProgramExit {
+  /** Continues a sentence about the node: `exited with code 3`, `crashed`. */
+  readonly what: string;
+  /** The cause, such as `stack overflow`. */
+  readonly detail?: string;
+  /** Whether this machine may be to blame, for example because it ran out of memory. */
+  readonly mayBeMachine?: boolean;
+}
+
+/** A shell reports SIGKILL as this exit code. */
+const KILLED_CODE = 137;
+
+export function exitWithCode(code: number | null): ProgramExit {
+  return { what: `exited with code ${code}`, mayBeMachine: code === KILLED_CODE };
+}
+
+/** @param when a phrase such as `while it was starting again` */
+export function describeExit({ what, detail }: ProgramExit, when?: string): string {
+  const event = when === undefined ? what : `${what} ${when}`;
+  return detail === undefined ? event : `${event}: ${detail}`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Timer } from '../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
-import type { MachineEvents } from '../machine.ts';
+import type { MachineEvents, ProgramExit } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
 import type { SimProgramDisk } from './disk/sim-program-disk.ts';
@@ -100,7 +100,7 @@ export class ProgramRun {
     this.#state = 'started';
     for (let next: Order | null = order; next !== null; ) {
       const turn = thread.run(next, this.#clocks(), this.#takeInput());
-      if ('why' in turn) return this.#fail(turn);
+      if ('what' in turn) return this.#fail(turn);
       this.#reachedNs = turn.endNs;
       for (const { stream, atNs, bytes } of turn.output) {
         if (this.isOver) return;
@@ -117,7 +117,7 @@ export class ProgramRun {
     const { timeline, disk } = this.#parts;
     if (this.#lines.isTooLong) {
       this.kill();
-      this.#events.ended('wrote 64 MB to standard output without a line end');
+      this.#events.ended({ what: 'wrote 64 MB to standard output without a line end' });
       return null;
     }
     switch (request.kind) {
@@ -133,7 +133,7 @@ export class ProgramRun {
         return null;
       case 'ended':
         this.#lines.end();
-        this.#end(request.how);
+        this.#end(request.exit);
         return null;
       case 'stopped':
         return null;
@@ -150,16 +150,17 @@ export class ProgramRun {
     if (wakesOnInput && this.#input.length > 0) this.#wakeSoon(CONTINUE);
   }
 
-  #fail({ what, why }: Failure): void {
+  #fail({ what, circumstance = '', detail }: Failure): void {
     const { timeline, thread } = this.#parts;
     thread.end();
-    this.#end(`${what} at ${formatSeconds(timeline.nowNs(), 1)} of simulated time${why}`);
+    const when = `at ${formatSeconds(timeline.nowNs(), 1)} of simulated time`;
+    this.#end({ what: `${what} ${when}${circumstance}`, detail });
   }
 
-  #end(how: string): void {
+  #end(exit: ProgramExit): void {
     if (this.isOver) return;
     this.#finish();
-    this.#events.ended(how);
+    this.#events.ended(exit);
   }
 
   #finish(): void {

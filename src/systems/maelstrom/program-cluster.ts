@@ -17,7 +17,12 @@ import type {
   SessionOptions,
 } from '../../contract/system.ts';
 import { Ambush } from '../../simulator/ambush.ts';
-import type { Machine, MachineEvents } from '../../simulator/machine.ts';
+import {
+  describeExit,
+  type Machine,
+  type MachineEvents,
+  type ProgramExit,
+} from '../../simulator/machine.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import { RareMessages } from './message-counts.ts';
@@ -52,11 +57,6 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
-/**
- * How a process ends if this machine runs out of memory or processes. A shell reports SIGKILL as
- * 137.
- */
-const BY_MACHINE = /SIGKILL|code 137$|^did not start/;
 const MESSAGES_FILE = 'messages.jsonl';
 const MESSAGES_BYTES = 32 * 1024 * 1024;
 
@@ -313,7 +313,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       },
       nextQuestion: () => ++this.#lastQuestion,
       onMistake: (problem) => this.#onMistake(id, problem),
-      onEnded: (how, servedMs) => this.#onEnded(id, how, servedMs),
+      onEnded: (exit, servedMs) => this.#onEnded(id, exit, servedMs),
     });
   }
 
@@ -332,15 +332,15 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     else await this.crash(id);
   }
 
-  #onEnded(id: NodeId, how: string, servedMs: number | null): void {
+  #onEnded(id: NodeId, exit: ProgramExit, servedMs: number | null): void {
     const program = this.#program(id);
     this.#router.breakConnections(id);
     if (this.#disksFailed.has(id)) return;
     const isReal = program.machine.setDiskProblem === undefined;
-    const isMachine = BY_MACHINE.test(how) || (isReal && mentionsFullDisk(program.describeLog()));
+    const isMachine = exit.mayBeMachine || (isReal && mentionsFullDisk(program.describeLog()));
     const when = program.starts === 1 || isMachine ? null : describeStartMoment(servedMs);
-    if (when === null) this.#onMistake(id, how);
-    else this.#fail(program.makeRestartError(how.replace(/(?=: |$)/, ` ${when}`)));
+    if (when === null) this.#onMistake(id, describeExit(exit));
+    else this.#fail(program.makeRestartError(describeExit(exit, when)));
   }
 
   #onMistake(id: NodeId, problem: string): void {

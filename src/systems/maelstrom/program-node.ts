@@ -2,7 +2,7 @@ import type { Scheduler } from '../../base/clock.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
-import type { Machine, MachineEvents } from '../../simulator/machine.ts';
+import type { Machine, MachineEvents, ProgramExit } from '../../simulator/machine.ts';
 import { type Body, type Message, parseMessages } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
 
@@ -36,7 +36,7 @@ export interface ProgramNodeOptions {
    *
    * @param servedMs how long ago it confirmed its start; null if it has not
    */
-  readonly onEnded: (how: string, servedMs: number | null) => void;
+  readonly onEnded: (exit: ProgramExit, servedMs: number | null) => void;
   makeMachine(events: MachineEvents): Machine;
 }
 
@@ -65,7 +65,7 @@ export class ProgramNode {
     this.machine = options.makeMachine({
       line: (line, atNs) => this.#receive(line, atNs),
       log: (bytes) => options.log.write(bytes),
-      ended: (how) => this.#onEnded(how),
+      ended: (exit) => this.#onEnded(exit),
     });
     this.#epochMs = (this.machine.clock?.wallMs ?? 0) - options.clock.nowNs() / NS_PER_MS;
   }
@@ -217,10 +217,10 @@ export class ProgramNode {
     }
   }
 
-  #onEnded(how: string): void {
+  #onEnded(exit: ProgramExit): void {
     const nowNs = this.#options.clock.nowNs();
     const servedMs = this.#servingNs === null ? null : (nowNs - this.#servingNs) / NS_PER_MS;
     this.#reset();
-    this.#options.onEnded(how, servedMs);
+    this.#options.onEnded(exit, servedMs);
   }
 }

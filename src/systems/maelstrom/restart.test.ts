@@ -6,7 +6,12 @@ import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { formatRunJunit } from '../../run/records/junit.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import type { Machine, MachineEvents } from '../../simulator/machine.ts';
+import {
+  exitWithCode,
+  type Machine,
+  type MachineEvents,
+  type ProgramExit,
+} from '../../simulator/machine.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { bundledSystem } from '../index.ts';
 import { ProgramCluster } from './program-cluster.ts';
@@ -15,7 +20,7 @@ import { ProgramCluster } from './program-cluster.ts';
 type Script = (program: {
   readonly disk: DiskProblem;
   answer(): void;
-  exit(how: string, log?: string): void;
+  exit(how: ProgramExit, log?: string): void;
   later(ms: number, action: () => void): void;
 }) => void;
 
@@ -27,7 +32,7 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
     const start = starts;
     clock.after(ms * 1e6, () => isUp && start === starts && action());
   };
-  const exit = (how: string, log = '') => {
+  const exit = (how: ProgramExit, log = '') => {
     events.log(Buffer.from(log));
     isUp = false;
     events.ended(how);
@@ -91,12 +96,15 @@ describe('a node that is started again', () => {
   test.each<[string, Script, string]>([
     [
       'exits',
-      ({ exit }) => exit('exited with code 2', 'opening the log\nbad checksum\n'),
+      ({ exit }) => exit(exitWithCode(2), 'opening the log\nbad checksum\n'),
       'n0 exited with code 2 while it was starting again. Its log ends with:\nopening the log\nbad checksum',
     ],
     [
       'answers first, and then exits',
-      ({ answer, exit, later }) => [answer(), later(500, () => exit('crashed: a trap'))],
+      ({ answer, exit, later }) => [
+        answer(),
+        later(500, () => exit({ what: 'crashed', detail: 'a trap' })),
+      ],
       'n0 crashed just after it had started again (0.5 s): a trap. It wrote nothing to its log.',
     ],
     [
@@ -113,17 +121,23 @@ describe('a node that is started again', () => {
   test.each<[string, Script]>([
     [
       'exits much later',
-      ({ answer, exit, later }) => [answer(), later(9000, () => exit('exited'))],
+      ({ answer, exit, later }) => [answer(), later(9000, () => exit(exitWithCode(1)))],
     ],
-    ['is killed by the machine', ({ exit }) => exit('was killed by SIGKILL')],
-    ['finds the real disk full', ({ exit }) => exit('exited', 'No space left on device\n')],
+    ['is killed by the machine', ({ exit }) => exit(exitWithCode(137))],
+    ['finds the real disk full', ({ exit }) => exit(exitWithCode(1), 'No space left on device\n')],
   ])('and %s is an error', async (_, script) => {
     expect(await afterCrash(makeCluster(script, false))).toBeInstanceOf(HarnessError);
   });
 
   test.each<[DiskProblem, Script]>([
-    [{ isFull: true }, ({ disk, answer, exit }) => (disk.isFull ? exit('exited') : answer())],
-    [{ failsNextSync: true }, (is) => (is.disk.failsNextSync ? is.exit('exited') : is.answer())],
+    [
+      { isFull: true },
+      ({ disk, answer, exit }) => (disk.isFull ? exit(exitWithCode(1)) : answer()),
+    ],
+    [
+      { failsNextSync: true },
+      (is) => (is.disk.failsNextSync ? is.exit(exitWithCode(1)) : is.answer()),
+    ],
     [{ isStalled: true }, ({ disk, answer }) => disk.isStalled || answer()],
   ])('may fail on a disk that became %o while it was down', async (problem, script) => {
     const cluster = makeCluster(script);
@@ -144,7 +158,7 @@ test('a failed restart makes the run a violation of its own kind', async () => {
     ...store,
     ...{ nodeCount: 1, nodeNames: ['n0'], evidence: new Set(), workloads: ['register'] },
     makeClusterInMemory: () => ({
-      cluster: makeCluster(({ exit }) => exit('exited with code 2', 'bad checksum\n')),
+      cluster: makeCluster(({ exit }) => exit(exitWithCode(2), 'bad checksum\n')),
       checkTraces: () => ({ events: 0, unread: [], diskFailures: [], starts: {}, findings: [] }),
     }),
   };

@@ -1,5 +1,6 @@
 import { Random } from '../../../base/random.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
+import { describeExit } from '../../machine.ts';
 import { Timeline } from '../../timeline.ts';
 import { compileProgram } from '../read-program.ts';
 import { WasmMachine, type WasmMachineOptions } from '../wasm-machine.ts';
@@ -31,7 +32,7 @@ export async function testMachine(
     events: {
       line: (line, atNs) => lines.push([line, Math.floor(atNs / NS_PER_MS)]),
       log: (bytes) => logs.push(bytes),
-      ended: (how) => ends.push(how),
+      ended: (exit) => ends.push(describeExit(exit)),
     },
     ...options,
   });

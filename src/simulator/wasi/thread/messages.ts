@@ -1,3 +1,4 @@
+import type { ProgramExit } from '../../machine.ts';
 import { DISK_OPERATIONS, type DiskAnswer, type DiskCall } from '../disk/disk-call.ts';
 import type { Errno } from '../errno.ts';
 import type { SharedMemory } from './shared-memory.ts';
@@ -38,7 +39,7 @@ export type Request =
   /** Makes room for more output. The program continues at once. */
   | { readonly kind: 'flush' }
   /** `how` continues a sentence about the node. */
-  | { readonly kind: 'ended'; readonly how: string }
+  | { readonly kind: 'ended'; readonly exit: ProgramExit }
   /** The program was stopped, as ordered. */
   | { readonly kind: 'stopped' };
 
@@ -113,7 +114,7 @@ export function writeRequest(
     numbers[DEADLINE] = request.deadlineNs;
     numbers[WAKES_ON_INPUT] = request.wakesOnInput ? 1 : 0;
   } else if (request.kind === 'disk') writeCall(memory, request.call);
-  else if (request.kind === 'ended') writeText(memory, request.how);
+  else if (request.kind === 'ended') writeText(memory, JSON.stringify(request.exit));
 }
 
 export function readRequest(memory: SharedMemory): Request {
@@ -130,7 +131,7 @@ export function readRequest(memory: SharedMemory): Request {
     case REQUESTS.flush:
       return { kind: 'flush' };
     case REQUESTS.ended:
-      return { kind: 'ended', how: readText(memory) };
+      return { kind: 'ended', exit: JSON.parse(readText(memory)) };
     default:
       return { kind: 'stopped' };
   }

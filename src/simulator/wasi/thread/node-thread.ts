@@ -98,13 +98,14 @@ const CPU_LIMIT_S = 10;
 const WALL_LIMIT_S = 60;
 const POLL_MS = 500;
 
-/** Why a thread does not give the turn back. The message puts the time between `what` and `why`. */
+/** Why a thread does not give the turn back. Messages put the time right after `what`. */
 export interface Failure {
   readonly what: string;
-  readonly why: string;
+  readonly circumstance?: string;
+  readonly detail: string;
 }
 
-const HANGS = ' without waiting for anything: an endless loop?';
+const HANGS = { circumstance: ' without waiting for anything', detail: 'an endless loop?' };
 
 /** Returns null as soon as it is the simulator's turn. */
 function waitForNode({ state }: SharedMemory): Failure | null {
@@ -116,13 +117,13 @@ function waitForNode({ state }: SharedMemory): Failure | null {
     const threadId = Atomics.load(state, THREAD_ID);
     if (threadId === 0) {
       if (Date.now() - wallStartMs < WALL_LIMIT_S * 1000) continue;
-      return { what: `worked for ${WALL_LIMIT_S} s`, why: HANGS };
+      return { what: `worked for ${WALL_LIMIT_S} s`, ...HANGS };
     }
     const cpuMs = cpuTimeMs(threadId);
-    if (cpuMs === null) return { what: 'crashed', why: ': it used too much memory' };
+    if (cpuMs === null) return { what: 'crashed', detail: 'it used too much memory' };
     cpuStartMs ??= cpuMs;
     if (cpuMs - cpuStartMs < CPU_LIMIT_S * 1000) continue;
-    return { what: `worked for ${CPU_LIMIT_S} s of CPU time`, why: HANGS };
+    return { what: `worked for ${CPU_LIMIT_S} s of CPU time`, ...HANGS };
   }
   return null;
 }

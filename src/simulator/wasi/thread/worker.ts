@@ -1,6 +1,7 @@
 import { readlinkSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
 import { messageOf } from '../../../base/errors.ts';
+import { exitWithCode, type ProgramExit } from '../../machine.ts';
 import { wasiCalls } from '../calls/imports.ts';
 import { Exit } from '../calls/process-calls.ts';
 import type { ProgramStart, Request } from './messages.ts';
@@ -31,22 +32,25 @@ function run(host: ProgramHost, program: ProgramStart): Request {
     const { exports } = new WebAssembly.Instance(module, imports);
     host.memory.attach(exports.memory as WebAssembly.Memory);
     (exports._start as () => void)();
-    return { kind: 'ended', how: 'exited with code 0' };
+    return { kind: 'ended', exit: exitWithCode(0) };
   } catch (error) {
     if (error instanceof Stopped) return { kind: 'stopped' };
-    return { kind: 'ended', how: describe(error) };
+    return { kind: 'ended', exit: toExit(error) };
   }
 }
 
-function describe(error: unknown): string {
-  if (error instanceof Exit) return `exited with code ${error.exitCode}`;
+function toExit(error: unknown): ProgramExit {
+  if (error instanceof Exit) return exitWithCode(error.exitCode);
+  return { what: 'crashed', detail: explainTrap(error) };
+}
+
+function explainTrap(error: unknown): string {
   const message = messageOf(error);
   if (error instanceof RangeError && message.includes('call stack')) {
-    return 'crashed: stack overflow. Does a function call itself without end?';
+    return 'stack overflow. Does a function call itself without end?';
   }
-  if (message === 'unreachable')
-    return 'crashed: it reached "unreachable", as after a panic or abort()';
-  return `crashed: ${message}`;
+  if (message === 'unreachable') return 'it reached "unreachable", as after a panic or abort()';
+  return message;
 }
 
 /** The operating system's id of this thread, for measuring its CPU time. 0 except on Linux. */
