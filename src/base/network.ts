@@ -1,23 +1,22 @@
 /** Nodes are numbered from 1. */
 export type NodeId = number;
 
-/**
- * What users call a node.
- *
- * @param names of nodes 1, 2, and so on, if they have names of their own. Default: n1, n2, …
- */
-export function nodeName(node: NodeId, names: readonly string[] = []): string {
-  return names[node - 1] ?? `n${node}`;
-}
+/** The names of nodes 1, 2, and so on, if they have their own. Otherwise they are n1, n2, … */
+export type NodeNames = readonly string[] | undefined;
 
-/** Replaces n1, n2, … by what users call these nodes, in a text that has no words of users. */
-export function withNodeNames(text: string, names: readonly string[] = []): string {
-  return text.replaceAll(/\bn(\d+)\b/g, (_, node) => nodeName(Number(node), names));
+/** What users call a node. */
+export function nodeName(node: NodeId, names: NodeNames = []): string {
+  return names[node - 1] ?? `n${node}`;
 }
 
 /** A machine that clients run on, such as `c1`. Partitions can cut it off from nodes. */
 export type ClientHost = `c${number}`;
 export type Endpoint = NodeId | ClientHost;
+
+/** Whether `endpoint` is a node rather than a client host. */
+export function isNode(endpoint: Endpoint): endpoint is NodeId {
+  return typeof endpoint === 'number';
+}
 
 /**
  * One direction between two endpoints. A connection that a opens to b carries a's requests, and b's replies

@@ -1,3 +1,4 @@
+import type { NodeNames } from '../base/network.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
@@ -10,6 +11,8 @@ export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
 export interface NemesisOptions {
   readonly cluster: Cluster;
+  /** For the descriptions in notes and records. */
+  readonly nodeNames?: NodeNames;
   /** Must have passed `checkScenario` for this cluster. */
   readonly scenario: Scenario;
   /** The start of the fault phase, on the cluster's clock. */
@@ -58,6 +61,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const background: Promise<void>[] = [];
   const context: RoundContext = {
     cluster,
+    nodeNames: options.nodeNames,
     changes: new Changes(cluster, { endNs, stop }),
     endNs,
     electionTimeoutMs: options.electionTimeoutMs,

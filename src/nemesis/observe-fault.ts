@@ -1,3 +1,4 @@
+import type { NodeNames } from '../base/network.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
@@ -10,6 +11,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 /** What is needed to observe a cluster around a fault. */
 export interface ObservationContext {
   readonly cluster: Cluster;
+  readonly nodeNames: NodeNames;
   /** When every fault must be healed, on the cluster's clock. */
   readonly endNs: number;
   readonly stop: StopSignal;
@@ -39,11 +41,11 @@ export async function findTarget(
   fault: Fault,
   context: ObservationContext,
 ): Promise<Scene | string> {
-  const { cluster, endNs, stop, oldLeader, round } = context;
+  const { cluster, nodeNames, endNs, stop, oldLeader, round } = context;
   const { clock, nodes } = cluster;
   const giveUpNs = clock.nowNs() + TARGET_WAIT_MS * NS_PER_MS;
   while (!stop.stopped && clock.nowNs() < endNs) {
-    const scene = { nodes, snapshot: await Snapshot.of(cluster), oldLeader, round };
+    const scene = { nodes, nodeNames, snapshot: await Snapshot.of(cluster), oldLeader, round };
     if (isPossible(fault, scene)) return scene;
     if (clock.nowNs() >= giveUpNs) return 'no node matched the target';
     await clock.sleep(POLL_MS);

@@ -1,5 +1,4 @@
 import { workloadByName } from '../../workloads/index.ts';
-import { withNodeNames } from '../base/network.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
@@ -173,6 +172,7 @@ export class PhaseRunner {
   #faults(startNs: number, endNs: number, stop: StopSignal): Promise<void> {
     return runNemesis({
       cluster: this.#cluster,
+      nodeNames: this.#config.system.nodeNames,
       scenario: this.#scenario,
       startNs,
       endNs,
@@ -180,27 +180,14 @@ export class PhaseRunner {
       runStartNs: this.#startNs,
       stop,
       note: ({ f, value }) => {
-        const what = this.#withNames(value.what);
-        this.#recorder.note(f, { ...value, what });
-        if (value.phase === 'start') this.#inForce.set(value.id, what);
+        this.#recorder.note(f, value);
+        if (value.phase === 'start') this.#inForce.set(value.id, value.what);
         else this.#inForce.delete(value.id);
       },
-      record: (fault) => {
-        const what = this.#withNames(fault.what);
-        const evidence = this.#withNames(fault.evidence);
-        this.#recorder.observe({ type: 'fault', fault: { ...fault, what, evidence } });
-      },
+      record: (fault) => this.#recorder.observe({ type: 'fault', fault }),
       steerClients: (orders) => this.#steering.steer(orders),
-      onRound: (round) => {
-        const problem = round.problem && this.#withNames(round.problem);
-        this.#recorder.observe({ type: 'round', ...round, problem });
-      },
+      onRound: (round) => this.#recorder.observe({ type: 'round', ...round }),
     });
-  }
-
-  /** Calls nodes by the names that users know. */
-  #withNames(text: string): string {
-    return withNodeNames(text, this.#config.system.nodeNames);
   }
 
   async #finish(stop: StopSignal): Promise<void> {
@@ -211,8 +198,7 @@ export class PhaseRunner {
       stop,
       onRead: (unreadKeys) => this.#recorder.observe({ type: 'final reads', unreadKeys }),
     });
-    const detail = this.#withNames(convergence.detail);
-    this.#recorder.observe({ type: 'convergence', ...convergence, detail });
+    this.#recorder.observe({ type: 'convergence', ...convergence });
     this.#recorder.observe({ type: 'roles', roles: rolesOf(await this.#cluster.observe()) });
     this.#isComplete = !stop.stopped;
   }

@@ -16,7 +16,7 @@ export interface AmbushFault extends Timed {
  */
 export const ambush: FaultType<AmbushFault> = {
   describe:
-    'Nodes are killed just when they do something rare, such as to begin to lead, and restart at once.',
+    'Nodes are killed at rare moments, such as right after winning an election, and restart at once.',
   fields: z.strictObject({ target }),
   abilities: ['ambush'],
   evidence: [],
@@ -27,7 +27,7 @@ export const ambush: FaultType<AmbushFault> = {
     const nodes = resolve(fault.target, scene);
     let hit: readonly NodeId[] = [];
     return {
-      what: `lay in ambush for ${nodesPhrase(nodes, fault.target)}`,
+      what: `lay in ambush for ${nodesPhrase(nodes, fault.target, scene)}`,
       nodes,
       unseatsLeader: false,
       apply: () => changes.ambushes.begin(fault.id, nodes),
@@ -39,7 +39,7 @@ export const ambush: FaultType<AmbushFault> = {
         evidence:
           hit.length === 0
             ? 'no node was hit'
-            : `${endpointNames(hit)} went down and started again`,
+            : `${endpointNames(hit, scene.nodeNames)} went down and started again`,
       }),
     };
   },

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
@@ -46,7 +47,7 @@ export interface FaultType<F extends AnyFault> {
   /** The nodes and client hosts that it names, apart from its `target`. */
   endpoints?(fault: BodyOf<F>): readonly Endpoint[];
   /** Why the fault is invalid, and how to fix it. Null if it is valid. */
-  problem?(fault: BodyOf<F>, nodes: readonly NodeId[]): string | null;
+  problem?(fault: BodyOf<F>, nodes: readonly NodeId[], names: NodeNames): string | null;
   /**
    * Resolves the target to nodes. The plan must change the cluster only through `changes`, because
    * faults can overlap.
@@ -126,7 +127,13 @@ export interface FaultSnapshots {
 /** The properties of a system that decide which faults it supports. */
 export type SystemTraits = Pick<
   System,
-  'name' | 'cluster' | 'abilities' | 'evidence' | 'uncertainAbilities' | 'abilitiesOnRequest'
+  | 'name'
+  | 'nodeNames'
+  | 'cluster'
+  | 'abilities'
+  | 'evidence'
+  | 'uncertainAbilities'
+  | 'abilitiesOnRequest'
 >;
 
 /** The cluster that faults are drawn for. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { durationMsOf } from '../../base/duration.ts';
+import { isNode } from '../../base/network.ts';
 import type { Endpoint, Link, NodeId } from '../../contract/system.ts';
-import { isNode } from '../targets/links.ts';
 import { TARGET_NAMES, type Target } from '../targets/target.ts';
 
 /**

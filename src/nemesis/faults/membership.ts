@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Members, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
@@ -43,7 +44,7 @@ export const membership: FaultType<MembershipFault> = {
 
 function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
   const nodes = resolve(fault.target, scene);
-  const name = nodesPhrase(nodes, fault.target);
+  const name = nodesPhrase(nodes, fault.target, scene);
   let out: Attempt | null = null;
   let back: Attempt | null = null;
   return {
@@ -67,7 +68,7 @@ function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
     heal: async () => {
       back = await changes.roster.addBack(fault.id, nodes);
     },
-    effect: (seen) => membershipEffect(nodes, seen, out, back),
+    effect: (seen) => membershipEffect(nodes, seen, out, back, scene.nodeNames),
   };
 }
 
@@ -80,14 +81,15 @@ function membershipEffect(
   { before, during }: FaultSnapshots,
   out: Attempt | null,
   back: Attempt | null,
+  nodeNames: NodeNames,
 ): Effect {
-  const names = endpointNames(nodes);
+  const names = endpointNames(nodes, nodeNames);
   const absent = nodes.filter((node) => {
     const configuration = before.leader?.configuration;
     return configuration !== undefined && !isMember(configuration, node);
   });
   if (absent.length > 0) {
-    const evidence = `${endpointNames(absent)} already removed before the fault`;
+    const evidence = `${endpointNames(absent, nodeNames)} already removed before the fault`;
     return { hadEffect: false, evidence };
   }
   // If nobody led before, only an accepted order proves that this fault removed the nodes.

@@ -1,3 +1,4 @@
+import type { NodeNames } from '../../base/network.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
@@ -25,12 +26,12 @@ export function planOutage(
   const nodes = resolve(fault.target, scene);
   const running = nodes.filter((node) => !changes.isDown(node));
   return {
-    what: `${verb} ${nodesPhrase(nodes, fault.target)}`,
+    what: `${verb} ${nodesPhrase(nodes, fault.target, scene)}`,
     nodes,
     unseatsLeader: fault.target === 'leader',
     apply: () => changes.takeDown(fault.id, nodes, how),
     heal: () => changes.bringUp(fault.id),
-    effect: ({ before, after }) => outageEffect(running, before, after),
+    effect: ({ before, after }) => outageEffect(running, before, after, scene.nodeNames),
     hasShown: (before, now) => {
       // If a node did not answer before, nobody can tell whether it restarted. There is nothing to
       // wait for.
@@ -52,6 +53,7 @@ function outageEffect(
   running: readonly NodeId[],
   before: Snapshot,
   after: Snapshot | null,
+  names: NodeNames,
 ): Effect {
   if (running.length === 0) return { hadEffect: false, evidence: 'all nodes were already down' };
   const restarted = running.filter((node) => after !== null && hasRestarted(node, before, after));
@@ -65,6 +67,8 @@ function outageEffect(
   const isMeasured = missing.length > 0 || unknown.length === 0;
   return {
     hadEffect: isMeasured ? missing.length === 0 : null,
-    evidence: phrases.map(({ nodes, phrase }) => `${endpointNames(nodes)} ${phrase}`).join(', '),
+    evidence: phrases
+      .map(({ nodes, phrase }) => `${endpointNames(nodes, names)} ${phrase}`)
+      .join(', '),
   };
 }

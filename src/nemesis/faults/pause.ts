@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeNames } from '../../base/network.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
@@ -25,12 +26,12 @@ export const pause: FaultType<PauseFault> = {
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
     return {
-      what: `paused ${nodesPhrase(nodes, fault.target)}`,
+      what: `paused ${nodesPhrase(nodes, fault.target, scene)}`,
       nodes,
       unseatsLeader: fault.target === 'leader',
       apply: () => changes.pause(fault.id, nodes),
       heal: () => changes.resume(fault.id),
-      effect: (seen) => pauseEffect(nodes, seen),
+      effect: (seen) => pauseEffect(nodes, seen, scene.nodeNames),
     };
   },
   drawing: {
@@ -42,12 +43,16 @@ export const pause: FaultType<PauseFault> = {
 };
 
 /** A pause had an effect if every node that answered before it stopped answering. */
-function pauseEffect(nodes: readonly NodeId[], { before, during }: FaultSnapshots): Effect {
+function pauseEffect(
+  nodes: readonly NodeId[],
+  { before, during }: FaultSnapshots,
+  names: NodeNames,
+): Effect {
   const answering = nodes.filter((node) => before.status(node) !== null);
   if (answering.length === 0)
     return { hadEffect: false, evidence: 'no node answered before the pause' };
   const awake = answering.filter((node) => during.some((each) => each.status(node) !== null));
   return awake.length === 0
-    ? { hadEffect: true, evidence: `${endpointNames(answering)} stopped answering` }
-    : { hadEffect: false, evidence: `${endpointNames(awake)} still answered while paused` };
+    ? { hadEffect: true, evidence: `${endpointNames(answering, names)} stopped answering` }
+    : { hadEffect: false, evidence: `${endpointNames(awake, names)} still answered while paused` };
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -45,7 +46,7 @@ export const skew: FaultType<SkewFault> = {
         },
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
-    const name = nodesPhrase(nodes, fault.target);
+    const name = nodesPhrase(nodes, fault.target, scene);
     const { offset, rate = 1 } = fault;
     return {
       what:
@@ -60,8 +61,8 @@ export const skew: FaultType<SkewFault> = {
       heal: () => changes.unskew(fault.id),
       effect: (seen) =>
         offset === undefined
-          ? judge(nodes, rate - 1, rateText, (node) => rateOff(node, seen))
-          : judge(nodes, offset, offsetText, (node) => stepMs(node, seen)),
+          ? judge(nodes, scene.nodeNames, rate - 1, rateText, (node) => rateOff(node, seen))
+          : judge(nodes, scene.nodeNames, offset, offsetText, (node) => stepMs(node, seen)),
     };
   },
   drawing: {
@@ -83,13 +84,15 @@ export const skew: FaultType<SkewFault> = {
  */
 function judge(
   nodes: readonly NodeId[],
+  names: NodeNames,
   ordered: number,
   format: (off: number) => string,
   measure: (node: NodeId) => number | null,
 ): Effect {
   const measured = nodes.map((node) => ({ node, off: measure(node) }));
   const results = measured.map(
-    ({ node, off }) => `${endpointName(node)} ${off === null ? 'not measured' : format(off)}`,
+    ({ node, off }) =>
+      `${endpointName(node, names)} ${off === null ? 'not measured' : format(off)}`,
   );
   const known = measured.flatMap(({ off }) => off ?? []);
   const hadEffect = known.length > 0 && known.every((off) => off / ordered >= 0.5);

@@ -31,9 +31,9 @@ export const transfer: FaultType<TransferFault> = {
   isPossible: ({ order }, snapshot) =>
     successorIn(order, snapshot) !== null || order.includes(snapshot.leader?.node ?? 0),
   endpoints: ({ order }) => order,
-  problem: ({ order }) => {
+  problem: ({ order }, _nodes, names) => {
     const twice = order.find((node, i) => order.indexOf(node) !== i);
-    return twice === undefined ? null : `it lists ${endpointName(twice)} twice. Remove one.`;
+    return twice === undefined ? null : `it lists ${endpointName(twice, names)} twice. Remove one.`;
   },
   plan,
   drawing: {
@@ -49,12 +49,13 @@ export const transfer: FaultType<TransferFault> = {
   },
 };
 
-function plan(fault: TransferFault, { snapshot }: Scene, changes: Changes): Plan {
+function plan(fault: TransferFault, { snapshot, nodeNames }: Scene, changes: Changes): Plan {
   const before = snapshot.leader;
   const to = successorIn(fault.order, snapshot);
   if (before === null) throw new Error(`fault ${fault.id} has no target`);
-  if (to === null) return nothingToDo(before.node);
-  const [from, name] = [endpointName(before.node), endpointName(to)];
+  const from = endpointName(before.node, nodeNames);
+  if (to === null) return nothingToDo(before.node, from);
+  const name = endpointName(to, nodeNames);
   let done: Attempt | null = null;
   return {
     get what() {
@@ -86,8 +87,8 @@ function plan(fault: TransferFault, { snapshot }: Scene, changes: Changes): Plan
 }
 
 /** For a scenario that wants a node to lead which already does. */
-function nothingToDo(leader: NodeId): Plan {
-  const what = `${endpointName(leader)} already led`;
+function nothingToDo(leader: NodeId, name: string): Plan {
+  const what = `${name} already led`;
   return {
     what,
     nodes: [leader],

@@ -1,4 +1,5 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
+import { isNode, nodeName } from '../../base/network.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
@@ -6,8 +7,8 @@ import { type Body, getFaultType } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
-import { endpointName, endpointNames, isNode } from '../targets/links.ts';
-import { type ConditionName, getCondition, nodeIn } from './conditions.ts';
+import { endpointName, endpointNames } from '../targets/links.ts';
+import { type ConditionName, describeCondition, getCondition, nodeIn } from './conditions.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -55,25 +56,26 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
     ids.set(action.id, number);
     const times = toTimedFault(step);
     if (times === null) continue;
-    refuse(path, overlapProblem(timed, times, environment.nodes));
+    refuse(path, overlapProblem(timed, times, environment));
     timed.push(times);
   }
   for (const name of scenario.expect) refuse(['expect'], conditionProblem(name, environment));
   try {
-    clockProfiles(scenario, environment.nodes);
+    clockProfiles(scenario, environment.nodes, environment.system.nodeNames);
   } catch (error) {
     refuse(['steps'], messageOf(error));
   }
 }
 
-function conditionProblem(name: ConditionName, { system, nodes }: Environment): string | null {
+function conditionProblem(name: ConditionName, environment: Environment): string | null {
+  const { system, nodes } = environment;
   const node = nodeIn(name);
   if (node !== null && !nodes.includes(node)) {
-    return `there is no n${node}. The nodes are ${nodes.map(endpointName).join(', ')}.`;
+    return `there is no ${nodeName(node, system.nodeNames)}. The nodes are ${listNodes(environment)}.`;
   }
   const missing = getCondition(name).evidence.find((each) => !system.evidence.has(each));
   if (missing === undefined) return null;
-  return `${system.name} cannot tell whether ${name}, because it does not report '${missing}'. Use another condition.`;
+  return `${system.name} cannot tell whether ${describeCondition(name, system.nodeNames)}, because it does not report '${missing}'. Use another condition.`;
 }
 
 function healProblem(what: string, names: ReadonlySet<string>): string | null {
@@ -90,7 +92,7 @@ function clientsProblem(action: ClientsAction, { system }: Environment): string 
     ['leader', 'old-leader', 'follower'].includes(String(action[key as keyof typeof action])),
   );
   if (!isByRole || system.evidence.has('leader')) return null;
-  return `clients: ${system.name} cannot tell which node leads. Name a node, such as n1.`;
+  return `clients: ${system.name} cannot tell which node leads. Name a node, such as ${nodeName(1, system.nodeNames)}.`;
 }
 
 function faultProblem(fault: Body, environment: Environment): string | null {
@@ -102,12 +104,16 @@ function faultProblem(fault: Body, environment: Environment): string | null {
   );
   if (unknown !== undefined) {
     const known = isNode(unknown)
-      ? `the nodes are ${nodes.map(endpointName).join(', ')}`
+      ? `the nodes are ${listNodes(environment)}`
       : `the client hosts are ${clientHosts?.join(', ')}`;
-    return `'${fault.kind}' names ${endpointName(unknown)}, but ${known}`;
+    return `'${fault.kind}' names ${endpointName(unknown, system.nodeNames)}, but ${known}`;
   }
-  const problem = getFaultType(fault).problem?.(fault, nodes) ?? null;
+  const problem = getFaultType(fault).problem?.(fault, nodes, system.nodeNames) ?? null;
   return problem === null ? null : `${fault.kind}: ${problem}`;
+}
+
+function listNodes({ nodes, system }: Environment): string {
+  return nodes.map((node) => nodeName(node, system.nodeNames)).join(', ');
 }
 
 /** Every node and client host that a fault names. */
@@ -151,11 +157,11 @@ function toTimedFault({ atMs, limitMs = 0, action }: Step): TimedFault | null {
 function overlapProblem(
   earlierFaults: readonly TimedFault[],
   later: TimedFault,
-  nodes: readonly NodeId[],
+  environment: Environment,
 ): string | null {
   for (const earlier of earlierFaults) {
     if (later.fromMs >= earlier.toMs || earlier.fromMs >= later.toMs) continue;
-    const common = describeCommonNodes(earlier.fault, later.fault, nodes);
+    const common = describeCommonNodes(earlier.fault, later.fault, environment);
     if (common === null) continue;
     return (
       `'${later.fault.kind}' (${later.id}) overlaps in time with '${earlier.fault.kind}' (${earlier.id}), and both may ` +
@@ -170,7 +176,7 @@ function overlapProblem(
  * that is up and votes, so it never hits one that is down or removed. But it can hit one whose
  * clock is already skewed.
  */
-function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string | null {
+function describeCommonNodes(a: Body, b: Body, { nodes, system }: Environment): string | null {
   const { takes } = getFaultType(a);
   if (takes === null || takes !== getFaultType(b).takes) return null;
   const [first, second] = [getTarget(a), getTarget(b)];
@@ -180,5 +186,5 @@ function describeCommonNodes(a: Body, b: Body, nodes: readonly NodeId[]): string
   if (isByRole && !hitsAll && takes !== 'clock') return null;
   const hit = mayHit(second, nodes);
   const common = mayHit(first, nodes).filter((node) => hit.includes(node));
-  return common.length === 0 ? null : endpointNames(common);
+  return common.length === 0 ? null : endpointNames(common, system.nodeNames);
 }

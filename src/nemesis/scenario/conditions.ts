@@ -1,3 +1,4 @@
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
@@ -81,6 +82,12 @@ export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
   return { evidence: LEADER, holds: ({ leader }) => leader?.node === node };
+}
+
+/** The condition with the user's name for its node: `kv2 leads`. */
+export function describeCondition(name: ConditionName, names: NodeNames): string {
+  const node = nodeIn(name);
+  return node === null ? name : `${nodeName(node, names)} leads`;
 }
 
 /** The node that a condition such as `n2 leads` names. Null if it names none. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { UsageError } from '../../base/errors.ts';
-import { withNodeNames } from '../../base/network.ts';
+import { nodeName } from '../../base/network.ts';
 import { suggest } from '../../base/suggest.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
@@ -29,15 +29,23 @@ const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: '
 export function readScenario(path: string, nodeNames: readonly string[] = []): ScenarioSource {
   const yaml = new YamlFile(path);
   const file = withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames);
-  const error = (keys: readonly PropertyKey[], message: string) =>
-    yaml.error(keys, withNodeNames(message, nodeNames));
+  const error = (keys: readonly PropertyKey[], message: string) => yaml.error(keys, message);
   try {
     const scenario = parseFile(withLongForms(file));
     refuseContradictions(file as FileSteps, [], error);
     return { scenario, error };
   } catch (cause) {
-    throw cause instanceof z.ZodError ? explain(error, cause) : cause;
+    if (!(cause instanceof z.ZodError)) throw cause;
+    throw explain((keys, message) => error(keys, renameNodes(message, nodeNames)), cause);
   }
+}
+
+/**
+ * Undoes `withNodeNumbers` in a message of the schema. All systems share the schema, so it calls
+ * nodes n1, n2, … in the values that it quotes and in its examples.
+ */
+function renameNodes(message: string, names: readonly string[]): string {
+  return message.replaceAll(/\bn(\d+)\b/g, (_, node) => nodeName(Number(node), names));
 }
 
 /** The seed in a scenario file, without a check of the rest. */

@@ -4,7 +4,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
-import { waitForCondition } from './conditions.ts';
+import { describeCondition, waitForCondition } from './conditions.ts';
 import { RoundFaults } from './round-faults.ts';
 import {
   type ClientsAction,
@@ -114,7 +114,7 @@ export class Round {
   }
 
   async #expectation(name: Scenario['expect'][number]): Promise<string | null> {
-    const { cluster, endNs } = this.#context;
+    const { cluster, nodeNames, endNs } = this.#context;
     const isOver = () => this.#isOver || this.#context.stop.stopped;
     const stop: StopSignal = {
       get stopped() {
@@ -122,7 +122,9 @@ export class Round {
       },
     };
     const wasObserved = await waitForCondition(name, cluster, this.#oldLeader, endNs, stop);
-    return wasObserved ? null : `expected, but never observed: ${name}`;
+    return wasObserved
+      ? null
+      : `expected, but never observed: ${describeCondition(name, nodeNames)}`;
   }
 
   /** Resolves when the last of these steps is done. */
@@ -188,12 +190,13 @@ export class Round {
 
   /** Waits as long as the step says. Returns a problem if its condition never held. */
   async #wait({ waitUntil, limitMs, waitMs = 0 }: Step): Promise<string | null> {
-    const { cluster, stop, endNs } = this.#context;
+    const { cluster, nodeNames, stop, endNs } = this.#context;
     const { clock } = cluster;
     if (waitUntil !== undefined) {
       const untilNs = Math.min(clock.nowNs() + (limitMs ?? PATIENCE_MS) * NS_PER_MS, endNs);
       const holds = await waitForCondition(waitUntil, cluster, this.#oldLeader, untilNs, stop);
-      if (!holds && limitMs === undefined) return `never observed: ${waitUntil}`;
+      if (!holds && limitMs === undefined)
+        return `never observed: ${describeCondition(waitUntil, nodeNames)}`;
     }
     if (waitMs > 0) await this.#sleepUntil(clock.nowNs() + waitMs * NS_PER_MS);
     return null;

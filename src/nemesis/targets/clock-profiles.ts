@@ -1,4 +1,5 @@
 import { UsageError } from '../../base/errors.ts';
+import type { NodeNames } from '../../base/network.ts';
 import type { ClockProfile, NodeId } from '../../contract/system.ts';
 import { faultActions, type Scenario } from '../scenario/scenario.ts';
 import { endpointName } from './links.ts';
@@ -13,6 +14,7 @@ import type { Target } from './target.ts';
 export function clockProfiles(
   scenario: Scenario,
   nodes: readonly NodeId[],
+  names?: NodeNames,
 ): Record<NodeId, ClockProfile> {
   const wanted = new Map<NodeId, { readonly profile: ClockProfile; readonly fault: string }>();
   for (const { id, fault } of faultActions(scenario)) {
@@ -22,7 +24,7 @@ export function clockProfiles(
       const other = wanted.get(node);
       if (other !== undefined && other.profile !== profile) {
         throw new UsageError(
-          `faults ${other.fault} (skew by ${other.profile}) and ${id} (skew by ${profile}) may both hit ${endpointName(node)}, ` +
+          `faults ${other.fault} (skew by ${other.profile}) and ${id} (skew by ${profile}) may both hit ${endpointName(node, names)}, ` +
             'but the clocks of a node can only be skewed in one way. Choose different targets.',
         );
       }

@@ -1,3 +1,4 @@
+import { isNode, type NodeNames, nodeName } from '../../base/network.ts';
 import type { Endpoint, Link, NodeId } from '../../contract/system.ts';
 
 /** The requests or the replies in one direction: the smallest thing that can be cut. */
@@ -7,24 +8,19 @@ export interface Stream extends Link {
 
 /** Names a stream: `1>2 requests`. */
 export function streamName(stream: Stream): string {
-  return `${endpointName(stream.from)}>${endpointName(stream.to)} ${stream.carries}`;
+  return `${endpointName(stream.from, [])}>${endpointName(stream.to, [])} ${stream.carries}`;
 }
 
 /** `n3` for a node, `c1` for a client host. */
-export function endpointName(endpoint: Endpoint): string {
-  return isNode(endpoint) ? `n${endpoint}` : endpoint;
+export function endpointName(endpoint: Endpoint, names: NodeNames): string {
+  return isNode(endpoint) ? nodeName(endpoint, names) : endpoint;
 }
 
 const LIST = new Intl.ListFormat('en-GB');
 
 /** `n1, n2 and n3`. */
-export function endpointNames(endpoints: readonly Endpoint[]): string {
-  return LIST.format(endpoints.map(endpointName));
-}
-
-/** Whether `endpoint` is a node rather than a client host. */
-export function isNode(endpoint: Endpoint): endpoint is NodeId {
-  return typeof endpoint === 'number';
+export function endpointNames(endpoints: readonly Endpoint[], names: NodeNames): string {
+  return LIST.format(endpoints.map((each) => endpointName(each, names)));
 }
 
 /**

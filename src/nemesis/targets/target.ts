@@ -1,3 +1,4 @@
+import type { NodeNames } from '../../base/network.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from './links.ts';
@@ -18,6 +19,7 @@ export type Target =
 /** The state of the cluster when a fault begins, from which its targets are resolved. */
 export interface Scene {
   readonly nodes: readonly NodeId[];
+  readonly nodeNames: NodeNames;
   readonly snapshot: Snapshot;
   /**
    * Before the first fault, who led when the round began. Null if nobody did, or if the system does
@@ -42,8 +44,12 @@ export function resolve(target: Target, scene: Scene): readonly NodeId[] {
 }
 
 /** `n3 (leader)`, `n1 and n2`, `all nodes`. */
-export function nodesPhrase(nodes: readonly NodeId[], target: Target | null): string {
+export function nodesPhrase(
+  nodes: readonly NodeId[],
+  target: Target | null,
+  { nodeNames }: Scene,
+): string {
   if (target === 'all') return 'all nodes';
-  const names = endpointNames(nodes);
+  const names = endpointNames(nodes, nodeNames);
   return typeof target === 'string' ? `${names} (${target.replace('-', ' ')})` : names;
 }

@@ -1,7 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 
-// A fault record has only a description to say which of its nodes led, as in `crashed n2 (leader)`.
+// A stored fault has only its description to say which of its nodes led: `crashed n2 (leader)`.
 // This is the only file that reads that mark.
 
 /** Adds `(leader)` to the description of faults that hit the leader by chance. */

@@ -162,7 +162,10 @@ export function violationSection(
   );
 }
 
-/** Whether the explanation says more than the picture of its cycle. */
+/**
+ * Whether the explanation says more than the picture of its cycle. A stored verdict has the
+ * checker's remarks only as the end of the explanation, so this must compare the texts.
+ */
 function isLongerThanCycle({ explanation, anomaly }: CounterexampleSummary): boolean {
   return !explanation.endsWith(anomaly?.cycle.at(-1)?.reason ?? '');
 }

@@ -1,5 +1,5 @@
 import type { Generator, Guarantee, Invocation, Workload } from '../../../workloads/index.ts';
-import { nodeName } from '../../base/network.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
@@ -27,6 +27,7 @@ export interface FinalOptions {
 const ANSWER_MS = 10_000;
 
 interface AskOptions {
+  readonly nodeNames: NodeNames;
   readonly cluster: Cluster;
   /** At least one. They must be idle. */
   readonly clients: readonly Client[];
@@ -55,7 +56,7 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   onRead(unreadKeys);
   // Nodes have the same data according to the state that they report, or to what clients read.
   if (options.system.evidence.includes('state')) {
-    return await awaitConvergence(cluster, untilNs, stop);
+    return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames);
   }
   const readsEndNs = cluster.clock.nowNs() + FINAL_MS * NS_PER_MS;
   return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
@@ -66,11 +67,17 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
  */
 async function askSettledNodes(
   { settleMs = 0 }: Guarantee,
-  { cluster, clients, generator, stop }: FinalOptions,
+  { cluster, system, clients, generator, stop }: FinalOptions,
 ): Promise<Convergence> {
   const { clock } = cluster;
   await sleepUntil(clock, clock.nowNs() + settleMs * NS_PER_MS, stop);
-  return await askEachNode({ cluster, clients, operations: generator.finalOperations(), stop });
+  return await askEachNode({
+    cluster,
+    nodeNames: system.nodeNames,
+    clients,
+    operations: generator.finalOperations(),
+    stop,
+  });
 }
 
 /**
@@ -79,7 +86,7 @@ async function askSettledNodes(
  * the guarantee is checked.
  */
 async function askEachNode(options: AskOptions): Promise<Convergence> {
-  const { cluster, clients, operations, stop } = options;
+  const { cluster, nodeNames, clients, operations, stop } = options;
   const problems: string[] = [];
   const queue = [...cluster.nodes];
   const drain = async (client: Client) => {
@@ -90,7 +97,7 @@ async function askEachNode(options: AskOptions): Promise<Convergence> {
         const answer = await client.doUntilOk(operation, untilNs, stop);
         if (answer?.type === 'ok') continue;
         problems.push(
-          `${nodeName(node)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
+          `${nodeName(node, nodeNames)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
         );
       }
     }

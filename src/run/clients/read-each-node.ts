@@ -1,4 +1,5 @@
 import type { Invocation } from '../../../workloads/index.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { plural } from '../../base/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
@@ -49,12 +50,18 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
     problems.push(...(await readThroughEachLeader(client, options)));
   }
   const isReached = problems.length === 0;
-  const detail = isReached ? successOf(refusing, canTransfer) : problems.join('; ');
+  const detail = isReached
+    ? describeSuccess(refusing, canTransfer, system.nodeNames)
+    : problems.join('; ');
   return { reached: isReached, diverged: false, detail };
 }
 
-function successOf(refusing: readonly NodeId[], canTransfer: boolean): string {
-  const names = [...refusing].sort((a, b) => a - b).map((node) => `n${node}`);
+function describeSuccess(
+  refusing: readonly NodeId[],
+  canTransfer: boolean,
+  nodeNames: NodeNames,
+): string {
+  const names = [...refusing].sort((a, b) => a - b).map((node) => nodeName(node, nodeNames));
   const all = 'every key was read through every node';
   if (names.length === 0) return canTransfer ? `${all}, also while it led` : all;
   const refusals = names.join(' and ');
@@ -86,12 +93,12 @@ async function refusesReads(
 }
 
 async function readThroughEachLeader(client: Client, options: EachNodeOptions): Promise<string[]> {
-  const { cluster, untilNs, stop } = options;
+  const { cluster, system, untilNs, stop } = options;
   const problems: string[] = [];
   for (const node of cluster.nodes) {
     if (await makeLead(cluster, node, untilNs, stop)) {
       problems.push(...(await readThrough(node, client, options)));
-    } else problems.push(`n${node} could not be made the leader`);
+    } else problems.push(`${nodeName(node, system.nodeNames)} could not be made the leader`);
   }
   return problems;
 }
@@ -103,7 +110,7 @@ async function readThroughEachLeader(client: Client, options: EachNodeOptions): 
 async function readThrough(
   node: NodeId,
   client: Client,
-  { cluster, reads, untilNs, stop }: EachNodeOptions,
+  { cluster, reads, untilNs, stop, system }: EachNodeOptions,
 ): Promise<string[]> {
   const { clock } = cluster;
   client.pinTo(node);
@@ -118,9 +125,10 @@ async function readThrough(
     unread += 1;
     why = answer?.error ?? 'the run was stopped';
   }
+  const name = nodeName(node, system.nodeNames);
   const late = reads.length - tried;
   if (unread > 0) {
-    return [`n${node} did not answer reads of ${unread} of ${plural(tried, 'key')} (${why})`];
+    return [`${name} did not answer reads of ${unread} of ${plural(tried, 'key')} (${why})`];
   }
-  return late === 0 ? [] : [`there was no time to read ${plural(late, 'key')} through n${node}`];
+  return late === 0 ? [] : [`there was no time to read ${plural(late, 'key')} through ${name}`];
 }

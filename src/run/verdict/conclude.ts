@@ -1,7 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { workloadByName } from '../../../workloads/index.ts';
 import { messageOf } from '../../base/errors.ts';
-import { withNodeNames } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
@@ -83,7 +82,8 @@ export function conclude(records: RunRecords): VerdictFile {
           convergence: config.system.evidence.includes('state') ? convergence : null,
           roles,
           electionTimeoutMs: config.electionTimeoutMs,
-        }).map((problem) => withNodeNames(problem, config.system.nodeNames))
+          nodeNames: config.system.nodeNames,
+        })
       : endlessOutage({ history, phases }, config.electionTimeoutMs),
     failedRestarts,
     evidence: config.system.evidence,

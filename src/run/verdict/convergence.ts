@@ -1,3 +1,4 @@
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { plural } from '../../base/plural.ts';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
@@ -19,18 +20,20 @@ export async function awaitConvergence(
   cluster: Cluster,
   untilNs: number,
   stop: StopSignal,
+  names?: NodeNames,
 ): Promise<Convergence> {
   const { clock } = cluster;
   for (;;) {
     const statuses = (await cluster.observe(false, true)).map(({ status }) => status);
-    const result = compare(statuses);
+    const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
     if (stop.stopped || clock.nowNs() >= untilNs) return result;
     await sleepUntil(clock, Math.min(untilNs, clock.nowNs() + POLL_NS), stop);
   }
 }
 
-function compare(statuses: readonly (NodeStatus | null)[]): Convergence {
+function compare(statuses: readonly (NodeStatus | null)[], names: NodeNames): Convergence {
+  const name = ({ node }: NodeStatus) => nodeName(node, names);
   // A node that hangs may accept connections and still not report its state.
   const up = statuses.flatMap((status) => (status?.stateHash === undefined ? [] : status));
   const hashes = new Map<number | undefined, NodeStatus>();
@@ -38,7 +41,7 @@ function compare(statuses: readonly (NodeStatus | null)[]): Convergence {
     const other = hashes.get(status.appliedIndex);
     if (other !== undefined && other.stateHash !== status.stateHash) {
       const detail =
-        `nodes n${other.node} and n${status.node} both applied ${status.appliedIndex} entries ` +
+        `nodes ${name(other)} and ${name(status)} both applied ${status.appliedIndex} entries ` +
         `but have different states (hashes ${other.stateHash} and ${status.stateHash})`;
       return { reached: false, diverged: true, nodes: [other.node, status.node], detail };
     }
@@ -54,23 +57,23 @@ function compare(statuses: readonly (NodeStatus | null)[]): Convergence {
   }
   const [first] = hashes.values();
   if (hashes.size === 1 && first !== undefined) {
-    const problem = membershipProblem(up);
+    const problem = membershipProblem(up, names);
     if (problem !== null) return { reached: false, diverged: false, detail: problem };
     const detail = `all nodes applied ${first.appliedIndex} entries and have the same state`;
     return { reached: true, diverged: false, detail: `${detail} (hash ${first.stateHash})` };
   }
-  const applied = up.map((status) => `n${status.node}: ${status.appliedIndex}`).join(', ');
+  const applied = up.map((status) => `${name(status)}: ${status.appliedIndex}`).join(', ');
   return { reached: false, diverged: false, detail: `applied entries differ: ${applied}` };
 }
 
 /** Null if all nodes vote and no membership change is in progress. */
-function membershipProblem(statuses: readonly NodeStatus[]): string | null {
+function membershipProblem(statuses: readonly NodeStatus[], names: NodeNames): string | null {
   for (const { configuration } of statuses) {
     if (configuration === undefined) continue;
     const { voters, outgoing, isCommitted, index } = configuration;
     const others = statuses.filter(({ node }) => !voters.includes(node)).map(({ node }) => node);
     if (others.length > 0) {
-      const nodes = others.map((node) => `n${node}`).join(' ');
+      const nodes = others.map((node) => nodeName(node, names)).join(' ');
       return `${nodes} cannot vote${index === undefined ? '' : ` since log entry ${index}`}`;
     }
     if (outgoing.length > 0 || !isCommitted) return 'a membership change is still in progress';

@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { plural } from '../../base/plural.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { Observation } from '../../contract/system.ts';
@@ -52,6 +53,7 @@ export interface ServiceRecords {
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
   readonly roles: NodeRoles;
+  readonly nodeNames?: NodeNames;
   readonly electionTimeoutMs: number;
 }
 
@@ -73,7 +75,7 @@ export function serviceProblems(records: ServiceRecords): readonly string[] {
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
     after.push(`the nodes did not reach the same state within ${lasted} (${convergence.detail})`);
   }
-  const doing = roles.map(roleText).join(', ');
+  const doing = roles.map((role) => describeRole(role, records.nodeNames)).join(', ');
   return [
     ...before.map((problem) => `${problem} before the first fault`),
     ...after.map((problem) => `${problem} after the last fault had healed; at the end, ${doing}`),
@@ -138,7 +140,11 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): st
     : [`no write succeeded for ${formatSeconds(longestNs, 0)}`];
 }
 
-function roleText({ node, isUp, role = 'up', term }: NodeRoles[number]): string {
-  if (!isUp) return `n${node} did not answer`;
-  return `n${node} was ${role}${term === undefined ? '' : ` in term ${term}`}`;
+function describeRole(
+  { node, isUp, role = 'up', term }: NodeRoles[number],
+  names: NodeNames,
+): string {
+  const name = nodeName(node, names);
+  if (!isUp) return `${name} did not answer`;
+  return `${name} was ${role}${term === undefined ? '' : ` in term ${term}`}`;
 }

@@ -1,23 +1,33 @@
-import type { Endpoint, NodeId } from '../../base/network.ts';
+import { type Endpoint, isNode, type NodeId } from '../../base/network.ts';
 import type { TrafficCounters } from '../../contract/system.ts';
 
 type Carried = 'requests' | 'replies';
+type Stage = 'offered' | 'received';
+
+interface Counter {
+  readonly from: Endpoint;
+  readonly to: Endpoint;
+  readonly carries: Carried;
+  readonly stage: Stage;
+  count: number;
+}
 
 /** How many messages each endpoint has sent to each other one, and how many have arrived. */
 export class MessageCounts {
-  readonly #counts = new Map<string, number>();
+  /** By sender, receiver, kind of message and stage. */
+  readonly #counts = new Map<string, Counter>();
 
   offered(from: Endpoint, to: Endpoint, carries: Carried): void {
-    this.#add(`${from}>${to} ${carries} offered`);
+    this.#add(from, to, carries, 'offered');
   }
 
   received(from: Endpoint, to: Endpoint, carries: Carried): void {
-    this.#add(`${from}>${to} ${carries} received`);
+    this.#add(from, to, carries, 'received');
   }
 
   /** Whether any node has sent something to another one. */
   get hasLinkTraffic(): boolean {
-    return [...this.#counts.keys()].some((name) => /^\d+>\d/.test(name));
+    return [...this.#counts.values()].some(({ from, to }) => isNode(from) && isNode(to));
   }
 
   /** What a node has sent to each other one, and received from it. */
@@ -27,31 +37,34 @@ export class MessageCounts {
       peers.map((peer) => [
         peer,
         {
-          requestsOffered: this.#get(`${node}>${peer} requests offered`),
-          requestsReceived: this.#get(`${peer}>${node} requests received`),
-          repliesOffered: this.#get(`${node}>${peer} replies offered`),
-          repliesReceived: this.#get(`${peer}>${node} replies received`),
+          requestsOffered: this.#get(node, peer, 'requests', 'offered'),
+          requestsReceived: this.#get(peer, node, 'requests', 'received'),
+          repliesOffered: this.#get(node, peer, 'replies', 'offered'),
+          repliesReceived: this.#get(peer, node, 'replies', 'received'),
         },
       ]),
     );
   }
 
   /** The requests of clients to a node, by client host. */
-  fromClients(node: NodeId, what: 'offered' | 'received'): Readonly<Record<string, number>> {
-    const ending = `>${node} requests ${what}`;
+  fromClients(node: NodeId, stage: Stage): Readonly<Record<string, number>> {
     return Object.fromEntries(
-      [...this.#counts]
-        .filter(([name]) => name.startsWith('c') && name.endsWith(ending))
-        .map(([name, count]) => [name.slice(0, -ending.length), count]),
+      [...this.#counts.values()]
+        .filter(({ from, to }) => !isNode(from) && to === node)
+        .filter((counter) => counter.carries === 'requests' && counter.stage === stage)
+        .map(({ from, count }) => [from, count]),
     );
   }
 
-  #add(name: string): void {
-    this.#counts.set(name, this.#get(name) + 1);
+  #add(from: Endpoint, to: Endpoint, carries: Carried, stage: Stage): void {
+    const key = `${from}>${to} ${carries} ${stage}`;
+    const counter = this.#counts.get(key) ?? { from, to, carries, stage, count: 0 };
+    counter.count += 1;
+    this.#counts.set(key, counter);
   }
 
-  #get(name: string): number {
-    return this.#counts.get(name) ?? 0;
+  #get(from: Endpoint, to: Endpoint, carries: Carried, stage: Stage): number {
+    return this.#counts.get(`${from}>${to} ${carries} ${stage}`)?.count ?? 0;
   }
 }
 

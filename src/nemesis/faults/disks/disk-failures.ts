@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeNames } from '../../../base/network.ts';
 import type { DiskProblem, NodeId } from '../../../contract/system.ts';
 import type { Changes } from '../../changes/changes.ts';
 import { endpointNames } from '../../targets/links.ts';
@@ -75,7 +76,7 @@ function planDiskFailure(
 ): Plan {
   const nodes = resolve(fault.target, scene);
   return {
-    what: `${verb} ${nodesPhrase(nodes, fault.target)}`,
+    what: `${verb} ${nodesPhrase(nodes, fault.target, scene)}`,
     nodes,
     unseatsLeader: fault.target === 'leader',
     apply: () => changes.disks.apply(fault.id, nodes, problem),
@@ -83,18 +84,22 @@ function planDiskFailure(
       await changes.disks.end(fault.id);
       await changes.startStopped(nodes);
     },
-    effect: (seen) => failureEffect(nodes, seen),
+    effect: (seen) => failureEffect(nodes, seen, scene.nodeNames),
     // A node that is up did not stop, or has been restarted.
     hasShown: (_, now) => (nodes.every((node) => now.status(node) !== null) ? 'yes' : 'no'),
   };
 }
 
-function failureEffect(nodes: readonly NodeId[], seen: FaultSnapshots): Effect {
+function failureEffect(
+  nodes: readonly NodeId[],
+  seen: FaultSnapshots,
+  nodeNames: NodeNames,
+): Effect {
   const { before, after } = seen;
   const restarted = nodes.filter((node) => after !== null && hasRestarted(node, before, after));
   if (restarted.length === 0)
-    return measureDiskEffect(nodes, seen, 'failed, and no restart was seen');
-  const names = endpointNames(restarted);
+    return measureDiskEffect(nodes, seen, 'failed, and no restart was seen', nodeNames);
+  const names = endpointNames(restarted, nodeNames);
   return {
     hadEffect: true,
     evidence: `${names} went down and started again`,

@@ -1,3 +1,4 @@
+import type { NodeNames } from '../../../base/network.ts';
 import { plural } from '../../../base/plural.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { endpointName } from '../../targets/links.ts';
@@ -8,6 +9,7 @@ export function measureDiskEffect(
   nodes: readonly NodeId[],
   { before, during }: FaultSnapshots,
   word: string,
+  names: NodeNames,
 ): Effect {
   const counts = nodes.map((node) => {
     const seen = [before, ...during].flatMap(
@@ -18,7 +20,7 @@ export function measureDiskEffect(
   const hit = counts.filter(({ calls }) => calls > 0);
   if (hit.length === 0) return { hadEffect: false, evidence: 'no disk call was counted' };
   const phrases = hit.map(
-    ({ node, calls }) => `${plural(calls, 'disk call')} of ${endpointName(node)}`,
+    ({ node, calls }) => `${plural(calls, 'disk call')} of ${endpointName(node, names)}`,
   );
   return { hadEffect: true, evidence: `${phrases.join(' and ')} ${word}` };
 }

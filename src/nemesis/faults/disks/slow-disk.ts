@@ -26,12 +26,12 @@ export const slowDisk: FaultType<SlowDiskFault> = {
     const nodes = resolve(fault.target, scene);
     const { latency: latencyMs } = fault;
     return {
-      what: `slowed the disks of ${nodesPhrase(nodes, fault.target)} by ${latencyMs} ms`,
+      what: `slowed the disks of ${nodesPhrase(nodes, fault.target, scene)} by ${latencyMs} ms`,
       nodes,
       unseatsLeader: false,
       apply: () => changes.disks.apply(fault.id, nodes, { latencyMs }),
       heal: () => changes.disks.end(fault.id),
-      effect: (seen) => measureDiskEffect(nodes, seen, 'took longer'),
+      effect: (seen) => measureDiskEffect(nodes, seen, 'took longer', scene.nodeNames),
     };
   },
   drawing: {

@@ -19,13 +19,13 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
     return {
-      what: `stalled the disks of ${nodesPhrase(nodes, fault.target)}`,
+      what: `stalled the disks of ${nodesPhrase(nodes, fault.target, scene)}`,
       nodes,
       // A leader can still send heartbeats, and its followers have disks of their own.
       unseatsLeader: false,
       apply: () => changes.disks.apply(fault.id, nodes, { isStalled: true }),
       heal: () => changes.disks.end(fault.id),
-      effect: (seen) => measureDiskEffect(nodes, seen, 'had to wait'),
+      effect: (seen) => measureDiskEffect(nodes, seen, 'had to wait', scene.nodeNames),
     };
   },
   drawing: {

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
-import { MAX_CLIENT_HOSTS } from '../../../base/network.ts';
+import { isNode, MAX_CLIENT_HOSTS } from '../../../base/network.ts';
 import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../contract/system.ts';
-import { aroundEach, isNode, oneWay } from '../../targets/links.ts';
+import { aroundEach, oneWay } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
 import { type LinkEnd, linkEnd, target } from '../fields.ts';
 
@@ -39,7 +39,7 @@ interface ChosenLinks {
 export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): ChosenLinks {
   if (target !== undefined) {
     const nodes = resolve(target, scene);
-    const phrase = `from and to ${nodesPhrase(nodes, target)}`;
+    const phrase = `from and to ${nodesPhrase(nodes, target, scene)}`;
     return { links: aroundEach(nodes, scene.nodes), nodes, phrase };
   }
   const senders = from && resolveEnd(from, scene);
@@ -47,8 +47,8 @@ export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): Cho
   const others = (ends: readonly Endpoint[] = []) =>
     scene.nodes.filter((node) => !ends.includes(node));
   const phrases = [
-    ...(from && senders ? [`from ${endPhrase(senders, from)}`] : []),
-    ...(to && receivers ? [`to ${endPhrase(receivers, to)}`] : []),
+    ...(from && senders ? [`from ${endPhrase(senders, from, scene)}`] : []),
+    ...(to && receivers ? [`to ${endPhrase(receivers, to, scene)}`] : []),
   ];
   return {
     links: oneWay(senders ?? others(receivers), receivers ?? others(senders)),
@@ -61,8 +61,8 @@ function resolveEnd(end: LinkEnd, scene: Scene): readonly Endpoint[] {
   return end === 'clients' ? CLIENTS : resolve(end, scene);
 }
 
-function endPhrase(ends: readonly Endpoint[], end: LinkEnd): string {
-  return end === 'clients' ? 'clients' : nodesPhrase(ends.filter(isNode), end);
+function endPhrase(ends: readonly Endpoint[], end: LinkEnd, scene: Scene): string {
+  return end === 'clients' ? 'clients' : nodesPhrase(ends.filter(isNode), end, scene);
 }
 
 /** Whether followers no longer hear from the leader while these links are cut. */

@@ -1,7 +1,8 @@
+import { isNode, type NodeNames } from '../../../base/network.ts';
 import { plural } from '../../../base/plural.ts';
 import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
 import { type Snapshot, windows } from '../../cluster-snapshot.ts';
-import { endpointName, isNode, type Stream } from '../../targets/links.ts';
+import { endpointName, type Stream } from '../../targets/links.ts';
 import type { Effect } from '../fault-type.ts';
 
 /** Messages on one stream while a fault was in force; null if unknown. */
@@ -24,6 +25,7 @@ export function stoppedEffect(
   allSeen: readonly Snapshot[],
   quietFromNs: number,
   word: 'cut' | 'held',
+  names: NodeNames,
 ): Effect {
   const during = allSeen.filter(({ atNs }) => atNs >= quietFromNs);
   if (during.length < 2 && allSeen.length >= 2) {
@@ -35,7 +37,7 @@ export function stoppedEffect(
   const traffic = measureTraffic(streams, during);
   // What arrived although nothing was sent had been on its way when the fault began.
   const leaks = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
-  if (leaks.length > 0) return { hadEffect: false, evidence: leakPhrase(leaks) };
+  if (leaks.length > 0) return { hadEffect: false, evidence: leakPhrase(leaks, names) };
   const hit = traffic.filter((each) => (each.offered ?? 0) > 0 && each.arrived === 0);
   const unknown = traffic.filter((each) => each.offered === null || each.arrived === null);
   if (unknown.length === traffic.length) return notMeasured(word);
@@ -137,10 +139,10 @@ function measureIncrease(
   return risen;
 }
 
-function leakPhrase(leaks: readonly Traffic[]): string {
+function leakPhrase(leaks: readonly Traffic[], names: NodeNames): string {
   const shown = leaks.slice(0, 3).map(({ stream, offered, arrived }) => {
     const of = offered === null ? '' : ` of ${offered}`;
-    const [from, to] = [endpointName(stream.from), endpointName(stream.to)];
+    const [from, to] = [endpointName(stream.from, names), endpointName(stream.to, names)];
     return `${arrived}${of} ${stream.carries} from ${from} to ${to} arrived`;
   });
   const more = leaks.length > 3 ? `, and messages on ${leaks.length - 3} more links` : '';

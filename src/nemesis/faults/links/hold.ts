@@ -30,7 +30,8 @@ export const hold: FaultType<HoldFault> = {
       apply: () =>
         changes.links.apply(fault.id, links, { kind: 'hold', returnJitterMs: fault.jitter }),
       heal: () => changes.links.end(fault.id, fault.lag),
-      effect: ({ during }) => stoppedEffect(listStreams(links), during, quietFromNs, 'held'),
+      effect: ({ during }) =>
+        stoppedEffect(listStreams(links), during, quietFromNs, 'held', scene.nodeNames),
     };
   },
   drawing: {

@@ -1,9 +1,10 @@
 import { z } from 'zod';
+import { isNode, type NodeNames } from '../../../base/network.ts';
 import { plural } from '../../../base/plural.ts';
 import type { Random } from '../../../base/random.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
-import { between, endpointName, isNode, listStreams } from '../../targets/links.ts';
+import { between, endpointName, listStreams } from '../../targets/links.ts';
 import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
@@ -66,7 +67,7 @@ export const partition: FaultType<PartitionFault> = {
       apply: () =>
         changes.links.apply(fault.id, streams, { kind: 'block', returnJitterMs: fault.jitter }),
       heal: () => changes.links.end(fault.id, fault.lag),
-      effect: ({ during }) => stoppedEffect(streams, during, quietFromNs, 'cut'),
+      effect: ({ during }) => stoppedEffect(streams, during, quietFromNs, 'cut', scene.nodeNames),
     };
   },
   drawing: {
@@ -104,7 +105,9 @@ function resolveCut(shape: PartitionShape, scene: Scene): Cut {
     return splitAt([...leader, ...others], minoritySize(order.length), scene);
   }
   if (groups !== undefined) {
-    const names = groups.map((group) => group.map(endpointName).join(' '));
+    const names = groups.map((group) =>
+      group.map((each) => endpointName(each, scene.nodeNames)).join(' '),
+    );
     const nodes = groups.flat().filter(isNode);
     return { what: `split ${names.join(' | ')}`, nodes, links: between(groups) };
   }
@@ -114,16 +117,16 @@ function resolveCut(shape: PartitionShape, scene: Scene): Cut {
   }
   const { phrase, ...chosen } = chooseLinks(shape, scene);
   if (target === undefined) return { what: `dropped all messages ${phrase}`, ...chosen };
-  return { what: `isolated ${nodesPhrase(chosen.nodes, target)}`, ...chosen };
+  return { what: `isolated ${nodesPhrase(chosen.nodes, target, scene)}`, ...chosen };
 }
 
 /** Separates the first `size` nodes of `order` from the rest. */
-function splitAt(order: readonly NodeId[], size: number, { snapshot }: Scene): Cut {
+function splitAt(order: readonly NodeId[], size: number, { snapshot, nodeNames }: Scene): Cut {
   const groups = [order.slice(0, size), order.slice(size)];
   const leader = snapshot.leader?.node;
   const names = groups.map((group) =>
     group
-      .map((node) => (node === leader ? `${endpointName(node)} (leader)` : endpointName(node)))
+      .map((node) => endpointName(node, nodeNames) + (node === leader ? ' (leader)' : ''))
       .join(' '),
   );
   return { what: `split ${names.join(' | ')}`, nodes: groups[0] ?? [], links: between(groups) };
@@ -156,20 +159,25 @@ export function withoutMajority(
 }
 
 /** Why a partition is invalid, and how to fix it. Null if it is valid. */
-export function partitionProblem(shape: PartitionShape, nodes: readonly NodeId[]): string | null {
+export function partitionProblem(
+  shape: PartitionShape,
+  nodes: readonly NodeId[],
+  names?: NodeNames,
+): string | null {
+  const name = (endpoint: Endpoint) => endpointName(endpoint, names);
   const { target, from, to, split, order, groups, links } = shape;
   const ways = [target ?? from ?? to, split, groups, links].filter((way) => way !== undefined);
   if (ways.length > 1) {
     return "it says in two ways what to cut. Keep one: a target, 'from' and 'to', 'split', 'groups' or 'links'.";
   }
   if (order !== undefined && !isPermutation(order, nodes)) {
-    return `'order' must list each of the nodes ${nodes.map(endpointName).join(', ')} once`;
+    return `'order' must list each of the nodes ${nodes.map(name).join(', ')} once`;
   }
   if (split !== undefined) return null;
   if (groups !== undefined) {
     const all = groups.flat();
     const twice = all.find((endpoint, i) => all.indexOf(endpoint) !== i);
-    if (twice !== undefined) return `${endpointName(twice)} is in two groups. Remove one.`;
+    if (twice !== undefined) return `${name(twice)} is in two groups. Remove one.`;
     return groups.length < 2 ? 'it needs at least two groups' : null;
   }
   if (links === undefined) return stopProblem(shape);
@@ -177,7 +185,7 @@ export function partitionProblem(shape: PartitionShape, nodes: readonly NodeId[]
     (each) => each.from === each.to || !(isNode(each.from) || isNode(each.to)),
   );
   if (bad === undefined) return null;
-  return `there is no link from ${endpointName(bad.from)} to ${endpointName(bad.to)}`;
+  return `there is no link from ${name(bad.from)} to ${name(bad.to)}`;
 }
 
 function isPermutation(order: readonly NodeId[], nodes: readonly NodeId[]): boolean {
