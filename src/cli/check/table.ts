@@ -1,4 +1,5 @@
 import { plural } from '../../base/plural.ts';
+import { alignColumns } from '../terminal/table.ts';
 import type { PathResult } from './check-files.ts';
 import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';
 
@@ -28,20 +29,14 @@ export function formatTable(
   return [...table, ...details, ...describeReadings(all), formatTotals(all)];
 }
 
-function align(rows: readonly (readonly string[])[], shown: ReadonlySet<string>): string[] {
-  const cells = COLUMNS.flatMap((title, column) => {
-    if (!shown.has(title)) return [];
-    const width = Math.max(...rows.map((row) => (row[column] ?? '').length));
-    const pad = (cell: string) =>
-      NUMERIC_COLUMNS.has(title) ? cell.padStart(width) : cell.padEnd(width);
-    return [rows.map((row) => pad(row[column] ?? ''))];
-  });
-  return rows.map((_, i) =>
-    cells
-      .map((column) => column[i])
-      .join('  ')
-      .trimEnd(),
-  );
+function align(
+  rows: readonly (readonly string[])[],
+  shown: ReadonlySet<string>,
+): readonly string[] {
+  const titles = COLUMNS.filter((title) => shown.has(title));
+  const cells = rows.map((row) => titles.map((title) => row[COLUMNS.indexOf(title)] ?? ''));
+  const numeric = titles.flatMap((title, column) => (NUMERIC_COLUMNS.has(title) ? column : []));
+  return alignColumns(cells, Number.POSITIVE_INFINITY, numeric);
 }
 
 function toRow(one: PathResult): string[] {

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { inflect } from '../../base/plural.ts';
 import { isRunning, thisProcess } from '../../base/process-identity.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
@@ -135,7 +136,7 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   );
   if (missing.length === 0) return null;
   const which = missing.map((index) => `${index}/${count}`);
-  const [noun, them] = missing.length === 1 ? ['shard', 'it'] : ['shards', 'them'];
+  const [noun, them] = [inflect(missing.length, 'shard'), inflect(missing.length, 'it', 'them')];
   const again = command?.replace(/--shard \S+/, `--shard ${which[0]}`);
   return `${noun} ${which.join(', ')} did not finish. Run ${them} again, then merge again: ${again}`;
 }
