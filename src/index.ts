@@ -27,7 +27,7 @@ export {
 export { SimCluster } from './systems/raft-kv/sim/sim-cluster.ts';
 
 /**
- * Decides everything about a run before it starts. What the options do not say is drawn from the
+ * Decides everything about a run before it starts. Options that are left out are drawn from the
  * seed. Without `system`, it plans a run of the bundled store in the simulator.
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied

@@ -2,17 +2,27 @@ import type { Json } from '../checker/history/event.ts';
 import type { Random } from '../src/base/random.ts';
 import { type Completion, type Generator, type Invocation, NOT_SUPPORTED } from './workload.ts';
 
-/** A key is used for this many operations, including its final read. Short histories are faster to check. */
+/**
+ * A key is used for this many operations, including its final read. Short histories are faster to
+ * check.
+ */
 export const OPERATIONS_PER_KEY = 200;
-/** A write with an unknown outcome may take effect at any later time. Each one doubles the search. */
+/**
+ * A write with an unknown outcome may take effect at any later time. Each one doubles the search.
+ */
 export const INFO_WRITES_PER_KEY = 5;
 /** How many of the last retired keys also get a final read. */
 export const RETIRED_KEYS_READ = 32;
 
 const READ_PERCENT = 40;
-/** How often a process that only writes draws another operation if the store does not support the first. */
+/**
+ * How often a process that only writes draws another operation if the store does not support the
+ * first.
+ */
 const MAX_ATTEMPTS = 20;
-/** After every 450 operations come 150 reads. Meanwhile, a store's log rests, which some bugs need. */
+/**
+ * After every 450 operations come 150 reads. Meanwhile, a store's log rests, which some bugs need.
+ */
 const CYCLE = { operations: 600, rest: 150 };
 
 /** The operations of a workload. */
@@ -24,8 +34,8 @@ export interface Mix {
   /**
    * Draws an operation that may change the key.
    *
-   * @param count the number of this operation, counted over all keys. A value that contains it is unique, so
-   * a read identifies the write that it saw, even if that wrote to another key
+   * @param count the number of this operation, counted over all keys. A value that contains it is
+   *   unique, so a read identifies the write that it saw, even if that wrote to another key
    */
   change(key: KeyInUse, count: number, random: Random): Invocation;
 }
@@ -46,8 +56,8 @@ interface LiveKey extends KeyInUse {
 }
 
 /**
- * Reads and changes several keys, some more often than others. A key is replaced by a new one after a number
- * of operations, so that no history of a single key grows too long to check.
+ * Reads and changes several keys, some more often than others. A key is replaced by a new one after
+ * a number of operations, so that no history of a single key grows too long to check.
  */
 export class KeyedGenerator implements Generator {
   readonly #random: Random;
@@ -92,8 +102,8 @@ export class KeyedGenerator implements Generator {
   }
 
   /**
-   * Reads all keys in use and the last retired ones. Otherwise, nobody would notice if the store lost a write
-   * that was acknowledged just before its key was retired.
+   * Reads all keys in use and the last retired ones. Otherwise, nobody would notice if the store
+   * lost a write that was acknowledged just before its key was retired.
    */
   finalOperations(): readonly Invocation[] {
     const retired = this.#retired.slice(-RETIRED_KEYS_READ);

@@ -24,16 +24,19 @@ export interface Completion {
   readonly term?: number;
 }
 
-/** Draws operations from a seed. It is told how they ended, so that it can replace keys. */
+/** Draws operations from a seed. It receives their outcomes, so that it can replace keys. */
 export interface Generator {
   /**
    * The next operation for this process. There always is one.
    *
-   * @param only what the process must do. A workload that cannot do only this ignores it. Default: both
+   * @param only restricts the process to reads or to writes, if the workload allows that. Default:
+   *   both
    */
   next(process: number, only?: 'reads' | 'writes'): Invocation;
   completed(operation: Invocation, outcome: Completion): void;
-  /** The reads that are repeated after the faults until they succeed: one for each object in use. */
+  /**
+   * The reads that are repeated after the faults until they succeed: one for each object in use.
+   */
   finalOperations(): readonly Invocation[];
 }
 
@@ -45,8 +48,8 @@ export interface Session {
 /** How a process uses the nodes. */
 export interface SessionOptions {
   /**
-   * The only node that this process reads from. It also tries this node first for everything else. Undefined
-   * if it may use any node.
+   * The only node that this process reads from. It also tries this node first for everything else.
+   * Undefined if it may use any node.
    */
   readonly pinnedTo?: number;
   /** The first node that a process uses if it is not pinned. */
@@ -60,25 +63,31 @@ export interface SessionOptions {
 export interface WrongAnswer {
   /** What is wrong, such as `lost element`. */
   readonly kind: string;
-  /** Who gave which answer, and why it is wrong: one or two sentences without the last full stop. */
+  /**
+   * Who gave which answer, and why it is wrong: one or two sentences without the last full stop.
+   */
   readonly explanation: string;
   /** The index of the `invoke` event of the operation that was answered. */
   readonly operation: number;
-  /** The same for operations that the answer contradicts. */
+  /** The indices of the `invoke` events of the operations that the answer contradicts. */
   readonly contradicts: readonly number[];
 }
 
-/** What must hold in workloads whose nodes need not be linearizable. At the end, each node is asked once more. */
+/**
+ * The property that is checked instead of linearizability. At the end of the run, each node is
+ * queried once more.
+ */
 export interface Guarantee {
   /** What holds, for the verdict: `all ids are unique`. */
   readonly describe: string;
   /**
-   * How long the nodes have to exchange their data after the last operation, before they are asked for the last time.
-   * Default: 0
+   * How long the nodes have to exchange their data after the last operation, before they are asked
+   * for the last time. Default: 0
    */
   readonly settleMs?: number;
   /**
-   * Finds wrong answers in the history of a run. Those of the same kind by the same node are one.
+   * Finds wrong answers in the history of a run. Several of one kind from one node are reported
+   * once.
    *
    * @param nameOf what users call a node
    */
@@ -90,21 +99,27 @@ export interface Workload {
   readonly name: string;
   /** One sentence for `--help` and the report. */
   readonly describe: string;
-  /** The checker's model, by name. A workload with a `guarantee` has none, so this is its own name. */
+  /**
+   * The checker's model, by name. A workload with a `guarantee` has none, so this is its own name.
+   */
   readonly model: string;
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
   /** What a store must support besides reads and writes. */
   readonly needs?: 'cas' | 'append' | 'transact';
   /**
-   * The `f`s that count as reads and as writes. In each phase, a minimum of both must succeed. A workload may
-   * have no reads.
+   * The operations (`f`) that count as reads. Each phase needs a minimum of successful reads,
+   * unless this list is empty.
    */
   readonly reads: readonly string[];
+  /** The operations (`f`) that count as writes. Each phase needs a minimum of successful writes. */
   readonly writes: readonly string[];
   /** Errors that a correct store never causes, with the reason. */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
   generator(random: Random, options: { readonly keys: number }): Generator;
-  /** Implements the operations of this workload with those of the store. Default: the store has them. */
+  /**
+   * Implements the operations of this workload with those of the store. Default: the store gets the
+   * operations as they are.
+   */
   client?(store: Session, process: number): Session;
 }

@@ -1,4 +1,6 @@
-/** A cluster's clock: virtual in the simulator, real elsewhere. Everything that waits must use it. */
+/**
+ * A cluster's clock: virtual in the simulator, real elsewhere. Everything that waits must use it.
+ */
 export interface Clock {
   /** Nanoseconds since the start of the cluster, as an integer that never decreases. */
   nowNs(): number;

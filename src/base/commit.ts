@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 const MAX_OUTPUT_BYTES = 100_000_000;
 
 /**
- * The commit that is checked out in a folder, such as `db6aeec`. Changes that are not committed add a hash,
- * as in `db6aeec+1f2e3d`. Null outside of a repository, or without git.
+ * The commit that is checked out in a folder, such as `db6aeec`. Changes that are not committed add
+ * a hash, as in `db6aeec+1f2e3d`. Null outside of a repository, or without git.
  */
 export function commitOf(folder: string): string | null {
   const git = (...args: string[]) =>

@@ -2,8 +2,8 @@ import ms, { type StringValue } from 'ms';
 import { UsageError } from './errors.ts';
 
 /**
- * Converts a duration such as `60s`, `1.5m`, `1m30s` or `-250ms` to ms. Undefined if it is not a duration or has no
- * unit.
+ * Converts a duration such as `60s`, `1.5m`, `1m30s` or `-250ms` to ms. Undefined if it is not a
+ * duration or has no unit.
  */
 export function durationMsOf(text: string): number | undefined {
   const parts = /^([\d.]+[a-z]+){2,}$/i.test(text) ? (text.match(/[\d.]+[a-z]+/gi) ?? []) : [text];

@@ -1,6 +1,7 @@
 /**
- * A mistake of the user: a wrong option, a malformed file, a fault that the cluster does not support. The
- * command ends with exit code 64. The message says what is wrong, where, and how to fix it.
+ * A mistake of the user: a wrong option, a malformed file, a fault that the cluster does not
+ * support. The command ends with exit code 64. The message says what is wrong, where, and how to
+ * fix it.
  */
 export class UsageError extends Error {
   readonly code = 'SPLITBRAIN_USAGE';

@@ -1,8 +1,9 @@
 import type { NodeId } from './network.ts';
 
 /**
- * Assigns terms to the leaders of stores that report only who leads. Each new leader gets the next term. An old
- * leader that was paused or cut off keeps its term for as long as it believes that it still leads.
+ * Assigns terms to the leaders of stores that report only who leads. Each new leader gets the next
+ * term. An old leader that was paused or cut off keeps its term for as long as it believes that it
+ * still leads.
  */
 export class LeaderTerms {
   /** The terms of all nodes that led when they last answered. */

@@ -19,8 +19,9 @@ export function isNode(endpoint: Endpoint): endpoint is NodeId {
 }
 
 /**
- * One direction between two endpoints. A connection that a opens to b carries a's requests, and b's replies
- * on the way back. So `{from: a, to: b, carries: 'replies'}` is the way back of connections that b opened.
+ * One direction between two endpoints. A connection that a opens to b carries a's requests, and b's
+ * replies on the way back. So `{from: a, to: b, carries: 'replies'}` is the way back of connections
+ * that b opened.
  */
 export interface Link {
   readonly from: Endpoint;

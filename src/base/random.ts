@@ -2,8 +2,8 @@ import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
 /**
- * The `n`-th random number for a seed, from 0 to 2^32 - 1. Numbers can be requested in any order. This is
- * cheaper than a generator for each item of a long list.
+ * The `n`-th random number for a seed, from 0 to 2^32 - 1. Numbers can be requested in any order.
+ * This is cheaper than a generator for each item of a long list.
  */
 export function hashOf(seed: number, n: number): number {
   let hash = (seed ^ Math.imul(n + 1, 0x9e3779b1)) >>> 0;

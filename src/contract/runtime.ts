@@ -1,10 +1,10 @@
-/** What follows for a run from where its nodes run. */
+/** The properties of a runtime: the simulator, containers or processes. */
 export interface RuntimeTraits {
   /** Whether the same seed gives the same run. */
   readonly isRepeatable: boolean;
   /**
    * Whether all nodes and clients share a virtual clock. Then the speed of the machine does not
-   * matter, nodes restart at once, and the times in traces are true.
+   * matter, nodes restart at once, and timestamps of different nodes are comparable.
    */
   readonly hasVirtualTime: boolean;
   /** Whether a whole run fits into one worker thread, so that each core can do one. */
@@ -31,7 +31,7 @@ const TRAITS: Readonly<Record<RuntimeName, RuntimeTraits>> = {
 /** Where nodes run. */
 export type RuntimeName = 'sim' | 'docker' | 'processes';
 
-/** As the end of a phrase such as `the bundled store in the simulator`. */
+/** The end of a phrase such as `the bundled store in the simulator`. */
 export const RUNTIME_PHRASES: Readonly<Record<RuntimeName, string>> = {
   sim: 'in the simulator',
   docker: 'in containers',

@@ -24,12 +24,16 @@ export type {
 };
 
 /**
- * The contract between the chaos suite and the stores that it tests. Everything that `run`, `nemesis` and
- * `report` know about a store is in this file. A store needs nodes that can be started and a client;
- * everything else is optional, and the verdict demands only the evidence that a system offers.
+ * The contract between the chaos suite and the stores that it tests. Everything that `run`,
+ * `nemesis` and `report` know about a store is in this file. A store needs nodes that can be
+ * started and a client; everything else is optional, and the verdict requires only the evidence
+ * that a system declares.
  */
 
-/** What can be done to a cluster. A fault is refused if the system lacks an ability that it needs. */
+/**
+ * A way to disturb or control a cluster. A fault is refused if the system lacks an ability that it
+ * needs.
+ */
 export type Ability =
   | 'block'
   | 'slow'
@@ -45,19 +49,25 @@ export type Ability =
   | 'transfer'
   | 'membership';
 
-/** What nodes can report. The verdict demands all evidence that a system offers, and nothing else. */
+/**
+ * A kind of information that nodes can report. The verdict requires all evidence that a system
+ * declares, and no other.
+ */
 export type Evidence =
   /** Which node leads: `NodeStatus.role` and `term`. Needed for every fault aimed at the leader. */
   | 'leader'
   /** `Observation.wallOffsetMs` and `NodeStatus.clock` while a fault skews clocks. */
   | 'clocks'
-  /** Who votes: `NodeStatus.configuration`. */
+  /** Which nodes vote: `NodeStatus.configuration`. */
   | 'members'
-  /** What a node is busy with: `lastIndex`, `commitIndex`, `isSendingSnapshot` and `isTransferringLeadership`. */
+  /**
+   * The progress of replication: `lastIndex`, `commitIndex`, `isSendingSnapshot` and
+   * `isTransferringLeadership`.
+   */
   | 'progress'
-  /** What was applied: `NodeStatus.appliedIndex` and `stateHash`. */
+  /** The applied state: `NodeStatus.appliedIndex` and `stateHash`. */
   | 'state'
-  /** Events that nodes wrote down, checked after the run. */
+  /** Events that the nodes recorded. They are checked after the run. */
   | 'traces';
 
 /** Messages (or packets) between one node and another endpoint, counted at the node. */
@@ -69,7 +79,7 @@ export interface TrafficCounters {
   readonly repliesReceived: number;
 }
 
-/** Who takes part in a cluster that can change its members. */
+/** The current members of a cluster that supports membership changes. */
 export interface Members {
   readonly voters: readonly NodeId[];
   /** The voters that are being replaced; empty if no change is in progress. */
@@ -77,7 +87,7 @@ export interface Members {
   /** Nodes that receive the log but do not vote. */
   readonly learners: readonly NodeId[];
   readonly isCommitted: boolean;
-  /** Position of the change in the log, if the store tells it. */
+  /** Position of the change in the log, if the store reports it. */
   readonly index?: number;
 }
 
@@ -88,7 +98,7 @@ export interface NodeStatus {
   readonly incarnation: number;
   /** `leader` if it believes that it leads, `follower` if it follows another node. */
   readonly role?: string;
-  /** Rises with each new leader. */
+  /** Increases with each new leader. */
   readonly term?: number;
   /** Whether this leader took over because the old one handed leadership to it. */
   readonly electedByTransfer?: boolean;
@@ -107,22 +117,27 @@ export interface NodeStatus {
   readonly clients?: Readonly<Record<string, number>>;
 }
 
-/** One node as it was seen at one moment. */
+/** The state of one node at one moment. */
 export interface Observation {
   readonly node: NodeId;
-  /** The cluster's clock, halfway between question and answer. */
+  /** The time on the cluster's clock, halfway between the request and its reply. */
   readonly atNs: number;
   /** Null if the node did not answer: it is down or paused. */
   readonly status: NodeStatus | null;
   /** The node's wall clock minus true time; null if unknown. */
   readonly wallOffsetMs: number | null;
-  /** Requests that clients sent to it since the start, by client host, whether they arrived or not. */
+  /**
+   * Requests that clients sent to it since the start, by client host, whether they arrived or not.
+   */
   readonly offeredByClients: Readonly<Record<string, number>>;
-  /** How many calls of the node's disk were delayed or refused since the start. Missing if nobody counts them. */
+  /**
+   * How many calls of the node's disk were delayed or refused since the start. Missing if they are
+   * not counted.
+   */
   readonly affectedDiskCalls?: number;
 }
 
-/** What an operator can order. `transfer` to null lets the store choose the next leader. */
+/** An administrative command. `transfer` with `to: null` lets the store choose the next leader. */
 export type Order =
   | { readonly type: 'transfer'; readonly to: NodeId | null }
   | { readonly type: 'addLearner' | 'promote' | 'remove'; readonly node: NodeId }
@@ -139,12 +154,13 @@ export type Settings = Readonly<Record<string, Json>>;
 export interface SettingsNotes {
   /** What the chosen value means, by setting. */
   readonly meanings: Readonly<Record<string, string>>;
-  /** Only if the store need not be linearizable with these settings. */
+  /** Present only if these settings allow violations of linearizability. */
   readonly expectedViolation?: {
     /** As a sentence. */
     readonly reason: string;
-    /** The command line option that causes it, and the one that makes the store linearizable. */
+    /** The command line option that causes it, such as `--reads stale`. */
     readonly option: string;
+    /** The option that makes the store linearizable, such as `--reads index`. */
     readonly instead: string;
   };
 }
@@ -157,19 +173,22 @@ export interface ClusterConfig {
   readonly nodes: readonly NodeId[];
   /** How many clients will open sessions. */
   readonly clients: number;
-  /** The name of their workload. Default: a key-value store's. */
+  /** The name of the clients' workload. Default: a key-value workload. */
   readonly workload?: string;
   readonly settings: Settings;
   /** By node. Default: `none`. */
   readonly clockProfiles: Readonly<Record<NodeId, ClockProfile>>;
-  /** Whether the run may have power cuts. If so, nodes must note what their disks have synced. */
+  /**
+   * Whether the run may have power cuts. If so, the cluster must track what each disk has synced.
+   */
   readonly powerCuts: boolean;
   /**
-   * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`. Copies of
-   * what nodes had on their disks are `<node>-<name>.tar`. The run keeps them only if it found a problem.
+   * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`.
+   * Copies of what nodes had on their disks are `<node>-<name>.tar`. The run keeps them only if it
+   * found a problem.
    */
   readonly nodesFolder: string;
-  /** Called with what a slow start is waiting for, such as `pulling redis:7.0`. */
+  /** Called if the start is slow, with the reason, such as `pulling redis:7.0`. */
   readonly onDelay?: (reason: string) => void;
 }
 
@@ -177,7 +196,9 @@ export interface ClusterConfig {
 export interface Loss {
   readonly dropPercent: number;
   readonly duplicatePercent: number;
-  /** Delays each message by a random time of up to this many ms, so that later ones may overtake it. */
+  /**
+   * Delays each message by a random time of up to this many ms, so that later ones may overtake it.
+   */
   readonly reorderMs: number;
 }
 
@@ -187,30 +208,46 @@ export interface System {
   readonly name: string;
   /** Where its nodes run. In the simulator, the same seed repeats a run exactly. */
   readonly cluster: RuntimeName;
+  /** What can be done to its nodes and links. This decides which faults it supports. */
   readonly abilities: ReadonlySet<Ability>;
+  /** What its nodes can report. The verdict requires all of it. */
   readonly evidence: ReadonlySet<Evidence>;
-  /** Abilities that may turn out to be missing when the nodes start. The seed draws no faults that need them. */
+  /**
+   * Abilities that may turn out to be missing when the nodes start. The seed draws no faults that
+   * need them.
+   */
   readonly uncertainAbilities?: ReadonlySet<Ability>;
-  /** Abilities that a correct store need not survive. The seed draws no faults that need them. */
+  /**
+   * Abilities that are used only if the user asks, because a correct store need not survive them.
+   */
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
-  /** What users should know if the seed chooses the faults, as sentences without a full stop. */
+  /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** How many nodes it has. Missing if a run can choose. */
   readonly nodeCount?: number;
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[];
   /**
-   * Errors that a correct store never returns to well-behaved clients, each with the reason. If a client gets one, the
-   * run is a violation.
+   * Errors that a correct store never returns to well-behaved clients, each with the reason. If a
+   * client gets one, the run is a violation.
    */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
-  /** Names of the workloads from which a seed draws one. One that is listed twice is drawn twice as often. */
+  /**
+   * Names of the workloads from which a seed draws one. One that is listed twice is drawn twice as
+   * often.
+   */
   readonly workloads: readonly string[];
   /** Names of workloads that a user can choose, if the client supports their operations. */
   readonly workloadsOnRequest?: readonly string[];
-  /** What it promises, if its usual workload has transactions. A run or a claim may name something else. */
+  /**
+   * The consistency that it promises, if its usual workload has transactions. A run or a claim can
+   * override it.
+   */
   readonly consistency?: Consistency | undefined;
-  /** The shortest time after which followers replace a lost leader. Faults last long enough for that. */
+  /**
+   * The shortest time after which followers replace a lost leader. Faults last long enough for
+   * that.
+   */
   readonly electionTimeoutMs: number;
   /** How long a client keeps trying one operation. */
   readonly operationTimeoutMs: number;
@@ -221,30 +258,34 @@ export interface System {
    */
   chooseSettings(chosen: Settings): Settings;
   /**
-   * Draws values for settings that the user did not choose, so that each seed tests something else. The store
-   * must be linearizable with all of them, as long as no clock is further off the true rate than `clockDriftPpm`.
+   * Draws values for settings that the user did not choose, so that each seed tests something else.
+   * The store must be linearizable with all of them, as long as no clock drifts by more than
+   * `clockDriftPpm`.
    */
   drawSettings?(chosen: Settings, random: Random, clockDriftPpm: number): Settings;
   /**
-   * All settings that `drawSettings` may draw, as in the store that is easiest to understand. A run that failed is tried
-   * with them too.
+   * The simplest value of each setting that `drawSettings` may draw. Shrinking tries them on a
+   * failed run.
    */
   readonly plainSettings?: Settings;
-  /** @param clockDriftPpm how far clocks will differ from the true rate at most */
+  /** @param clockDriftPpm the largest clock drift in the run */
   explainSettings?(settings: Settings, clockDriftPpm: number): SettingsNotes;
   /**
-   * Does the checks that need Docker, before a run starts anything.
+   * Validates the system's files with Docker, before a run starts anything.
    *
    * @throws UsageError that names the file, the line and the fix
    */
   checkFiles?(settings: Settings): Promise<void>;
-  /** The version of the store under test, such as a hash of its code or the digest of its image. Starts nothing. */
+  /**
+   * The version of the store under test, such as a hash of its code or the digest of its image.
+   * Starts nothing.
+   */
   version(settings: Settings): Promise<string>;
   /** Does not start anything; `Cluster.start` does. */
   makeCluster(config: ClusterConfig): Cluster;
   /** Makes a cluster that writes no files. Only in the simulator. */
   makeClusterInMemory?(config: Omit<ClusterConfig, 'nodesFolder'>): ClusterInMemory;
-  /** Checks what the nodes wrote to `nodesFolder`. For evidence `traces`. */
+  /** Checks the traces in `nodesFolder`. Required for the evidence `traces`. */
   checkTraces?(nodesFolder: string, context: TraceContext): TraceCheck;
 }
 
@@ -256,17 +297,18 @@ export interface ClusterInMemory {
 }
 
 /**
- * A running store, with everything that can be done to it. Its own methods reject with a HarnessError if the
- * harness or the machine fails, never because of what nodes do. A fault method resolves when the fault is in
- * force. It may be called for a node in any state: crashing a dead node is not an error.
+ * A running store, with methods to inject faults and observe nodes. They reject with a HarnessError
+ * if the harness or the machine fails, never because of what nodes do. A method for a fault
+ * resolves once the fault is in force. It may be called for a node in any state: crashing a dead
+ * node is not an error.
  */
 export interface Cluster {
   readonly clock: Clock;
   readonly nodes: readonly NodeId[];
   /**
-   * Resolves with the error if the cluster itself breaks, or if a node exits although nobody stopped it and
-   * its traces will not explain it. The message then has the node's last log lines. It is a `RestartError` if the
-   * node did not start again after a fault.
+   * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
+   * traces will not explain why. The message then has the node's last log lines. It is a
+   * `RestartError` if the node did not start again after a fault.
    */
   readonly failure: Promise<Error>;
   /** Resolves when every node answers. */
@@ -275,43 +317,68 @@ export interface Cluster {
   stop(): Promise<void>;
   /** A new session of client `i` (from 0), which runs on `clientHostOf(i)`. */
   session(i: number, options: SessionOptions): Session;
-  /** Kills the process. What it wrote stays, synced or not. */
+  /** Kills the node's process. Its writes survive, even those that were not synced. */
   crash(node: NodeId): Promise<void>;
-  /** Starts a node that is down. If another fault keeps it from starting, it stays down until `heal`. */
+  /**
+   * Starts a node that is down. If another fault keeps it from starting, it stays down until
+   * `heal`.
+   */
   restart(node: NodeId): Promise<void>;
+  /** Freezes the node's process until `resume` or `heal`. */
   pause(node: NodeId): Promise<void>;
   resume(node: NodeId): Promise<void>;
-  /** Kills the process and loses what was not synced. */
+  /** Kills the node's process and discards its unsynced writes. */
   powerCut(node: NodeId): Promise<void>;
   /** Silently drops everything on these links until `heal` or `unblock`. */
   block(links: readonly Link[]): Promise<void>;
-  /** @param jitterMs each connection carries data again after a random part of this time. Default: at once */
+  /** @param jitterMs each connection resumes after a random delay of up to this time. Default: 0 */
   unblock(links: readonly Link[], jitterMs?: number): Promise<void>;
-  /** Until `heal` or `unslow`, delays everything on these links by `latencyMs` and a random part of `jitterMs`. */
+  /**
+   * Until `heal` or `unslow`, delays everything on these links by `latencyMs` plus a random time of
+   * up to `jitterMs`.
+   */
   slow(links: readonly Link[], latencyMs: number, jitterMs?: number): Promise<void>;
   unslow(links: readonly Link[]): Promise<void>;
-  /** Keeps everything on these links until `heal` or `release`, which deliver it in order. */
+  /** Holds back all traffic on these links until `heal` or `release`, which deliver it in order. */
   hold(links: readonly Link[]): Promise<void>;
   /** @param jitterMs as for `unblock` */
   release(links: readonly Link[], jitterMs?: number): Promise<void>;
-  /** Makes links between nodes unreliable until `heal`; null makes them reliable again. For `lossy`. */
+  /**
+   * Makes links between nodes unreliable until `heal`; null makes them reliable again. Required for
+   * the ability `lossy`.
+   */
   disturb?(links: readonly Link[], loss: Loss | null): Promise<void>;
-  /** For `disk`: replaces what is wrong with a node's disk. `{}` repairs it, but starts no node. */
+  /**
+   * Sets the problem of a node's disk, replacing any earlier one. `{}` repairs the disk, but does
+   * not restart the node. Required for the ability `disk`.
+   */
   setDiskProblem?(node: NodeId, problem: DiskProblem): Promise<void>;
-  /** For `ambush`: kills these nodes just when they do something rare, one after the other, and restarts each at once. */
+  /**
+   * Until `endAmbush`, kills these nodes at rare moments, one at a time, and restarts each at once.
+   * Required for the ability `ambush`.
+   */
   ambush?(nodes: readonly NodeId[]): Promise<void>;
-  /** Resolves with the nodes that were killed. */
+  /** Ends the ambush, and resolves with the nodes that were killed. */
   endAmbush?(): Promise<readonly NodeId[]>;
-  /** Undoes every block, slow, hold, disturbance, pause, skew and disk problem, and restarts every node that is down. */
+  /**
+   * Undoes every block, slow, hold, disturbance, pause, skew and disk problem, and restarts every
+   * node that is down.
+   */
   heal(): Promise<void>;
-  /** After `heal`, waits for nodes that take long to start. One that never does resolves `failure`. */
+  /**
+   * After `heal`, waits for nodes that are slow to start. If one never starts, `failure` resolves.
+   */
   waitForRestarts?(stop: { readonly stopped: boolean }): Promise<void>;
+  /** Changes the offset or the rate of a node's clocks. */
   skew(node: NodeId, skew: Skew): Promise<void>;
-  /** Gives an operator's order on a path that no fault touches. Null if the node did not answer. */
+  /**
+   * Sends an administrative command to a node, bypassing all network faults. Null if the node did
+   * not answer.
+   */
   order(node: NodeId, order: Order): Promise<OrderReply | null>;
   /**
-   * @param hasTraffic whether `links` and `clients` are needed. To count them can take longer
-   * @param hasState the same for `stateHash`
+   * @param hasTraffic whether `links` and `clients` are needed. Counting them may take longer.
+   * @param hasState whether `stateHash` is needed, which may also take longer.
    */
   observe(hasTraffic?: boolean, hasState?: boolean): Promise<readonly Observation[]>;
 }

@@ -13,32 +13,32 @@ export interface TraceContext {
   readonly violatedNs?: number;
 }
 
-/** What a node did, for readers who want to know how a violation came about. */
+/** One event on a node that helps to explain a violation. */
 export interface StoryEvent {
   readonly node: NodeId;
   /** In nanoseconds, on the clock of the traces. */
   readonly time: number;
   /** The rest of a sentence that begins with the name of the node. */
   readonly text: string;
-  /** The node that it tells or answers, if it is a message. */
+  /** The receiver, if the event sends a message. */
   readonly to?: NodeId;
-  /** The node that made it do this by a message. */
+  /** The sender, if a message caused the event. */
   readonly from?: NodeId;
-  /** What the message said that made it do this. */
+  /** The content of the message that caused the event. */
   readonly message?: string;
   /** What each node had in memory and on disk at this moment, in a few short lines. */
   readonly states?: Readonly<Record<NodeId, readonly string[]>>;
-  /** Whether it leads from then on. Missing if that does not change. */
+  /** Whether the node leads from then on. Missing if that does not change. */
   readonly leads?: boolean;
-  /** Whether it must not happen, after what happened before. */
+  /** Whether this is the wrong event: one that the earlier events forbid. */
   readonly isWrong?: boolean;
-  /** Whether that is what the wrong event contradicts. */
+  /** Whether this is an earlier event that the wrong event contradicts. */
   readonly isPremise?: boolean;
 }
 
 /** What the nodes' traces showed. */
 export interface TraceCheck {
-  /** The number of events. 0 proves nothing. */
+  /** The number of checked events. If it is 0, the check proves nothing. */
   readonly events: number;
   /** Traces that are missing or were not read to the end, each described in a phrase. */
   readonly unread: readonly string[];
@@ -49,11 +49,11 @@ export interface TraceCheck {
   /** Broken invariants, earliest first. */
   readonly findings: readonly TraceFinding[];
   /**
-   * What led to the first violation, in the order of time. Missing if there is none, or nobody can
-   * tell.
+   * The events on the nodes that led to the first violation, in chronological order. Missing if
+   * there is no violation, or if no traces explain it.
    */
   readonly story?: readonly StoryEvent[];
-  /** What the first finding points at. Missing if clients saw something wrong before. */
+  /** The likely cause of the first finding. Missing if clients saw a violation earlier. */
   readonly advice?: Advice;
 }
 
@@ -81,14 +81,14 @@ export interface TraceFinding {
   /** How many later findings of the same kind are not listed. Missing if all are. */
   readonly more?: number;
 }
-/** What a violation points at. */
+/** The likely cause of a violation, and where to look for it. */
 export interface Advice {
-  /** The rule that keeps it from happening, in a sentence, with where it comes from. */
+  /** The rule that prevents this violation, as a sentence that names its source. */
   readonly rule: string;
-  /** Questions about the code, or about other evidence. */
+  /** Questions that help to find the bug in the code or in other evidence. */
   readonly look: string;
   /**
-   * How often the same kind of event went wrong in this run, and what set those apart from the
+   * How often the same kind of event went wrong in this run, and how those cases differed from the
    * others.
    */
   readonly contrast?: string;

@@ -14,9 +14,7 @@ export interface FaultRecord {
   readonly what: string;
   /** The nodes that its target resolved to. */
   readonly nodes: readonly NodeId[];
-  /**
-   * Nodes that reached less than a majority of the voters because of it. Missing if there is none.
-   */
+  /** The nodes that it cut off from a majority of the voters. Missing if there are none. */
   readonly withoutMajority?: readonly NodeId[];
   readonly aimedAtLeader: boolean;
   /**
@@ -25,11 +23,9 @@ export interface FaultRecord {
    * the longest election timeout.
    */
   readonly leaderChangeRequired: boolean;
-  /**
-   * When it began, and when everything that it did was undone, in ns since the start of the run.
-   * Null if it was skipped or has not ended.
-   */
+  /** When it began, in ns since the start of the run. Null if it was skipped. */
   readonly startNs: number | null;
+  /** When it was fully healed. Null if it was skipped or has not ended. */
   readonly endNs: number | null;
   /** Null if it was not measured, for example because the run was killed or the nodes were down. */
   readonly hadEffect: boolean | null;

@@ -46,7 +46,10 @@ export class Journal {
     return tallyIn(this.#night.tallies, claim)?.examples.valid === undefined;
   }
 
-  /** The kinds of failure, and the reasons of inconclusive runs, for which this claim has a report tonight. */
+  /**
+   * The kinds of failure, and the reasons of inconclusive runs, for which this claim has a report
+   * tonight.
+   */
   reportedKinds(claim: Claim): readonly string[] {
     const failures = this.#failures.filter((line) => line.claim === claim.name);
     const { inconclusive = [] } = tallyIn(this.#night.tallies, claim) ?? {};
@@ -54,7 +57,9 @@ export class Journal {
     return [...new Set(reported.map(({ what }) => what))];
   }
 
-  /** Notes what a run showed. A seed that fails, or has failed before, also gets a line of its own. */
+  /**
+   * Notes what a run showed. A seed that fails, or has failed before, also gets a line of its own.
+   */
   end(
     job: Job,
     claim: Claim,

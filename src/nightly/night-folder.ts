@@ -179,14 +179,18 @@ export interface ListedNight {
   readonly startedAt: string;
   readonly verdict: Verdict;
   readonly sentence: string;
-  /** The claims of the store, with links relative to the night's page. None for a shard, which has a part of the evidence. */
+  /**
+   * The claims of the store, with links relative to the night's page. None for a shard, which has a
+   * part of the evidence.
+   */
   readonly claims: readonly ClaimRow[];
   /** Whether a process of this machine is working on it. */
   readonly isRunning: boolean;
 }
 
 /**
- * The nights in a results folder, oldest first. Folders without a readable `night.json` are left out.
+ * The nights in a results folder, oldest first. Folders without a readable `night.json` are left
+ * out.
  *
  * @throws UsageError if the folder cannot be read
  */

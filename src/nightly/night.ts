@@ -95,7 +95,7 @@ class Night {
   readonly #runner: Runner;
   /** The failures for which a simplest run was looked for, tonight or before. */
   readonly #shrunk: Set<string>;
-  /** Runs that were going on when the night was interrupted. */
+  /** Runs that were in progress when the night was interrupted. */
   #interrupted: readonly Job[];
   /** Set when the user stops the night, or when it fails. */
   readonly #end: Stop;

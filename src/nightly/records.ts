@@ -23,7 +23,7 @@ export interface NightRecord {
   readonly definition?: string | null;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
-  /** Of the repository that has the claims; null if there is none. */
+  /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
   /** ISO 8601. */
   readonly startedAt: string;
@@ -35,7 +35,7 @@ export interface NightRecord {
   readonly budgetMs: number;
   /** Real time since the start, without interruptions. */
   readonly spentMs: number;
-  /** The part of it in which runs were going on. With two cores, each counts half. */
+  /** The part of `spentMs` in which runs were in progress. With two cores, each counts half. */
   readonly busyMs: number;
   /** Only the same command continues an unfinished night. */
   readonly command: string;
@@ -46,9 +46,9 @@ export interface NightRecord {
   /** If it was merged: when each of its shards started. */
   readonly parts?: readonly string[];
   readonly firstSeed: number;
-  /** How many seeds were given out. */
+  /** How many seeds were assigned to runs. */
   readonly seeds: number;
-  /** Runs that were going on when this was written. A killed night repeats them. */
+  /** Runs that were in progress when this was written. A killed night repeats them. */
   readonly running: readonly Job[];
   readonly tallies: readonly Tally[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
@@ -69,10 +69,10 @@ export interface Job {
 /** What one night did for one claim. */
 export interface Tally {
   readonly claim: string;
-  /** See `conditionsOf`. */
+  /** What the claim's runs were made with: settings, faults, scenario and consistency. */
   readonly conditions: string;
   readonly runs: Readonly<Record<Verdict, number>>;
-  /** Of the violations, those that refute no claim, by kind. */
+  /** The number of violations that refute no claim, by kind. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   /** The inconclusive runs, by reason. Missing in nights of older versions. */
   readonly inconclusive?: readonly InconclusiveRuns[];

@@ -10,7 +10,10 @@ export interface StoreIdentity {
   readonly definition: string | null;
 }
 
-/** How each version of the bundled store begins. Early nights recorded nothing else that tells it from other stores. */
+/**
+ * How each version of the bundled store begins. Early nights recorded nothing else that tells it
+ * from other stores.
+ */
 const BUNDLED_VERSION = 'splitbrain-node:';
 
 /** What the night in this folder records about its store. */
@@ -28,8 +31,9 @@ interface NightInFolder {
 }
 
 /**
- * The store of a night: null for the bundled one, or the real path of its `splitbrain.yaml`. Undefined if the night does
- * not say, or if that store is not there: the folders were moved, or come from another machine.
+ * The store of a night: null for the bundled one, or the real path of its `splitbrain.yaml`.
+ * Undefined if the night does not say, or if that store is not there: the folders were moved, or
+ * come from another machine.
  */
 export function locateStore({ folder, night }: NightInFolder): string | null | undefined {
   const { definition, version, system } = night;
@@ -44,7 +48,10 @@ export function locateStore({ folder, night }: NightInFolder): string | null | u
   }
 }
 
-/** Whether a night tested this store. If nothing shows which of a user's stores it tested, the name is all there is. */
+/**
+ * Whether a night tested this store. If nothing shows which of a user's stores it tested, the name
+ * is all there is.
+ */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
   if (stored.night.system !== store.name) return false;
   const tested = locateStore(stored);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { packageFolder } from '../base/package-folder.ts';
 
 /**
- * Reads a script or style sheet that `npm run bundle-pages` built from `browser/` or `style/`. It is always in
- * `dist/`, even if a test runs this file from the sources.
+ * Reads a script or style sheet that `npm run bundle-pages` built from `browser/` or `style/`. It
+ * is always in `dist/`, even if a test runs this file from the sources.
  *
  * @param path for example `browser/report.js`
  */

@@ -14,7 +14,10 @@ export interface Page {
   readonly body: Html;
 }
 
-/** Packed JSON as base64, which cannot end its element. Higher levels take much longer and save little. */
+/**
+ * Packed JSON as base64, which cannot end its element. Higher levels take much longer and save
+ * little.
+ */
 function packed(data: unknown): string {
   return gzipSync(JSON.stringify(data), { level: 1 }).toString('base64');
 }
@@ -24,8 +27,8 @@ function inline(tag: 'style' | 'script', text: string) {
 }
 
 /**
- * A content security policy that allows only the scripts of this page and loads nothing. It protects the
- * reader even if a value from a history is not escaped correctly.
+ * A content security policy that allows only the scripts of this page and loads nothing. It
+ * protects the reader even if a value from a history is not escaped correctly.
  */
 function policy(scripts: readonly string[]): string {
   const hashes = scripts.map(

@@ -6,21 +6,27 @@ const WORD = String.raw`((?:'[^']*'|\\.|[^\s'\\])+)`;
 const RESULTS = new RegExp(` --results[= ]${WORD}`);
 const OWN_STORE = new RegExp(` --(?:system|set)[= ]${WORD}`, 'g');
 
-/** The command that repeats the run. It stores the results in the usual folder, so it works on any machine. */
+/**
+ * The command that repeats the run. It stores the results in the usual folder, so it works on any
+ * machine.
+ */
 export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
   return command.replace(RESULTS, '');
 }
 
 /**
- * The command that checks the records of the run again, without a cluster. It uses the results folder
- * from the run's own command.
+ * The command that checks the records of the run again, without a cluster. It uses the results
+ * folder from the run's own command.
  */
 export function recheckCommand(run: RunFile): string {
   const folder = RESULTS.exec(run.command)?.[1] ?? 'results';
   return `${forFile.command('check')} ${folder}/${shellWord(run.runId)}`;
 }
 
-/** The command that looks for mistakes in the client of the run; null if the run tested the bundled store. */
+/**
+ * The command that looks for mistakes in the client of the run; null if the run tested the bundled
+ * store.
+ */
 export function doctorCommand({ command }: RunFile): string | null {
   const options = command.match(OWN_STORE);
   return options === null ? null : `${forFile.command('doctor')}${options.join('')}`;

@@ -10,10 +10,10 @@ import { renderRun } from './report.ts';
 import type { SimplestRun } from './sections/simplest.ts';
 
 /**
- * Writes the report of a run into its folder, using only what is in there.
+ * Writes the report of a run into its folder. It needs only the files in that folder.
  *
  * @returns the report's path
- * @throws UsageError if the folder lacks a file of a run with a verdict
+ * @throws UsageError if the run has no verdict, or one of its files is missing
  * @throws HarnessError if the page cannot be written
  */
 export async function writeReport(folder: string): Promise<string> {

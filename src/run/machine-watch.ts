@@ -2,7 +2,7 @@ import { availableParallelism, loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { NS_PER_MS } from '../base/time.ts';
 
-/** How busy this machine was while a store in containers should have served. */
+/** The load of this machine during a run in containers. */
 export interface MachineRecord {
   /** The longest time for which splitbrain itself had to wait for a processor. */
   readonly longestDelayMs: number;

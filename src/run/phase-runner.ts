@@ -28,7 +28,7 @@ const RESTORE_MS = 20_000;
  */
 const HEALING_SHARE = 0.25;
 
-/** How far a run has got, for the progress display. */
+/** The current state of a run, for the progress display. */
 export interface Progress {
   readonly phase: string;
   readonly elapsedMs: number;

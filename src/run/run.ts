@@ -18,12 +18,15 @@ export interface RunRequest extends RunOrders {
   readonly results: string;
   /** The command that repeats the run, for the report. */
   readonly command: string;
-  /** See `RunFile`. */
+  /**
+   * The command line arguments that select the tested store, such as `['--node', './my-raft']`.
+   * They are saved in `run.json`, so that later commands can test the same store.
+   */
   readonly target?: readonly string[];
   readonly startedAt: Date;
   /** Called with the cluster before it starts, so that it can be removed in an emergency. */
   readonly onCluster?: (cluster: Cluster) => void;
-  /** Called if the start is slow, with what it is waiting for. */
+  /** Called if the start is slow, with the reason, such as `pulling redis:7.0`. */
   readonly onDelay?: (reason: string) => void;
 }
 
@@ -35,11 +38,11 @@ export interface RunOutcome {
 }
 
 /**
- * Does one run, from start to verdict. Whatever happens, the folder then has a verdict and everything that
- * was recorded, and the cluster has been removed.
+ * Executes one run, from start to verdict. However it ends, its folder then holds the verdict and
+ * all records, and the cluster has been removed.
  *
- * @throws UsageError if the scenario cannot run, or the system cannot be tested as it is. The run then leaves
- * no folder
+ * @throws UsageError if the scenario cannot run, or the system cannot be tested as it is. The run
+ *   then leaves no folder
  * @throws HarnessError if the results folder cannot be written
  */
 export async function executeRun(request: RunRequest): Promise<RunOutcome> {

@@ -29,7 +29,8 @@ export interface PageServer {
 }
 
 /**
- * Shows the nights and reports in a results folder to browsers on this machine. The folder may not exist yet.
+ * Shows the nights and reports in a results folder to browsers on this machine. The folder may not
+ * exist yet.
  *
  * @param port 0 for any free port
  * @throws Error with the code EADDRINUSE if another process uses the port
@@ -83,16 +84,16 @@ interface Refusal {
 }
 
 /**
- * Names by which a browser on this machine reaches the server. The port may be another one, such as that
- * of an SSH tunnel.
+ * Names by which a browser on this machine reaches the server. The port may be another one, such as
+ * that of an SSH tunnel.
  */
 const OUR_HOST = /^(127\.0\.0\.1|localhost)(:\d+)?$/i;
 
 const FOREIGN: Refusal = { status: 403, reason: 'other web pages may not read reports' };
 
 /**
- * Says why a request is refused; null if it is welcome. Any web page that the user has open can send
- * requests to this server, but must not read reports.
+ * Says why a request is refused; null if it is welcome. Any web page that the user has open can
+ * send requests to this server, but must not read reports.
  */
 function refuse({ method, headers }: IncomingMessage): Refusal | null {
   const { host = '', origin } = headers;
@@ -112,8 +113,8 @@ function refuse({ method, headers }: IncomingMessage): Refusal | null {
 }
 
 /**
- * The file that belongs to the path of a URL; null if there is none. Only files in the folders of runs and
- * nights are found, even if the results folder has others.
+ * The file that belongs to the path of a URL; null if there is none. Only files in the folders of
+ * runs and nights are found, even if the results folder has others.
  *
  * @param path as the browser sent it, with percent signs
  */

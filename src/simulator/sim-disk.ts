@@ -15,7 +15,7 @@ export const SYNC_US: Range = { from: 150, to: 900 };
 export const SLOW_SYNC_US: Range = { from: 2_000, to: 15_000 };
 export const SLOW_SYNC_PERCENT: number = 2;
 
-/** How often a simulated disk fails, in ten thousand calls of each kind. */
+/** How often a simulated disk fails, per 10,000 calls of each kind. */
 export interface DiskFailureRates {
   /** An append fails with ENOSPC after writing a random part of the data. */
   readonly fullPer10k: number;

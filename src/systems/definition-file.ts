@@ -13,7 +13,10 @@ export const DEFINITION_FILE = 'splitbrain.yaml';
 
 /** The default of etcd and others. */
 const ELECTION_TIMEOUT = '1s';
-/** Below the minimum, stopping a container takes longer than an election. Above the maximum, runs are too short. */
+/**
+ * Below the minimum, stopping a container takes longer than an election. Above the maximum, runs
+ * are too short.
+ */
 const ELECTION_TIMEOUT_MS = { min: 50, max: 60_000 };
 const isElectionTimeout = (text: string): boolean => {
   const value = durationMsOf(text) ?? 0;

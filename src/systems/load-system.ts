@@ -4,7 +4,8 @@ import type { ClientFinding } from './compose/index.ts';
 import { definitionFile } from './definition-file.ts';
 
 /**
- * The store that a `splitbrain.yaml` describes: a compose project, or a program that runs as a node.
+ * The store that a `splitbrain.yaml` describes: a compose project, or a program that runs as a
+ * node.
  *
  * @param path the folder of the file, or the file itself
  * @param workload the only one that the nodes of a program know. Default: a key-value store's
@@ -23,7 +24,8 @@ export async function loadSystem(path: string, workload?: string): Promise<Syste
 /**
  * Starts a store, and looks for mistakes that would make a correct one look broken.
  *
- * @param onCluster called with the cluster before it starts. At the end, the cluster is always stopped
+ * @param onCluster called with the cluster before it starts. At the end, the cluster is always
+ *   stopped
  * @param onDelay called with a message that says what a slow start is waiting for
  * @throws UsageError if the `splitbrain.yaml` is wrong
  */

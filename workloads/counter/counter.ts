@@ -16,8 +16,8 @@ const MIX: Mix = {
 };
 
 /**
- * Counts as clients usually do in a store that has compare-and-set but no addition. If an addition is applied
- * twice, every later read shows it.
+ * Clients add to counters and read them. To add, a client reads the counter and writes the sum with
+ * compare-and-set. If an addition is lost or applied twice, every later read shows it.
  */
 export const counter: Workload = {
   name: 'counter',

@@ -10,7 +10,10 @@ const MIX: Mix = {
     isList(key.number) ? changeList(key, count, random) : changeValue(key, count, random),
 };
 
-/** What applications do with a store: values of every type and size, deletions, and lists that grow. */
+/**
+ * Clients use all operations of a key-value store: `get`, `put`, `cas`, `delete` and `append`.
+ * Values have every JSON type and many sizes, and some keys have unusual names.
+ */
 export const kv: Workload = {
   name: 'kv',
   describe: 'All operations of a key-value store, with values of every JSON type and many sizes.',
@@ -25,7 +28,10 @@ function isList(number: number): boolean {
   return number % 3 === 0;
 }
 
-/** Some stores take a shortcut if a write changes nothing. These values are not unique, so they must be rare. */
+/**
+ * Some stores take a shortcut if a write changes nothing. These values are not unique, so they must
+ * be rare.
+ */
 const UNCHANGED_PERCENT = 10;
 
 function changeValue(
@@ -59,8 +65,8 @@ const SPECIAL = ['__proto__', 'constructor', 'toString'];
 const LONG = 'long'.repeat(200);
 
 /**
- * The name of the key with this number, from 1. Most names are ordinary. Some differ only in what careless
- * stores ignore: upper and lower case, leading zeros, or the end of a long name.
+ * The name of the key with this number, from 1. Most names are ordinary. Some differ only in what
+ * careless stores ignore: upper and lower case, leading zeros, or the end of a long name.
  */
 export function nameKey(number: number): string {
   const pair = Math.floor(number / 2);
@@ -107,7 +113,10 @@ function drawValue(count: number, random: Random): Json {
   ]);
 }
 
-/** Draws an element to append to a list. Some are lists, because some stores append their elements instead. */
+/**
+ * Draws an element to append to a list. Some are lists, because some stores append their elements
+ * instead.
+ */
 function drawElement(count: number, random: Random): Json {
   return random.chance(80) ? count : random.pick<Json>([[count], [[count, 0]], { id: count }]);
 }

@@ -6,7 +6,10 @@ const MIX: Mix = {
   change: ({ name: key }, count) => ({ f: 'append', key, value: count }),
 };
 
-/** Each read shows all earlier writes in order, so later writes cannot hide a lost one. */
+/**
+ * Clients append to lists and read them. Each read shows all earlier writes in order, so later
+ * writes cannot hide a lost one.
+ */
 export const listAppend: Workload = {
   name: 'list-append',
   describe: 'Clients append to several lists, and read whole lists.',

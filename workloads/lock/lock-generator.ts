@@ -5,13 +5,13 @@ import type { Completion, Generator, Invocation } from '../workload.ts';
 export const LOCK_LOST = 'lock_lost';
 
 /**
- * Percentage of releases among the operations of a process that holds a lock. The others acquire another
- * lock.
+ * Percentage of releases among the operations of a process that holds a lock. The others acquire
+ * another lock.
  */
 const RELEASE_PERCENT = 80;
 /**
- * If the holder of a lock is gone, the lock never becomes free. So it is replaced after this many failed
- * attempts to acquire it.
+ * If the holder of a lock is gone, the lock never becomes free. So it is replaced after this many
+ * failed attempts to acquire it.
  */
 const MAX_REFUSALS = 20;
 /** A lock is used for this many operations. Short histories are faster to check. */

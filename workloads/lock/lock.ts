@@ -1,7 +1,10 @@
 import type { Completion, Invocation, Session, Workload } from '../workload.ts';
 import { LOCK_LOST, LockGenerator } from './lock-generator.ts';
 
-/** Locks as applications build them: a process holds a lock if it has set itself as its owner. */
+/**
+ * Clients acquire and release locks. A process holds a lock once it has written itself as the
+ * owner.
+ */
 export const lock: Workload = {
   name: 'lock',
   describe: 'Clients acquire and release several locks with compare-and-set.',

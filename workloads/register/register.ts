@@ -13,8 +13,8 @@ const MIX: Mix = {
 };
 
 /**
- * Each key is a register. This is the strictest test of a single object, and needs only reads and writes from
- * your client.
+ * Each key is a register. This is the strictest test of a single object, and needs only reads and
+ * writes from your client.
  */
 export const register: Workload = {
   name: 'register',

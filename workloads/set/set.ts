@@ -6,7 +6,10 @@ const MIX: Mix = {
   change: ({ name: key }, count) => ({ f: 'add', key, value: count }),
 };
 
-/** Each set is stored as a list. If a member is lost or added twice, every later read shows it. */
+/**
+ * Clients add elements to sets, which are stored as lists. If an element is lost or added twice,
+ * every later read shows it.
+ */
 export const set: Workload = {
   name: 'set',
   describe: 'Clients add members to several sets, and read whole sets.',

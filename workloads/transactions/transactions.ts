@@ -4,9 +4,15 @@ import type { Random } from '../../src/base/random.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
 
 const MAX_STEPS = 4;
-/** After so many appends, a new key replaces a key. Some bugs need rows that were just created, others long lists. */
+/**
+ * After so many appends, a new key replaces a key. Some bugs need rows that were just created,
+ * others long lists.
+ */
 const APPENDS_PER_KEY = [2, 4, 4, 4, 4, 16];
-/** A key is read once more after so many others were changed, or at the end. That shows appends that a fault lost. */
+/**
+ * A key is read once more after so many others were changed, or at the end. That shows appends that
+ * a fault lost.
+ */
 const MAX_UNCHECKED = 50;
 
 /** Each read shows the order of all earlier appends to its key, so the check is exact and fast. */
@@ -39,7 +45,10 @@ interface LiveKey {
 class TransactionGenerator implements Generator {
   readonly #random: Random;
   readonly #live: LiveKey[];
-  /** Keys that may have changed and wait for their last read, oldest first; and those whose read is under way. */
+  /**
+   * Keys that may have changed and wait for their last read, oldest first; and those whose read is
+   * under way.
+   */
   readonly #unchecked = new Set<string>();
   readonly #checking = new Set<string>();
   #keysMade = 0;

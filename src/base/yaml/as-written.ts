@@ -4,7 +4,9 @@ import type { YamlFile } from './yaml-file.ts';
 export interface TextKeys {
   /** The value of each is a name. */
   readonly names: readonly string[];
-  /** Its values are settings of a store: text, except for numbers and switches in their usual form. */
+  /**
+   * Its values are settings of a store: text, except for numbers and switches in their usual form.
+   */
   readonly settings: string;
 }
 

@@ -13,8 +13,8 @@ interface Replaced {
 }
 
 /**
- * Puts the value of each anchor, such as `&evidence`, in the place of its aliases, such as `*evidence`. The library
- * would refuse more than 100 aliases, and take long for thousands.
+ * Puts the value of each anchor, such as `&evidence`, in the place of its aliases, such as
+ * `*evidence`. The library would refuse more than 100 aliases, and take long for thousands.
  */
 export class AliasReplacer {
   /** Null while the value is being visited. */
@@ -28,8 +28,8 @@ export class AliasReplacer {
   }
 
   /**
-   * @throws UsageError if an alias has no value or is a part of it, if a key is there twice, and if values are
-   * repeated too often or nested too deeply
+   * @throws UsageError if an alias has no value or is a part of it, if a key is there twice, and if
+   *   values are repeated too often or nested too deeply
    */
   replace(node: ParsedNode): Replaced {
     if (yaml().isAlias(node)) return this.#valueOf(node);

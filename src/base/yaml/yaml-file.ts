@@ -32,8 +32,10 @@ export class YamlFile {
   readonly #document: Document.Parsed | undefined;
 
   /**
-   * @param owner `other`: another program reads the file too. It may know more tags, and read several documents
-   * @throws UsageError if the file cannot be read or is not YAML, or if a part of it would be ignored
+   * @param owner `other`: another program reads the file too. It may know more tags, and read
+   *   several documents
+   * @throws UsageError if the file cannot be read or is not YAML, or if a part of it would be
+   *   ignored
    */
   constructor(path: string, owner: 'splitbrain' | 'other' = 'splitbrain') {
     this.path = path;
@@ -79,7 +81,9 @@ export class YamlFile {
     return copy.toJS();
   }
 
-  /** An error about the value at this path. If there is none, it names the line that should hold it. */
+  /**
+   * An error about the value at this path. If there is none, it names the line that should hold it.
+   */
   error(path: readonly PropertyKey[], message: string): UsageError {
     return this.#errorAt(this.#findOffset(path), message);
   }
@@ -135,7 +139,8 @@ function describeYamlError({ code, message }: YAMLError): string {
 }
 
 /**
- * Reads a text file as editors save it: in UTF-8, or in UTF-16 with a byte order mark. All lines end with `\n`.
+ * Reads a text file as editors save it: in UTF-8, or in UTF-16 with a byte order mark. All lines
+ * end with `\n`.
  *
  * @throws UsageError if the file cannot be read, is too large, or has another encoding
  */

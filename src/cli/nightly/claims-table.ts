@@ -5,8 +5,8 @@ import { describeOtherRuns } from '../../report/night/tally.ts';
 import { alignColumns } from '../terminal/table.ts';
 
 /**
- * The claims of a store with their evidence. In a narrow terminal, the evidence of each claim stands below
- * its name.
+ * The claims of a store with their evidence. In a narrow terminal, the evidence of each claim
+ * stands below its name.
  */
 export function claimLines(claims: readonly ClaimRow[], columns: number): readonly string[] {
   const rows = claims.map((claim) => [stateText(claim), claim.name, evidenceText(claim)]);

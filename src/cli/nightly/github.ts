@@ -13,7 +13,10 @@ export function tellGitHub(page: NightPage): void {
   if (summary !== undefined) appendFileSync(summary, summarizeScenario(page));
 }
 
-/** Workflow commands that make annotations: an error for each failure, and a warning about inconclusive runs. */
+/**
+ * Workflow commands that make annotations: an error for each failure, and a warning about
+ * inconclusive runs.
+ */
 export function annotationsOf(page: NightPage): readonly string[] {
   const doubts = inconclusiveLines(page).map((line) => line.trim());
   const warnings =
@@ -69,7 +72,9 @@ function ageOf({ isNew, since }: FailureRow): string {
   return isNew ? 'new failure' : `failure since ${since.slice(0, 10)}`;
 }
 
-/** A command in Markdown, which can be copied. Its fence is longer than any row of backticks in it. */
+/**
+ * A command in Markdown, which can be copied. Its fence is longer than any row of backticks in it.
+ */
 function codeText(command: string): string {
   const longest = Math.max(0, ...(command.match(/`+/g) ?? []).map((row) => row.length));
   const [fence, gap] = ['`'.repeat(longest + 1), longest === 0 ? '' : ' '];

@@ -17,8 +17,8 @@ interface Trouble {
 }
 
 /**
- * Waits for a night, and runs the user's command if somebody has to know about it: after a violation or an
- * error, and if the night could not start.
+ * Waits for a night, and runs the user's command if somebody has to know about it: after a
+ * violation or an error, and if the night could not start.
  *
  * @param command undefined if the user named none
  */

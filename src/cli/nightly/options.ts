@@ -3,8 +3,9 @@ import { TARGET_OPTIONS } from '../run/target.ts';
 import { RESULTS_OPTION } from '../usage/help.ts';
 
 /**
- * Many short runs find more than a few long ones, because each seed draws other settings and faults. In a shorter run,
- * the time after the last fault is too short to show that a store no longer serves.
+ * Many short runs find more than a few long ones, because each seed draws other settings and
+ * faults. In a shorter run, the time after the last fault is too short to show that a store no
+ * longer serves.
  */
 export const NIGHT_DURATION = '40s';
 

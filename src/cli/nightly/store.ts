@@ -25,8 +25,8 @@ export interface ClaimedStore extends StoreIdentity {
 /**
  * Reads the claims about a store.
  *
- * @param path the folder with a `splitbrain.yaml`, which describes a store, or has nothing but the name of the
- * bundled store and claims about it. Default: the claims that come with splitbrain
+ * @param path the folder with a `splitbrain.yaml`, which describes a store, or has nothing but the
+ *   name of the bundled store and claims about it. Default: the claims that come with splitbrain
  * @throws UsageError that names the file, the line and the fix
  */
 export async function readStore(path?: string): Promise<ClaimedStore> {

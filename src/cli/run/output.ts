@@ -46,8 +46,9 @@ function describeShortFaults({
 }
 
 /**
- * A store can explain the settings that decide what clients see. Then the others are only in the report, because most
- * were drawn from the seed, and only the authors of the store know what they do.
+ * A store can explain the settings that decide what clients see. Then the others are only in the
+ * report, because most were drawn from the seed, and only the authors of the store know what they
+ * do.
  */
 function describeSettingLines({ settings, system }: RunConfig): readonly string[] {
   const { meanings } = system.settingsNotes ?? {};

@@ -4,7 +4,9 @@ import type { Settings } from '../../contract/system.ts';
 import { MISTAKE_NAMES, MISTAKES, type MistakeName } from '../../systems/raft-kv/mistakes.ts';
 import { READ_MODES, type ReadMode } from '../../systems/raft-kv/settings.ts';
 
-/** The options of the bundled store, as yargs returns them. Undefined if the user did not name them. */
+/**
+ * The options of the bundled store, as yargs returns them. Undefined if the user did not name them.
+ */
 export interface StoreArguments {
   readonly nodes?: number | undefined;
   readonly reads?: ReadMode | undefined;

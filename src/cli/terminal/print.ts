@@ -3,11 +3,11 @@ import { visible, visibleLines } from '../../../checker/history/visible.ts';
 import { columnsOf, truncate, wrap } from './text.ts';
 
 /**
- * Prints the result of a command, or a sentence of it, on standard output. A terminal shows it in lines that
- * break between words, and a verdict in colour.
+ * Prints the result of a command, or a sentence of it, on standard output. A terminal shows it in
+ * lines that break between words, and a verdict in colour.
  *
- * Everything that commands print goes through this module, which makes control characters visible. So keys,
- * names of files and messages of other programs cannot add lines or change the terminal.
+ * Everything that commands print goes through this module, which makes control characters visible.
+ * So keys, names of files and messages of other programs cannot add lines or change the terminal.
  */
 export function print(text: string): void {
   const lines = wrap(visible(text), columnsOf(process.stdout));
@@ -71,8 +71,8 @@ const COLORS = {
 const STATUS = new RegExp(`(?<=^ *| {2})(?:${Object.keys(COLORS).join('|')})(?=:| {2}|\\n|$)`);
 
 /**
- * Colours the first status in a text. The text stays as it is if standard output is not a terminal; the environment
- * variables NO_COLOR and FORCE_COLOR overrule that.
+ * Colours the first status in a text. The text stays as it is if standard output is not a terminal;
+ * the environment variables NO_COLOR and FORCE_COLOR overrule that.
  */
 function colorStatus(text: string): string {
   return text.replace(STATUS, (status) => styleText(COLORS[status as keyof typeof COLORS], status));

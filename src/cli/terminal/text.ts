@@ -37,9 +37,9 @@ export function truncate(text: string, columns: number): string {
 }
 
 /**
- * Breaks a text between words into lines that fit into this many columns. The lines after the first are
- * indented: below the text of `label  text`, otherwise by two more spaces than the first. A command
- * that the reader is told to run stays whole, so that it can be copied.
+ * Breaks a text between words into lines that fit into this many columns. The lines after the first
+ * are indented: below the text of `label  text`, otherwise by two more spaces than the first. A
+ * command that the reader is told to run stays whole, so that it can be copied.
  */
 export function wrap(text: string, columns: number): string[] {
   if (fits(text, columns)) return [text];
@@ -71,8 +71,8 @@ function indentOf(text: string, columns: number): number {
 }
 
 /**
- * The lines of a message that may end with the log of another program. Those after the first are marked, so that nobody
- * takes them for our own, and lose their colours.
+ * The lines of a message that may end with the log of another program. Those after the first are
+ * marked, so that nobody takes them for our own, and lose their colours.
  */
 export function quoteLines(text: string): string[] {
   const [first = '', ...others] = text.split(/\r?\n/);

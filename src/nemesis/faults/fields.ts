@@ -84,9 +84,7 @@ export const duration: z.ZodType<number> = signedDuration.refine(
 export interface Return {
   /** Each link heals this many ms after the one before it. */
   readonly lag?: number | undefined;
-  /**
-   * Each connection of a healed link carries data again after a random part of this time, in ms.
-   */
+  /** Each connection of a healed link resumes after a random delay of up to this many ms. */
   readonly jitter?: number | undefined;
 }
 

@@ -19,7 +19,7 @@ import {
 export interface ClientOrders {
   /** The nodes that they send requests to. Default: all. */
   readonly nodes?: readonly NodeId[];
-  /** Operations a second, of all clients together. */
+  /** Operations per second, of all clients together. */
   readonly rate?: number;
   /** The percentages of clients that only write and that only read. Default: 0. */
   readonly writers?: number;

@@ -4,17 +4,27 @@ import type { Body, Fault } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
 import type { ConditionName } from './conditions.ts';
 
-/** Settings of the run that the scenario needs. Options on the command line override them. */
+/** The run options that a scenario needs. Options on the command line override them. */
 export interface RunNeeds {
   readonly seed?: number | undefined;
+  /**
+   * The length of the run, without the final reads. In the simulator, this is virtual time.
+   * Default: 60 s, or longer if the faults need more time.
+   */
   readonly durationMs?: number | undefined;
+  /** The number of nodes. */
   readonly nodes?: number | undefined;
+  /** The name of the workload, such as `register`. */
   readonly workload?: string | undefined;
-  /** What transactions must be, such as `serializable`. It chooses their workload. */
+  /**
+   * The consistency to check, such as `serializable`. It selects the workload with transactions.
+   */
   readonly consistency?: string | undefined;
+  /** The number of clients. */
   readonly concurrency?: number | undefined;
-  /** Operations a second, of all clients together. */
+  /** Operations per second, of all clients together. */
   readonly rate?: number | undefined;
+  /** How many keys are in use at any time. */
   readonly keys?: number | undefined;
   /** The store's own settings. */
   readonly settings?: Settings | undefined;
@@ -80,7 +90,7 @@ export interface ClientsAction {
   readonly avoid?: Target | undefined;
   /** Clients send requests only to these nodes. */
   readonly only?: Target | undefined;
-  /** Operations a second, of all clients together. */
+  /** Operations per second, of all clients together. */
   readonly rate?: number | undefined;
   /** The percentages of clients that only write and that only read. The others do both. */
   readonly writers?: number | undefined;

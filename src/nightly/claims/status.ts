@@ -20,8 +20,8 @@ export interface ClaimStatus {
 }
 
 /**
- * The state of a claim after some nights. Evidence counts only for the version of the store that the
- * last night tested. An expected violation has to be found in the last night itself.
+ * The state of a claim after some nights. Evidence counts only for the version of the store that
+ * the last night tested. An expected violation has to be found in the last night itself.
  */
 export function statusOf(claim: Claim, nights: readonly StoredNight[]): ClaimStatus {
   const version = nights.at(-1)?.night.version;

@@ -7,8 +7,8 @@ import type { Session, System } from '../../contract/system.ts';
 const OLD_READS_PERCENT = 5;
 
 /**
- * The same store, with clients that now and then read an old value. A night that does not find this bug
- * cannot find others.
+ * The same store, with clients that now and then read an old value. A night that does not find this
+ * bug cannot find others.
  */
 export function withPlantedBug(system: System): System {
   return {

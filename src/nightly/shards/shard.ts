@@ -20,8 +20,8 @@ export function parseShard(text: string): Shard {
 }
 
 /**
- * Whether a seed belongs to a shard. Each seed has exactly one, so no seed runs twice, although the machines
- * know nothing of each other.
+ * Whether a seed belongs to a shard. Each seed has exactly one, so no seed runs twice, although the
+ * machines know nothing of each other.
  */
 export function ownsSeed({ index, count }: Shard = ALONE, seed: number): boolean {
   return seed % count === index - 1;

@@ -23,7 +23,10 @@ reveal();
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Each step of the story shows the nodes' state, and its moment in the timeline. The arrow keys go from one to the next. */
+/**
+ * Each step of the story shows the nodes' state, and its moment in the timeline. The arrow keys go
+ * from one to the next.
+ */
 function startStory(view: View): void {
   const rows = [...document.querySelectorAll<HTMLTableRowElement>('.story tr[tabindex]')];
   const show = (row: HTMLTableRowElement): void => {

@@ -1,6 +1,8 @@
 const known = new Map<string, string>();
 
-/** A colour from tokens.css by its name, or grey. It depends on whether the page is light or dark. */
+/**
+ * A colour from tokens.css by its name, or grey. It depends on whether the page is light or dark.
+ */
 export function color(name: string): string {
   let value = known.get(name);
   if (value === undefined) {

@@ -26,8 +26,8 @@ export function latenciesMs(operations: readonly ReportedOperation[]): number[] 
 }
 
 /**
- * Counts throughput at the time of the completion, when the client got its answer. Latency belongs to
- * the time of the call, which is closer to the fault that caused it.
+ * Counts throughput at the time of the completion, when the client got its answer. Latency belongs
+ * to the time of the call, which is closer to the fault that caused it.
  */
 export function bucketsOf(operations: readonly ReportedOperation[], endNs: number): Buckets {
   const widthNs = endNs / BUCKETS;

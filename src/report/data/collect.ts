@@ -83,7 +83,10 @@ export interface Scene extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents
   /** How many clients there were at a time; 0 if that is unknown. */
   readonly concurrency: number;
   readonly notes?: PageData['moments'];
-  /** For each key, the operations in the order that explains most answers. Default: those of the counterexamples */
+  /**
+   * For each key, the operations in the order that explains most answers. Default: those of the
+   * counterexamples
+   */
   readonly orders?: readonly (readonly number[])[];
 }
 

@@ -28,9 +28,10 @@ function lifetimes(operations: readonly ReportedOperation[], runEndNs: number): 
 }
 
 /**
- * Assigns a row of the timeline to each process. A client continues as a new process after an unknown
- * outcome. The new process gets the row of the old one, so that there is one row per client. Usually
- * its number is the old one plus the concurrency; otherwise it gets the first free row.
+ * Assigns a row of the timeline to each process. A client continues as a new process after an
+ * unknown outcome. The new process gets the row of the old one, so that there is one row per
+ * client. Usually its number is the old one plus the concurrency; otherwise it gets the first free
+ * row.
  *
  * @param concurrency how many clients there were at a time; 0 if that is unknown
  */

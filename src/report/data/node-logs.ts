@@ -102,7 +102,10 @@ async function startOf(observations: string): Promise<number | null> {
   return null;
 }
 
-/** Yields nothing if the file does not exist. Reads line by line, because a log may be too large for memory. */
+/**
+ * Yields nothing if the file does not exist. Reads line by line, because a log may be too large for
+ * memory.
+ */
 async function* linesOf(file: string): AsyncGenerator<string> {
   if (!existsSync(file)) return;
   const input = createReadStream(file);

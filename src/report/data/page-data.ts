@@ -24,7 +24,10 @@ export interface OperationColumns {
   readonly node: readonly (number | null)[];
   readonly logIndex: readonly (number | null)[];
   readonly term: readonly (number | null)[];
-  /** Its place, from 1, in the order that explains most answers on its key. Null if it is not in there. */
+  /**
+   * Its place, from 1, in the order that explains most answers on its key. Null if it is not in
+   * there.
+   */
   readonly place: readonly (number | null)[];
 }
 
@@ -64,7 +67,10 @@ export interface PageData {
   readonly clocks: ClockSeries | null;
   /** What the timeline shows at first; null for the whole run. */
   readonly window: { readonly fromNs: number; readonly toNs: number } | null;
-  /** What violations are called: `not linearizable`, or `wrong answer` if something else was checked. */
+  /**
+   * What violations are called: `not linearizable`, or `wrong answer` if something else was
+   * checked.
+   */
   readonly violationName: string;
   /** The violation that the page explains. Operations are given as indices into the columns. */
   readonly violation: {

@@ -21,13 +21,13 @@ import { historyTimeline } from '../sections/timeline.ts';
 import { advice, badge } from '../sections/verdict.ts';
 import { violationSection } from '../sections/violation.ts';
 
-/** What a page should say about a history beside its result. */
+/** Additional information for the page of a history. */
 export interface HistoryReportOptions {
   /** What readers call the history, such as the name of its file. Default: `history` */
   readonly name?: string;
   /** The command that checks it again. */
   readonly command?: string;
-  /** More sentences about how it was read. */
+  /** Notes on how the history was read, as sentences. */
   readonly remarks?: readonly string[];
 }
 

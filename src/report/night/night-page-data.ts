@@ -13,16 +13,17 @@ export interface ClaimRow {
   /** Whether the store is known to violate it. Then `refuted` is the expected state. */
   readonly isViolationExpected: boolean;
   readonly state: ClaimState;
-  /** Its state after the night before; null if there was none. */
+  /** Its state after the previous night; null if there was none. */
   readonly before: ClaimState | null;
-  /** What the evidence lacks most; null if nothing is missing. */
+  /** The largest gap in the evidence; null if nothing is missing. */
   readonly missing: string | null;
   readonly runs: number;
   /**
-   * How many of them proved nothing. Missing in nights of older versions, like `recoveryProblems`.
+   * How many of its runs were inconclusive. Missing in nights of older versions, like
+   * `recoveryProblems`.
    */
   readonly inconclusiveRuns?: number;
-  /** How many of them had an outage or a failed restart, which do not refute it. */
+  /** How many of its runs had an outage or a failed restart, which do not refute it. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   readonly containerRuns: number;
   readonly operations: number;
@@ -43,7 +44,7 @@ export interface FailureRow {
   readonly isNew: boolean;
   /** The start of the night in which it appeared; ISO 8601. */
   readonly since: string;
-  /** In how many of the `runs` with its seeds it failed. */
+  /** How many of the `runs` with these seeds failed. */
   readonly failed: number;
   readonly runs: number;
   /** `sentence`, `command` and `href` are those of the latest run that failed. */
@@ -104,7 +105,7 @@ export interface NightPage {
   readonly claims: readonly ClaimRow[];
   /** New ones first, fixed ones last. */
   readonly failures: readonly FailureRow[];
-  /** Of this night. */
+  /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */
   readonly nights: readonly TrendPoint[];

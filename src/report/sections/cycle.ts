@@ -3,7 +3,10 @@ import type { ReportedOperation } from '../data/operations.ts';
 import { stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
 
-/** What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to the first. */
+/**
+ * What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to
+ * the first.
+ */
 export function anomalyFigure(
   anomaly: Anomaly | undefined,
   operations: readonly ReportedOperation[],

@@ -98,7 +98,10 @@ function suggestTraces({ invariants }: VerdictFile, violation: Violation | null)
   return [`Read what ${names} did in `, files, ' (times in nanoseconds).'];
 }
 
-/** What an issue about a violation needs, as plain text: what went wrong, how it came about, and how to see it again. */
+/**
+ * What an issue about a violation needs, as plain text: what went wrong, how it came about, and how
+ * to see it again.
+ */
 function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestRun | null): string {
   const { config, versions } = run;
   const shown = simplest?.verdict ?? verdict;

@@ -13,8 +13,8 @@ export interface Row {
 }
 
 /**
- * A table that scrolls inside its own box, so that a narrow page never scrolls sideways. Columns without any text are left
- * out.
+ * A table that scrolls inside its own box, so that a narrow page never scrolls sideways. Columns
+ * without any text are left out.
  */
 export function table(caption: string, all: readonly Column[], allRows: readonly Row[]): Html {
   const isUsed = (column: number) => allRows.some(({ cells }) => cells[column] !== '');

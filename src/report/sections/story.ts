@@ -23,7 +23,8 @@ const TOGETHER_NS = 20e6;
 type StoryGroup = readonly [StoryLine, ...StoryLine[]];
 
 /**
- * What led to the first violation: a lane for each node, from top to bottom. Nothing if that is unknown.
+ * What led to the first violation: a lane for each node, from top to bottom. Nothing if that is
+ * unknown.
  *
  * @param isHere whether the page's timeline shows the same run. Then each row leads there
  */
@@ -148,7 +149,10 @@ function renderRow(
   return h('tr', { ...step, class: isSent ? 'sent' : undefined }, [time, ...cells]);
 }
 
-/** What each node had after a row, and the message that it had just received. One such row is open at a time. */
+/**
+ * What each node had after a row, and the message that it had just received. One such row is open
+ * at a time.
+ */
 function renderStates({ group }: Row, nodes: readonly number[], isOpen: boolean): Html {
   const states = group?.at(-1)?.states;
   if (states === undefined) return null;
@@ -171,7 +175,9 @@ interface Wire {
   readonly mark: '●' | '▶' | '◀' | '';
 }
 
-/** The contents of a row's lanes: what the nodes did, above arrows for what they sent each other. */
+/**
+ * The contents of a row's lanes: what the nodes did, above arrows for what they sent each other.
+ */
 function renderLanes(group: StoryGroup, nodes: readonly number[]): readonly Html[] {
   const arrows = group.flatMap(({ node, from, to }) => {
     const [start, end] = [nodes.indexOf(from ?? node), nodes.indexOf(to ?? node)];

@@ -45,9 +45,9 @@ function lengthNs(random: Random, kind: 'none' | 'slow' | 'fail' | 'info'): numb
 }
 
 /**
- * Generates a history that looks like that of a run: most operations are fast, and some are slow or fail
- * during faults. The same shape gives the same history. It is meant for drawing and need not be
- * linearizable: reads return the latest value whose write was answered.
+ * Generates a history that looks like that of a run: most operations are fast, and some are slow or
+ * fail during faults. The same shape gives the same history. It is meant for drawing and need not
+ * be linearizable: reads return the latest value whose write was answered.
  */
 export function syntheticHistory(shape: HistoryShape): HistoryEvent[] {
   const random = new Random(shape.seed);

@@ -29,9 +29,10 @@ export interface ClientContext {
 const RETRY_MS = 100;
 
 /**
- * One client. An operation that ends in `info` may still take effect later, so the client continues as a new
- * process with a new session. The new process number is the old one plus the concurrency. Every second client
- * uses only one node. The others start at one node and follow hints to the leader.
+ * One client. An operation that ends in `info` may still take effect later, so the client continues
+ * as a new process with a new session. The new process number is the old one plus the concurrency.
+ * Every second client uses only one node. The others start at one node and follow hints to the
+ * leader.
  */
 export class Client {
   readonly #context: ClientContext;
@@ -88,8 +89,8 @@ export class Client {
   }
 
   /**
-   * Repeats an operation until it succeeds or time runs out. Each attempt is a new operation in the history.
-   * Null if there was no time for any.
+   * Repeats an operation until it succeeds or time runs out. Each attempt is a new operation in the
+   * history. Null if there was no time for any.
    */
   async doUntilOk(
     operation: Invocation,

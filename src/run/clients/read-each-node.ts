@@ -9,7 +9,10 @@ import type { SystemRecord } from '../plan/config.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
 
-/** A node that refuses reads for so many seconds does so on purpose, not because it has just started. */
+/**
+ * A node that refuses reads for so many seconds does so on purpose, not because it has just
+ * started.
+ */
 const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
@@ -29,8 +32,8 @@ export interface EachNodeOptions {
 
 /**
  * Reads every key through every node, for systems that cannot compare the states of their nodes. If
- * leadership can be transferred, each node is also read while it leads, because some nodes give wrong answers
- * only then. All answers go into the history, so the checker finds the differences.
+ * leadership can be transferred, each node is also read while it leads, because some nodes give
+ * wrong answers only then. All answers go into the history, so the checker finds the differences.
  */
 export async function readThroughEachNode(options: EachNodeOptions): Promise<Convergence> {
   const { cluster, system, clients } = options;
@@ -71,8 +74,8 @@ function describeSuccess(
 }
 
 /**
- * Whether a node refuses reads. Replicas of some stores do, so there is nothing to compare. A message may get lost
- * meanwhile, so most seconds decide.
+ * Whether a node refuses reads. Replicas of some stores do, so there is nothing to compare. A
+ * message may get lost meanwhile, so most seconds decide.
  */
 async function refusesReads(
   node: NodeId,
@@ -104,8 +107,8 @@ async function readThroughEachLeader(client: Client, options: EachNodeOptions): 
 }
 
 /**
- * A key that cannot be read must not take the time of the others. So the node gets some time for each, until it
- * has failed a few.
+ * A key that cannot be read must not take the time of the others. So the node gets some time for
+ * each, until it has failed a few.
  */
 async function readThrough(
   node: NodeId,

@@ -17,8 +17,8 @@ export interface RecorderFiles {
 }
 
 /**
- * Records a run in memory and, if it has files, on disk. It hands each line to the operating system at once, so nothing
- * recorded is lost if the harness is killed.
+ * Records a run in memory and, if it has files, on disk. It hands each line to the operating system
+ * at once, so nothing recorded is lost if the harness is killed.
  */
 export class Recorder {
   readonly events: HistoryEvent[] = [];

@@ -6,9 +6,11 @@ import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 export interface SteeringOptions {
   readonly clock: Clock;
   readonly concurrency: number;
-  /** Operations a second, of all clients together, unless the scenario changes it. */
+  /** Operations per second, of all clients together, unless the scenario changes it. */
   readonly rate: number;
-  /** The end of the fault phase. The scenario's orders end with it, even if a round is not over yet. */
+  /**
+   * The end of the fault phase. The scenario's orders end with it, even if a round is not over yet.
+   */
   readonly ordersEndNs: number;
 }
 

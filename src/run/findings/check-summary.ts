@@ -9,7 +9,9 @@ import { type Anomaly, isOfTransactions } from '../../../checker/transactions/re
 /** The counterexample of one key. Indices refer to events in the history. */
 export interface CounterexampleSummary {
   readonly key: string | null;
-  /** What is wrong, such as `lost element`, if a guarantee was checked. Default: not linearizable */
+  /**
+   * What is wrong, such as `lost element`, if a guarantee was checked. Default: not linearizable
+   */
   readonly kind?: string;
   /** Only for transactions. */
   readonly anomaly?: Anomaly;
@@ -17,17 +19,22 @@ export interface CounterexampleSummary {
   readonly atNs: number;
   /** What the violating operation did, and why no linearization includes it. */
   readonly explanation: string;
-  /** The longest partial linearization that was found: invoke indices, in the order of linearization. */
+  /**
+   * The longest partial linearization that was found: invoke indices, in the order of
+   * linearization.
+   */
   readonly partialLinearization: readonly number[];
-  /** Invoke index of the violating operation. The history was linearizable until it was answered. */
+  /**
+   * Invoke index of the violating operation. The history was linearizable until it was answered.
+   */
   readonly violatingOperation: number;
   /** Invoke indices of a few operations that contradict each other, even without all others. */
   readonly conflictingOperations?: readonly number[];
-  /** Whether the contradiction is known to need each of them. */
+  /** Whether the contradiction is known to need each of the `conflictingOperations`. */
   readonly minimal?: boolean;
 }
 
-/** What readers want to know of a check. Files and pages have it in this form. */
+/** The result of a check, as `verdict.json` and the report hold it. */
 export interface CheckSummary {
   readonly verdict: 'valid' | 'violation' | 'inconclusive';
   readonly model: string;

@@ -12,28 +12,28 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 
 export type DrawnOption = 'nodes' | 'workload' | 'concurrency' | 'rate' | 'keys' | 'faults';
 
-/** A run as a pure value. Together with `scenario.json`, it is enough to repeat the run. */
+/** All settings of a run, as plain data. They and `scenario.json` are enough to repeat the run. */
 export interface RunConfig {
   readonly seed: number;
   readonly system: SystemRecord;
   readonly cluster: RuntimeName;
   readonly nodes: readonly NodeId[];
   readonly workload: string;
-  /** What must hold, if the workload has transactions. */
+  /** The consistency that is checked, if the workload has transactions. */
   readonly consistency?: Consistency;
   /** The system's own settings. */
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];
   /**
-   * What the seed decided because the user did not. Clients need not reach a drawn rate, and a
-   * drawn kind of fault need not have an effect.
+   * The options that were drawn from the seed. A run may be valid even if clients miss a drawn
+   * rate, or a drawn kind of fault has no effect.
    */
   readonly drawn?: readonly DrawnOption[];
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
   readonly durationMs: number;
   /** The number of clients. */
   readonly concurrency: number;
-  /** Operations a second, over all processes. */
+  /** Operations per second, of all clients together. */
   readonly rate: number;
   /** The highest rate that a step of the scenario sets, if that is higher. */
   readonly peakRate?: number;
@@ -61,7 +61,7 @@ export interface SystemRecord {
   readonly settingsNotes?: SettingsNotes;
 }
 
-/** @param clockDriftPpm how far clocks will differ from the true rate at most */
+/** @param clockDriftPpm the largest clock drift in the run */
 export function recordOf(system: System, settings: Settings, clockDriftPpm: number): SystemRecord {
   const settingsNotes = system.explainSettings?.(settings, clockDriftPpm);
   const { impossibleErrors, nodeNames } = system;

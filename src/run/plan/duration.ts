@@ -8,7 +8,8 @@ const MIN_KINDS: readonly FaultKind[] = ['crash'];
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
 
 /**
- * The length of a run for which the user chose none: the usual one, unless its faults need more time.
+ * The length of a run for which the user chose none: the usual one, unless its faults need more
+ * time.
  *
  * @param kinds undefined if the seed draws them
  */
@@ -27,7 +28,10 @@ export function neededDurationMs(electionTimeoutMs: number, kinds: readonly Faul
   return shortestDurationMs(shortestFaultPhaseMs({ kinds, electionTimeoutMs }));
 }
 
-/** The election timeout by which faults are timed so that they fit into a run: the store's own, or a shorter one. */
+/**
+ * The election timeout by which faults are timed so that they fit into a run: the store's own, or a
+ * shorter one.
+ */
 export function fitElectionTimeoutMs(
   durationMs: number,
   electionTimeoutMs: number,

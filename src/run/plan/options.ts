@@ -5,15 +5,20 @@ import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
 import type { RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
 
-/** What a user can choose. The seed decides the rest, except for the duration. */
+/**
+ * The options of a run. Those that are left out are drawn from the seed, unless they name a
+ * default.
+ */
 export interface RunOptions extends RunNeeds {
+  /** An integer from 0 to 2^32 - 1. It decides every random choice. */
   readonly seed: number;
   /** Default: the bundled store in the simulator. */
   readonly system?: System;
+  /** The kinds of faults to inject. An empty list injects none. */
   readonly faults?: readonly FaultKind[];
   /**
-   * A scenario; or the name of one that comes with splitbrain, or a YAML or JSON file. Replaces
-   * `faults`.
+   * A scenario, the name of a bundled one, or the path of a YAML or JSON file. Cannot be combined
+   * with `faults`.
    */
   readonly scenario?: string | Scenario;
   /** Ends the run at the first violation of its model. */

@@ -16,7 +16,8 @@ export const MIN_DURATION_MS = 10_000;
 const MAX_DURATION_MS: number = 24 * 3_600_000;
 
 /**
- * A tenth of the time for the warm-up and a sixth for recovery, up to a limit. The faults get the rest.
+ * A tenth of the time for the warm-up and a sixth for recovery, up to a limit. The faults get the
+ * rest.
  *
  * @param option the name of the duration in errors
  * @throws UsageError if the duration is too short or too long

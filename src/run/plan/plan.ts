@@ -40,7 +40,7 @@ export interface PlannedRun {
 }
 
 /**
- * Decides everything about a run before it starts. What the options do not say is drawn from the
+ * Decides everything about a run before it starts. Options that are left out are drawn from the
  * seed.
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied

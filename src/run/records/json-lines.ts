@@ -13,7 +13,9 @@ export class JsonLines {
     this.#file = this.#try(() => openSync(file, 'w'));
   }
 
-  /** Hands a line to the operating system. If the disk is nearly full, this can take several writes. */
+  /**
+   * Hands a line to the operating system. If the disk is nearly full, this can take several writes.
+   */
   write(value: unknown): void {
     const bytes = Buffer.from(`${JSON.stringify(value)}\n`);
     for (let written = 0; written < bytes.length; ) {
@@ -35,7 +37,8 @@ export class JsonLines {
 }
 
 /**
- * Reads a file that `JsonLines` wrote. Drops an incomplete last line, which a killed process may leave.
+ * Reads a file that `JsonLines` wrote. Drops an incomplete last line, which a killed process may
+ * leave.
  *
  * @throws UsageError if another line is not JSON
  */

@@ -54,7 +54,10 @@ function verdictCase({
   };
 }
 
-/** Writes JUnit XML with one suite. The format has no standard; this is the part of it that CI systems share. */
+/**
+ * Writes JUnit XML with one suite. The format has no standard; this is the part of it that CI
+ * systems share.
+ */
 export function junitXml(suite: string, cases: readonly JunitCase[]): string {
   const outcomes = cases.map(({ outcome }) =>
     typeof outcome === 'object' ? outcome.kind : outcome,

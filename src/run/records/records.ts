@@ -8,8 +8,8 @@ import type { NodeRoles } from '../verdict/service.ts';
 import type { ClockRecord, LeaderRecord, RunFile, StreamRecord } from './results.ts';
 
 /**
- * Everything that a run recorded. The verdict depends on nothing else, so it is the same at the end of a run
- * and later, from the folder of a run that was killed.
+ * Everything that a run recorded. The verdict depends on nothing else, so it is the same at the end
+ * of a run and later, from the folder of a run that was killed.
  */
 export interface RunRecords {
   readonly run: RunFile;
@@ -20,8 +20,8 @@ export interface RunRecords {
 }
 
 /**
- * What the harness observed: one line of `observations.jsonl`, written at once. Times are relative to the
- * start of the run.
+ * What the harness observed: one line of `observations.jsonl`, written at once. Times are relative
+ * to the start of the run.
  */
 export type RunObservation =
   /** The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. */
@@ -32,7 +32,10 @@ export type RunObservation =
   | { readonly type: 'fault'; readonly fault: FaultRecord }
   /** A round of the scenario is over. */
   | ({ readonly type: 'round' } & RoundRecord)
-  /** A node did not start again after a fault, which ends the run. The message has the last lines of its log. */
+  /**
+   * A node did not start again after a fault, which ends the run. The message has the last lines of
+   * its log.
+   */
   | { readonly type: 'failed restart'; readonly node: number; readonly message: string }
   /** The final reads are over. */
   | { readonly type: 'final reads'; readonly unreadKeys: number }

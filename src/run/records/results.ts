@@ -20,11 +20,13 @@ export interface RunFile {
   /** The command that repeats the run. */
   readonly command: string;
   /**
-   * The words of a command that choose the same store, such as `--node ./my-raft`. Missing in runs
-   * of older versions.
+   * The command line arguments that select the tested store, such as `['--node', './my-raft']`.
+   * Missing in runs of older versions.
    */
   readonly target?: readonly string[];
-  /** The process that does the run. While it is alive, a run without a verdict is still running. */
+  /**
+   * The process that executes the run. While it is alive, a run without a verdict is still running.
+   */
   readonly harness?: ProcessIdentity;
 }
 
@@ -69,17 +71,14 @@ export interface StoryLine extends Omit<StoryEvent, 'time'> {
   readonly atNs: number;
 }
 
-/** Who led from this time on, for the report. */
+/** A change of leader: `node` led from `atNs` on. */
 export interface LeaderRecord {
   readonly atNs: number;
   readonly node: number | null;
-  /**
-   * Null in a verdict on a store that reports no terms. There, splitbrain only counts the leaders.
-   */
+  /** Null if the store reports no terms. */
   readonly term: number | null;
   /**
-   * What the leader before this one said at this moment, if there was one. `unknown`: it could not
-   * be asked.
+   * What the previous leader, if any, reported at this moment. `unknown`: it could not be asked.
    */
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
@@ -95,7 +94,7 @@ export interface ClockRecord {
   readonly rate: number | null;
 }
 
-/** `results/<run-id>/verdict.json`. */
+/** `results/<run-id>/verdict.json`: the verdict of a run, and the evidence for it. */
 export interface VerdictFile {
   readonly format: typeof RUN_FORMAT;
   readonly runId: string;
@@ -106,21 +105,28 @@ export interface VerdictFile {
   readonly reasons: readonly string[];
   /** The kind and key of each reason. Missing if there is none, and in runs of older versions. */
   readonly findings?: readonly FindingLabel[];
+  /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
+  /** The number of operations, by outcome. */
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
-  /** By how much clients missed a requested rate, and why. Null if they reached it. */
+  /**
+   * A sentence on how far clients fell short of the requested rate, and why. Null if they reached
+   * it.
+   */
   readonly rateShortfall: string | null;
+  /** The phases that the run reached, in order, with the operations that ended in each. */
   readonly phases: readonly PhaseRecord[];
-  /** How many rounds of the scenario ran, and in how many everything happened as described. */
+  /** How many rounds of the scenario ran (`total`), and how many went as described (`happened`). */
   readonly rounds: {
     readonly total: number;
     readonly happened: number;
     /**
-     * The most common reason why it did not happen. Missing if it always did, and in runs of older
-     * versions.
+     * The most common reason why a round did not go as described. Missing if all did, and in runs
+     * of older versions.
      */
     readonly problem?: string;
   };
+  /** Each fault with its measured effect. */
   readonly faults: readonly FaultRecord[];
   /** For each kind, how many faults were injected, and how many had an effect. */
   readonly effects: Readonly<
@@ -128,25 +134,31 @@ export interface VerdictFile {
   >;
   /** Null if the system cannot tell who leads. */
   readonly leaderChanges: { readonly total: number; readonly duringFaults: number } | null;
+  /** Each change of leader. */
   readonly leaders: readonly LeaderRecord[];
+  /** Measurements of the nodes' clocks. */
   readonly clocks: readonly ClockRecord[];
   /** The check of the nodes' traces; null if there are none. */
   readonly invariants: InvariantsRecord | null;
   /** Whether all nodes reached the same state. Null if the run ended before that was checked. */
   readonly convergence: { readonly reached: boolean | null; readonly detail: string };
+  /** The result of checking the history. Null if it is empty or the checker refused it. */
   readonly check: CheckSummary | null;
   /**
-   * What led to the first violation, in the order of time. Missing if there is none, or nobody can
-   * tell.
+   * The events on the nodes that led to the first violation, in chronological order. Missing if
+   * there is no violation, or if no traces explain it.
    */
   readonly story?: readonly StoryLine[];
-  /** What the first violation points at. Missing if nobody can tell. */
+  /**
+   * The likely cause of the first violation, and where to look for it. Missing if the violation
+   * matches no known pattern.
+   */
   readonly advice?: Advice;
-  /** Only with `--stop-on-violation`. */
+  /** The result of the check during the run. Only with `--stop-on-violation`. */
   readonly stream?: StreamRecord;
   /** How long no client got an answer. Missing in runs of older versions. */
   readonly withoutServiceMs?: number;
-  /** How long it took, without the check; null for a run that was killed. */
+  /** The real time that the run took, without the check. Null if the run was killed. */
   readonly wallDurationMs: number | null;
 }
 

@@ -11,7 +11,9 @@ type Needs = RunNeeds & {
   readonly [K in Exclude<keyof RunNeeds, 'consistency'>]: Exclude<RunNeeds[K], undefined>;
 };
 
-/** Makes a scenario simpler in one respect: a list of proposals, the greatest simplification first. */
+/**
+ * Makes a scenario simpler in one respect: a list of proposals, the greatest simplification first.
+ */
 export type Reduction = (scenario: WholeScenario) => readonly WholeScenario[];
 
 /** Steps before this time of the fault phase are early enough. */
@@ -77,7 +79,10 @@ const LOAD = ['nodes', 'concurrency', 'rate', 'keys'] as const;
 /** With fewer nodes, no minority can be cut off. */
 const LEAST: Load = { nodes: 3, concurrency: 2, rate: 5, keys: 1 };
 
-/** Fewer nodes, clients, keys and operations: as few as possible, of all and of each, then half as many. */
+/**
+ * Fewer nodes, clients, keys and operations: as few as possible, of all and of each, then half as
+ * many.
+ */
 export const lessLoad: Reduction = (scenario) => {
   const { run } = scenario;
   const others = LOAD.filter((name) => run[name] > LEAST[name]);

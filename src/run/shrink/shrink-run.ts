@@ -21,11 +21,11 @@ const REPETITIONS = 10;
 
 /** `shrunk/shrunk.json` */
 export interface ShrunkFile {
-  /** The folder of the simplest run, from that of the original one. */
+  /** The folder of the simplest run, relative to that of the original run. */
   readonly run: string;
   /** How many faults the original run planned, and how many of them are left. */
   readonly faults: { readonly before: number; readonly left: number };
-  /** Whether it needs each of them. */
+  /** Whether the failure needs each of the remaining faults. */
   readonly isMinimal: boolean;
   /** How often it failed, if the same run does not always end in the same way. */
   readonly repeated?: { readonly failed: number; readonly runs: number };

@@ -7,8 +7,8 @@ import { runFileOf } from '../run.ts';
 import { conclude } from '../verdict/conclude.ts';
 
 /**
- * Like `executeRun`, but keeps all records in memory. This is faster, but leaves only the verdict. To get a
- * folder and a report, run the same plan with `executeRun`.
+ * Like `executeRun`, but keeps all records in memory. This is faster, but leaves only the verdict.
+ * To get a folder and a report, run the same plan with `executeRun`.
  *
  * @throws UsageError if the system does not run in the simulator
  */

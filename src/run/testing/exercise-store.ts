@@ -10,7 +10,8 @@ const DELAY_NS = 5e9;
 export type Flaw = (answer: Completion, operation: Invocation) => Completion;
 
 /**
- * Nodes that solve the exercises of Maelstrom. The bundled store decides whether they answer, but the data are kept here.
+ * Nodes that solve the exercises of Maelstrom. The bundled store decides whether they answer, but
+ * the data are kept here.
  *
  * @param isCounter whether reads return a sum instead of a list
  */

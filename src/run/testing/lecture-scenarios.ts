@@ -16,7 +16,10 @@ export type Lecture = (typeof LECTURES)[number];
 
 /** What was recorded when a lecture ran. Its scenario has one fault. */
 interface LectureRun {
-  /** The trace of each node, in its original order. Without a common clock, there is no order across nodes. */
+  /**
+   * The trace of each node, in its original order. Without a common clock, there is no order across
+   * nodes.
+   */
   readonly traces: ReadonlyMap<number, readonly TraceLine[]>;
   /** Who led when the fault began, and in which term. */
   readonly old: { readonly node: number; readonly term: number };
@@ -25,8 +28,8 @@ interface LectureRun {
 }
 
 /**
- * Expects that what a lecture is about really happened in a run. This is read from the nodes' traces, by
- * terms and by the order of each node's own events, so it works in both clusters.
+ * Expects that what a lecture is about really happened in a run. This is read from the nodes'
+ * traces, by terms and by the order of each node's own events, so it works in both clusters.
  */
 export function expectLecture(lecture: Lecture, folder: string): void {
   const run = readLectureRun(folder);
@@ -95,7 +98,10 @@ function expectReturn(run: LectureRun): void {
   }
 }
 
-/** The old leader stepped down, and entries of a later leader replaced those that it could not commit. */
+/**
+ * The old leader stepped down, and entries of a later leader replaced those that it could not
+ * commit.
+ */
 function expectReplacedEntries({ traces, old }: LectureRun): void {
   const trace = traces.get(old.node) ?? [];
   const rose = trace.findIndex((line) => isRole(line, 'leader') && line.term === old.term);

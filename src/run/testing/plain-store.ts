@@ -9,8 +9,8 @@ const FIELDS: Readonly<Partial<Record<Evidence, readonly (keyof NodeStatus)[]>>>
 };
 
 /**
- * The bundled store in the simulator, but nodes report only the fields that this evidence needs. It stands
- * for a store that splitbrain does not know.
+ * The bundled store in the simulator, but nodes report only the fields that this evidence needs. It
+ * stands for a store that splitbrain does not know.
  */
 export function plainStore(
   offer: { readonly abilities: readonly Ability[]; readonly evidence: readonly Evidence[] },

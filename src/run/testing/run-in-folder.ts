@@ -6,7 +6,10 @@ import { planRun, type RunOptions } from '../plan/plan.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { usualRun } from './usual-run.ts';
 
-/** Returns a function that does a run of 20 s in a temporary folder. Options override those of `usualRun`. */
+/**
+ * Returns a function that does a run of 20 s in a temporary folder. Options override those of
+ * `usualRun`.
+ */
 export function runInFolder(): (
   options: RunOptions,
   changes?: Partial<RunRequest>,

@@ -11,7 +11,10 @@ export interface Traced {
   readonly voters: readonly (readonly number[])[];
   /** How often a node led in the next term after the leader had transferred leadership to it. */
   readonly transfers: number;
-  /** How often a lease was used. `areInOrder`: each use and each election records the machine's uptime. */
+  /**
+   * How often a lease was used. `areInOrder`: each use and each election records the machine's
+   * uptime.
+   */
   readonly leases: { readonly uses: number; readonly areInOrder: boolean };
 }
 

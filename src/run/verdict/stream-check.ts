@@ -26,9 +26,9 @@ export interface StreamCheckOptions {
  * Checks a history while it is recorded, so that the run can stop at the first violation. It has no
  * other influence: the verdict comes from the check of the whole history after the run.
  *
- * The work for each event is limited by steps and not by time, so that the same seed stops at the same
- * event on every machine. The check gives up on keys that need more. It never throws; `end` reports
- * its errors.
+ * The work for each event is limited by steps and not by time, so that the same seed stops at the
+ * same event on every machine. The check gives up on keys that need more. It never throws; `end`
+ * reports its errors.
  */
 export class StreamCheck {
   readonly #options: StreamCheckOptions;

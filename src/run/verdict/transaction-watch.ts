@@ -3,7 +3,10 @@ import { messageOf } from '../../base/errors.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 
-/** The history is checked again when it has grown by this much. So all checks cost five times as much as the last. */
+/**
+ * The history is checked again when it has grown by this much. So all checks cost five times as
+ * much as the last.
+ */
 const GROWTH = 1.25;
 const MIN_EVENTS = 200;
 

@@ -1,7 +1,9 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { ComposeProject } from '../../containers/compose-project.ts';
 
-/** What a client may offer besides operations; see `UserClient`. For a command, these are messages. */
+/**
+ * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
+ */
 export const OPTIONAL_MESSAGES = [
   'setup',
   'leads',

@@ -128,8 +128,8 @@ export function listClientCapabilities(
 const DIGITS = 12;
 
 /**
- * The images of the nodes with their digests. For images that compose builds, the commit of the folder that
- * has the `splitbrain.yaml`.
+ * The images of the nodes with their digests. For images that compose builds, the commit of the
+ * folder that has the `splitbrain.yaml`.
  *
  * @throws HarnessError if an image cannot be pulled
  */

@@ -79,8 +79,9 @@ export function nameError({ code, text }: ErrorBody): string {
 const STRING_OR_BRACKET = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;
 
 /**
- * Returns the messages that a program printed in one line; null if there is something else. There are several if
- * threads print at the same time: Python, for example, writes the end of a line separately.
+ * Returns the messages that a program printed in one line; null if there is something else. There
+ * are several if threads print at the same time: Python, for example, writes the end of a line
+ * separately.
  */
 export function parseMessages(line: string): readonly Message[] | null {
   const message = parseMessage(line);
@@ -136,16 +137,24 @@ function splitObjects(text: string): string[] {
 /** Shorter numbers without an exponent are exact in JavaScript. */
 const MAYBE_LONG = /\d[\d.]{15}|\d[eE]/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
-/** Begins with a code point that Unicode reserves for internal use, so no text of a program has it. */
+/**
+ * Begins with a code point that Unicode reserves for internal use, so no text of a program has it.
+ */
 const MARK = '\uFDD0number ';
 const MARKED = new RegExp(`"${MARK}([\\d.eE+-]+)"`, 'g');
 
-/** Like `JSON.parse`, but a number that JavaScript would round becomes a string of its digits, as in histories. */
+/**
+ * Like `JSON.parse`, but a number that JavaScript would round becomes a string of its digits, as in
+ * histories.
+ */
 export function parseWithDigits(json: string): Json {
   return JSON.parse(quoteLongNumbers(json, ''));
 }
 
-/** Like `parseWithDigits`, but these strings differ from all others, and `stringifyMarked` writes them as numbers. */
+/**
+ * Like `parseWithDigits`, but these strings differ from all others, and `stringifyMarked` writes
+ * them as numbers.
+ */
 export function parseMarked(json: string): Json {
   return JSON.parse(quoteLongNumbers(json, MARK));
 }

@@ -207,8 +207,8 @@ function toProgramKey(key = ''): Json {
 type Topology = Readonly<Record<string, readonly string[]>>;
 
 /**
- * Arranges the nodes in rows of a square. Each has at most four neighbours: below, above, right and left. This is what
- * Maelstrom suggests to nodes by default.
+ * Arranges the nodes in rows of a square. Each has at most four neighbours: below, above, right and
+ * left. This is what Maelstrom suggests to nodes by default.
  */
 export function makeGrid(nodes: readonly string[]): Topology {
   const side = Math.ceil(Math.sqrt(nodes.length));

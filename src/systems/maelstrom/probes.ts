@@ -64,7 +64,9 @@ function describeReply(reply: Body | null): string {
 const ADD: Invocation = { f: 'add', value: 1 };
 const READ: Invocation = { f: 'read', value: null };
 
-/** Operations for which nodes may need each other. A key-value store has accepted a write before. */
+/**
+ * Operations for which nodes may need each other. A key-value store has accepted a write before.
+ */
 const TRIALS: Readonly<Record<string, readonly Invocation[]>> = {
   echo: [{ f: 'echo', value: 'hello' }],
   'unique-ids': [{ f: 'generate', value: null }],
@@ -75,8 +77,8 @@ const TRIALS: Readonly<Record<string, readonly Invocation[]>> = {
 const ANSWERED_ALONE: readonly string[] = ['echo', 'unique-ids'];
 
 /**
- * Whether programs send each other messages. Others answer alone, or keep everything in a service, so faults of links
- * have no effect on them.
+ * Whether programs send each other messages. Others answer alone, or keep everything in a service,
+ * so faults of links have no effect on them.
  */
 export async function usesLinks(
   programs: readonly ProgramNode[],

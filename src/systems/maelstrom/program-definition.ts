@@ -11,7 +11,10 @@ import { DEFINITION_FILE, problemIn, SHARED_FIELDS, textField } from '../definit
 /** A program that runs as a node, as a user describes it. */
 export interface ProgramDefinition {
   readonly name: string;
-  /** How to start it: a command for the shell, or the path of a WebAssembly program with its arguments. */
+  /**
+   * How to start it: a command for the shell, or the path of a WebAssembly program with its
+   * arguments.
+   */
   readonly command: string;
   /** The folder in which the command runs. */
   readonly folder: string;
@@ -145,8 +148,8 @@ export function deriveProgramName(command: string, folder: string): string {
 }
 
 /**
- * What programs call nodes 1, 2, and so on. The last one is n0, because Maelstrom counts from there, and in many
- * programs n0 leads. The others keep their number.
+ * What programs call nodes 1, 2, and so on. The last one is n0, because Maelstrom counts from
+ * there, and in many programs n0 leads. The others keep their number.
  */
 export function listNodeNames(nodeCount: number): readonly string[] {
   return Array.from({ length: nodeCount }, (_, i) => `n${(i + 1) % nodeCount}`);

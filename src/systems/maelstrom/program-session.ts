@@ -20,7 +20,9 @@ export interface ProgramSessionOptions {
   request(node: NodeId, body: Body): Promise<Answer>;
 }
 
-/** One process of the history. It never repeats a request, because the first one may have been done. */
+/**
+ * One process of the history. It never repeats a request, because the first one may have been done.
+ */
 export class ProgramSession implements Session {
   readonly #options: ProgramSessionOptions;
   #node: NodeId;

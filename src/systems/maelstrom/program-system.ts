@@ -160,7 +160,10 @@ export function listProgramCapabilities(
 
 const DIGITS = 12;
 
-/** The program's file with a hash, and the commit of the folder: a script may consist of several files. */
+/**
+ * The program's file with a hash, and the commit of the folder: a script may consist of several
+ * files.
+ */
 function describeVersion(command: string, folder: string): string {
   const file = programFile(command, folder);
   const commit = commitOf(folder);

@@ -42,7 +42,10 @@ export class Services {
   }
 }
 
-/** Maelstrom gives no answer to a request of an unknown type. An error is easier to understand than a timeout. */
+/**
+ * Maelstrom gives no answer to a request of an unknown type. An error is easier to understand than
+ * a timeout.
+ */
 function unknownType({ type }: Body, known: string): Body {
   return { type: 'error', code: 10, text: `this service has no request '${type}', only ${known}` };
 }
@@ -112,8 +115,8 @@ interface Version {
  * state, but never one older than the same node has already seen. A write of the value that the key
  * had in that state changes nothing either.
  *
- * Maelstrom also shows older states to a node again once it is more than 32 states behind. This store never does, because
- * that is not sequentially consistent.
+ * Maelstrom also shows older states to a node again once it is more than 32 states behind. This
+ * store never does, because that is not sequentially consistent.
  */
 class SeqKv implements Service {
   /** The versions of each key, oldest first. */
@@ -194,8 +197,9 @@ class Replica {
 }
 
 /**
- * An eventually consistent key-value store, in which the last write wins. Each request goes to a random replica, and the
- * replicas exchange their data at random. An acknowledged write can be lost.
+ * An eventually consistent key-value store, in which the last write wins. Each request goes to a
+ * random replica, and the replicas exchange their data at random. An acknowledged write can be
+ * lost.
  */
 class LwwKv implements Service {
   readonly #replicas: readonly Replica[] = [new Replica(), new Replica()];

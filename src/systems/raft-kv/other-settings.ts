@@ -4,7 +4,7 @@ import type { Settings } from '../../contract/system.ts';
 import type { ServerConfig } from '../../node/protocol.ts';
 import type { MistakeName } from './mistakes.ts';
 
-/** Settings of a server that usually the seed chooses. Clients see no difference. */
+/** Server settings that are usually drawn from the seed. Clients see no difference. */
 export type InternalSettings = Partial<
   Pick<
     ServerConfig,
@@ -23,7 +23,7 @@ export type InternalSettings = Partial<
   >
 >;
 
-/** What only the simulator can choose. Default: a local network and a fast disk. */
+/** Settings that exist only in the simulator. Default: a local network and a fast disk. */
 export type SimSettings = {
   /** How much longer each sync of a disk takes, at most. */
   readonly syncLatencyMs?: number;

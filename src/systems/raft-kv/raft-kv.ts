@@ -10,7 +10,9 @@ import { chooseSettings, explainSettings, type StoreSettings } from './settings.
 import { SimCluster, type SimFlaws } from './sim/sim-cluster.ts';
 import { TraceMemory } from './sim/traces.ts';
 
-/** Nodes in containers share the machine's cores and may be delayed, so they need longer timeouts. */
+/**
+ * Nodes in containers share the machine's cores and may be delayed, so they need longer timeouts.
+ */
 const TIMING = {
   sim: { electionTimeoutMs: 200, heartbeatMs: 50 },
   docker: { electionTimeoutMs: 500, heartbeatMs: 100 },
@@ -98,7 +100,9 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
   };
 }
 
-/** `config.settings` is what `chooseSettings` returned, although the contract only knows it as JSON. */
+/**
+ * `config.settings` is what `chooseSettings` returned, although the contract only knows it as JSON.
+ */
 function withSettings<T extends Pick<ClusterConfig, 'settings'>>(
   config: T,
 ): T & Pick<StoreClusterConfig, 'settings'> {

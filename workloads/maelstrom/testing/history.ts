@@ -6,7 +6,10 @@ const STEP_NS = 1e9;
 export class HistoryBuilder {
   readonly events: HistoryEvent[] = [];
 
-  /** An operation through a node, with the process of the same number. Returns the index of its call. */
+  /**
+   * An operation through a node, with the process of the same number. Returns the index of its
+   * call.
+   */
   do(
     node: number,
     f: string,

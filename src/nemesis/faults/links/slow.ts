@@ -10,7 +10,7 @@ export interface SlowFault extends Timed, LinkChoice {
   readonly kind: 'slow';
   /** In ms. */
   readonly latency: number;
-  /** Each message takes longer by a random part of this time, in ms. */
+  /** Each message gets an additional random delay of up to this many ms. */
   readonly jitter?: number | undefined;
 }
 

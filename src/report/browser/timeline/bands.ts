@@ -54,7 +54,9 @@ export function paintStripes(
   }
 }
 
-/** When the next fault on the same row begins: until then there is room for the name of this one. */
+/**
+ * When the next fault on the same row begins: until then there is room for the name of this one.
+ */
 function freeUntilNs({ row, startNs }: Band, bands: readonly Band[]): number {
   const next = bands.find((other) => other.row === row && other.startNs > startNs);
   return next?.startNs ?? Number.MAX_SAFE_INTEGER;
@@ -123,8 +125,8 @@ export function paintAxis(
 }
 
 /**
- * Marks moments of the run, such as its phases, with dashed lines and names. The names have the font and the
- * baseline that are set.
+ * Marks moments of the run, such as its phases, with dashed lines and names. The names have the
+ * font and the baseline that are set.
  *
  * @param nameY the position of the names
  * @param scale pixels of the canvas per CSS pixel
@@ -159,8 +161,8 @@ interface NamedLine {
 }
 
 /**
- * Finds a position for each name so that none overlap: right of its line, or left of it if there is no
- * room, as for the last phase, which is short.
+ * Finds a position for each name so that none overlap: right of its line, or left of it if there is
+ * no room, as for the last phase, which is short.
  *
  * @param lines from left to right
  * @returns the left edge of each name; null if there is no room for it

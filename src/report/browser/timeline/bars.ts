@@ -34,8 +34,9 @@ export interface Brush {
 }
 
 /**
- * Paints the visible operations of one row. If many share a pixel, only one of each style is painted:
- * rare outcomes stay visible, and the cost depends on the width of the screen, not on the run.
+ * Paints the visible operations of one row. If many share a pixel, only one of each style is
+ * painted: rare outcomes stay visible, and the cost depends on the width of the screen, not on the
+ * run.
  */
 export function paintLane(
   ctx: CanvasRenderingContext2D,

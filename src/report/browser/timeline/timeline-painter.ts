@@ -81,8 +81,8 @@ export class TimelinePainter {
   }
 
   /**
-   * Names each row after the process of an operation that the page explains, so that the reader finds it, or
-   * else after the one that was active at the left edge of the view.
+   * Names each row after the process of an operation that the page explains, so that the reader
+   * finds it, or else after the one that was active at the left edge of the view.
    */
   #paintRows(ctx: CanvasRenderingContext2D, layout: Layout): void {
     ctx.font = '11px system-ui, sans-serif';

@@ -19,8 +19,8 @@ export interface ClientFinding {
 }
 
 /**
- * Looks for mistakes in a client that would make a correct store look broken. It disturbs only its own
- * connections.
+ * Looks for mistakes in a client that would make a correct store look broken. It disturbs only its
+ * own connections.
  *
  * @param nodes all nodes of a running store
  * @param timeoutMs how long one operation may take

@@ -152,7 +152,8 @@ export async function checkState(
 }
 
 /**
- * Checks that clients can connect to a node that is cut off. If they cannot, a run never finds stale reads there.
+ * Checks that clients can connect to a node that is cut off. If they cannot, a run never finds
+ * stale reads there.
  *
  * @param cutOff cuts `nodes[i]` off from all others. It stays cut off
  * @returns null if no node accepts connections even before

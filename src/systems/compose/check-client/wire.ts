@@ -1,8 +1,9 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
 /**
- * `cut-requests` and `cut-replies` drop the next request or reply, and close its connection. `cut-one-reply` does
- * this only once, so that a retry succeeds. `drop-replies` drops replies, but leaves the connection open.
+ * `cut-requests` and `cut-replies` drop the next request or reply, and close its connection.
+ * `cut-one-reply` does this only once, so that a retry succeeds. `drop-replies` drops replies, but
+ * leaves the connection open.
  */
 export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply' | 'drop-replies';
 

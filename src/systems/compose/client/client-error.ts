@@ -9,7 +9,10 @@ export function isDefinite(error: unknown): boolean {
   );
 }
 
-/** One line for the history: the message, its cause, and the place in the code if the client has a bug. */
+/**
+ * One line for the history: the message, its cause, and the place in the code if the client has a
+ * bug.
+ */
 export function errorText(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
   // The message of `fetch` is only `fetch failed`. The reason is in the cause.

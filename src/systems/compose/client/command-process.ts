@@ -11,7 +11,10 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** One process of a client command. It reads requests from standard input, and writes replies to standard output. */
+/**
+ * One process of a client command. It reads requests from standard input, and writes replies to
+ * standard output.
+ */
 export class CommandProcess {
   readonly #command: string;
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;

@@ -208,7 +208,10 @@ export class UserClientFactory implements ClientFactory {
   }
 }
 
-/** Calls a function of the user's client. If it throws before it returns a promise, this still rejects. */
+/**
+ * Calls a function of the user's client. If it throws before it returns a promise, this still
+ * rejects.
+ */
 async function call<T>(
   ask: (options: ConnectOptions) => Promise<T>,
   options: ConnectOptions,

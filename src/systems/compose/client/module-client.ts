@@ -7,7 +7,10 @@ import type { UserClient } from './user-client.ts';
 
 let isLoaded = false;
 
-/** Whether a client module was loaded. It may leave timers and connections that keep the process alive. */
+/**
+ * Whether a client module was loaded. It may leave timers and connections that keep the process
+ * alive.
+ */
 export function hasLoadedClient(): boolean {
   return isLoaded;
 }

@@ -34,8 +34,9 @@ export interface ClientSessionOptions {
 }
 
 /**
- * One process of the history, which uses the user's client. It never retries: if the first attempt of a write
- * succeeded without an answer, a second one could overwrite what others wrote in the meantime.
+ * One process of the history, which uses the user's client. It never retries: if the first attempt
+ * of a write succeeded without an answer, a second one could overwrite what others wrote in the
+ * meantime.
  */
 export class ClientSession implements Session {
   readonly #options: ClientSessionOptions;
@@ -104,8 +105,8 @@ export class ClientSession implements Session {
   }
 
   /**
-   * Chooses the node for the next operation. If the outcome of the last one is unknown, also reconnects, because its
-   * answer may still arrive on the old connection.
+   * Chooses the node for the next operation. If the outcome of the last one is unknown, also
+   * reconnects, because its answer may still arrive on the old connection.
    */
   #moveOn(isDefinite: boolean): void {
     const { isPinned, addresses } = this.#options;

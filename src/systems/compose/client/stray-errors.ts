@@ -3,8 +3,8 @@ import { visible } from '../../../../checker/history/visible.ts';
 export const STRAY_ERROR_FIX = "Handle it there, as in: socket.on('error', () => {})";
 
 /**
- * A socket error without a listener ends the whole process. Before that happens, this prints that the user's client is
- * the likely cause.
+ * A socket error without a listener ends the whole process. Before that happens, this prints that
+ * the user's client is the likely cause.
  *
  * @returns a function that stops this
  */

@@ -14,8 +14,8 @@ export interface Connection {
   /** True if the value was swapped, false if it was not `from`. A missing key counts as null. */
   cas?(key: string, from: Json, to: Json): Promise<boolean>;
   /**
-   * Does these steps in one transaction, and returns them with the lists that were read. A connection that has it
-   * needs none of the methods above.
+   * Does these steps in one transaction, and returns them with the lists that were read. A
+   * connection that has it needs none of the methods above.
    */
   transact?(steps: Json): Promise<unknown>;
   close?(): unknown;
@@ -24,7 +24,7 @@ export interface Connection {
 /** What a node of a user's store knows about itself. */
 export interface UserStatus {
   readonly leads: boolean;
-  /** Rises with each new leader. */
+  /** Increases with each new leader. */
   readonly term?: number | undefined;
   /** Positions in the node's log. */
   readonly lastIndex?: number | undefined;
@@ -40,14 +40,17 @@ export interface UserState {
 }
 
 /**
- * A user's client, whatever language it is written in. An error means that the outcome is unknown, unless it
- * has `definite: true`: the operation certainly was not done, and will not be.
+ * A user's client, whatever language it is written in. An error means that the outcome is unknown,
+ * unless it has `definite: true`: the operation certainly was not done, and will not be.
  */
 export interface UserClient {
   /** Shown in messages. */
   readonly name: string;
   connect(options: ConnectOptions): Connection | Promise<Connection>;
-  /** Creates what the client needs, such as a table. Called before the first connection, and again if it fails. */
+  /**
+   * Creates what the client needs, such as a table. Called before the first connection, and again
+   * if it fails.
+   */
   readonly setup?: (options: ConnectOptions) => Promise<unknown>;
   /** Whether this node leads. */
   readonly leads?: (options: ConnectOptions) => Promise<boolean>;

@@ -11,7 +11,10 @@ type Request =
   | { readonly f: 'write'; readonly key: string; readonly value: Json }
   | { readonly f: 'cas'; readonly key: string; readonly from: Json; readonly to: Json };
 
-/** Starts a correct store on a port of this machine. It reads one JSON request per line, and answers likewise. */
+/**
+ * Starts a correct store on a port of this machine. It reads one JSON request per line, and answers
+ * likewise.
+ */
 export async function startStore(): Promise<{ readonly port: number; readonly server: Server }> {
   const values = new Map<string, Json>();
   const step = ([f, key, element]: Step): Step => {

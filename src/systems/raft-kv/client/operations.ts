@@ -17,7 +17,9 @@ export function openSession(client: StoreClient, options: SessionOptions): Sessi
   };
 }
 
-/** @throws Error if the store has no such operation: a new workload then needs a new command here */
+/**
+ * @throws Error if the store has no such operation: a new workload then needs a new command here
+ */
 function commandOf(operation: Invocation): Command {
   const { f, value } = operation;
   const key = operation.key ?? '';
@@ -32,7 +34,10 @@ function commandOf(operation: Invocation): Command {
   throw new Error(`the store has no operation '${f}'`);
 }
 
-/** The history shows the value that a read returned. For other operations it shows the requested value. */
+/**
+ * The history shows the value that a read returned. For other operations it shows the requested
+ * value.
+ */
 function outcomeOf(operation: Invocation, answer: Answer): Completion {
   if (answer.type === 'ok' && ['read', 'get'].includes(operation.f)) return answer;
   return { ...answer, value: operation.value };

@@ -6,17 +6,19 @@ export type Refusal = Extract<StoreReply, { ok: false }>;
 export interface RouteOptions {
   /** All nodes that can be asked; not empty. */
   readonly nodes: readonly number[];
-  /** The node that reads never leave, and that writes ask first. Undefined if any node may be asked. */
+  /**
+   * The node that reads never leave, and that writes ask first. Undefined if any node may be asked.
+   */
   readonly pinnedTo: number | undefined;
   /** The node to ask first. */
   readonly home: number;
 }
 
 /**
- * Decides which node a process asks next. A process that is not pinned stays with the node that last
- * served it. If that refuses, it asks the leader that the refusal names, or else the next node. A pinned process
- * reads only from its own node. Its writes start there too, but go on to other nodes: only the leader accepts
- * writes, and its own node may never lead.
+ * Decides which node a process asks next. A process that is not pinned stays with the node that
+ * last served it. If that refuses, it asks the leader that the refusal names, or else the next
+ * node. A pinned process reads only from its own node. Its writes start there too, but go on to
+ * other nodes: only the leader accepts writes, and its own node may never lead.
  */
 export class Route {
   readonly #nodes: readonly number[];
@@ -45,10 +47,10 @@ export class Route {
   }
 
   /**
-   * Chooses the next node after a refusal. If the refusal names a leader, that is asked next, with two
-   * exceptions. A node that was itself asked because of such a hint cannot give another one: during an election, two
-   * nodes may name each other for a long time. And a node that was silent during this operation is not asked again:
-   * followers still name a dead leader for a while.
+   * Chooses the next node after a refusal. If the refusal names a leader, that is asked next, with
+   * two exceptions. A node that was itself asked because of such a hint cannot give another one:
+   * during an election, two nodes may name each other for a long time. And a node that was silent
+   * during this operation is not asked again: followers still name a dead leader for a while.
    *
    * @returns whether to ask the next node at once, without a pause, because the refusal named it
    */

@@ -18,9 +18,9 @@ const FINAL_ERRORS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Executes the operations of one process. It opens a session before the first write. All attempts of a
- * write carry the same session and sequence number, so the store applies it only once. Reads change nothing and
- * need no session.
+ * Executes the operations of one process. It opens a session before the first write. All attempts
+ * of a write carry the same session and sequence number, so the store applies it only once. Reads
+ * change nothing and need no session.
  */
 export class StoreSession {
   readonly #options: RetryOptions;
@@ -64,8 +64,8 @@ export class StoreSession {
   }
 
   /**
-   * A write is `fail` only if every attempt certainly had no effect. An attempt with an unknown outcome may still be
-   * applied later, even if all later attempts were refused.
+   * A write is `fail` only if every attempt certainly had no effect. An attempt with an unknown
+   * outcome may still be applied later, even if all later attempts were refused.
    */
   async #write(command: Command, retry: Retry): Promise<Answer> {
     let last: Refusal | null = null;
@@ -100,8 +100,8 @@ export class StoreSession {
   }
 
   /**
-   * Tries once to open a session. If the answer is lost, the next attempt opens another one: an unused session does
-   * no harm.
+   * Tries once to open a session. If the answer is lost, the next attempt opens another one: an
+   * unused session does no harm.
    */
   async #open(retry: Retry): Promise<Refusal | null> {
     const reply = await retry.ask({ command: { op: 'open' } });
@@ -115,7 +115,10 @@ export class StoreSession {
   }
 }
 
-/** Writes return no value. If there is one, it answers another request, so the outcome of the write is unknown. */
+/**
+ * Writes return no value. If there is one, it answers another request, so the outcome of the write
+ * is unknown.
+ */
 function writeAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
   if (reply.value === null) return okAnswer(reply);
   const { node, logIndex, term } = reply;
@@ -129,7 +132,10 @@ function writeAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
   });
 }
 
-/** Each attempt gets a quarter of the operation's time, so that one silent node does not use it all up. */
+/**
+ * Each attempt gets a quarter of the operation's time, so that one silent node does not use it all
+ * up.
+ */
 const ATTEMPTS_PER_OPERATION = 4;
 
 /** The pause after a refusal doubles each time, up to the longest. Jitter then adds up to 100%. */
@@ -144,7 +150,10 @@ interface RetryOptions {
   readonly timeoutMs: number;
 }
 
-/** The attempts of one operation: how long each may take, which node it goes to, and the pauses between. */
+/**
+ * The attempts of one operation: how long each may take, which node it goes to, and the pauses
+ * between.
+ */
 class Retry {
   readonly #options: RetryOptions;
   readonly #deadlineNs: number;

@@ -27,7 +27,10 @@ export type StoreReply =
     }
   | {
       readonly ok: false;
-      /** From the node: `not_leader`, `mismatch`, … Without an answer: `no_connection`, `connection_lost` or `timeout`. */
+      /**
+       * From the node: `not_leader`, `mismatch`, … Without an answer: `no_connection`,
+       * `connection_lost` or `timeout`.
+       */
       readonly error: string;
       /** True if this request certainly had no effect and will have none. */
       readonly definite: boolean;
@@ -45,8 +48,8 @@ export interface StoreClient {
   readonly nodes: readonly number[];
   readonly clock: Clock;
   /**
-   * Sends one request to one node, without retries. Never rejects: a missing answer is an error reply. It is
-   * `definite` only if the request was never sent (`no_connection`).
+   * Sends one request to one node, without retries. Never rejects: a missing answer is an error
+   * reply. It is `definite` only if the request was never sent (`no_connection`).
    */
   request(node: number, request: StoreRequest, timeoutMs: number): Promise<StoreReply>;
 }

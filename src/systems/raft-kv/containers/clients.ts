@@ -15,7 +15,10 @@ import { openSession } from '../client/operations.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../client/store-client.ts';
 import { Connection, type RequestOutcome } from './connection.ts';
 
-/** The name by which clients introduce themselves. Nodes count their requests by it, but the kernel does so too. */
+/**
+ * The name by which clients introduce themselves. Nodes count their requests by it, but the kernel
+ * does so too.
+ */
 const CLIENT_NAME = 'client';
 
 /** Clients of the bundled store, and its operator. */
@@ -57,8 +60,8 @@ export class StoreClients implements ClientFactory {
 }
 
 /**
- * Sends the requests of one client process. It keeps one connection to each node, opens it when it is first
- * needed, and reconnects after a loss.
+ * Sends the requests of one client process. It keeps one connection to each node, opens it when it
+ * is first needed, and reconnects after a loss.
  */
 export class DockerClient implements StoreClient {
   readonly nodes: readonly NodeId[];
@@ -69,7 +72,8 @@ export class DockerClient implements StoreClient {
   readonly #onRequest: (node: NodeId) => void;
 
   /**
-   * @param ports for each node, the published port of the proxy between this client host and the node
+   * @param ports for each node, the published port of the proxy between this client host and the
+   *   node
    * @param onRequest called for every request that is sent
    */
   constructor(
@@ -111,7 +115,10 @@ function asReply(outcome: RequestOutcome): StoreReply {
   return { ok: false, error: outcome.kind, definite: outcome.kind === 'no_connection' };
 }
 
-/** After this time, a node counts as unavailable. It is short because one slow node delays every observation. */
+/**
+ * After this time, a node counts as unavailable. It is short because one slow node delays every
+ * observation.
+ */
 const STATUS_TIMEOUT_MS = 500;
 
 /** Asks nodes for their status, and keeps the connections for that. */

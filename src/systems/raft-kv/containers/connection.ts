@@ -29,7 +29,8 @@ interface Waiting {
 
 /**
  * One client process's connection to one node, through the proxy of its client host. Nothing is
- * sent before the node has said hello, because the proxy accepts connections even if the node is dead.
+ * sent before the node has said hello, because the proxy accepts connections even if the node is
+ * dead.
  */
 export class Connection {
   readonly #socket: Socket;

@@ -34,7 +34,8 @@ export async function ensureNodeImage(signal: AbortSignal): Promise<string> {
 }
 
 /**
- * The name of the node image for the current compiled code. Its tag is a hash of everything that goes into it.
+ * The name of the node image for the current compiled code. Its tag is a hash of everything that
+ * goes into it.
  *
  * @throws HarnessError if there is no compiled code
  */
@@ -60,7 +61,10 @@ async function buildNodeImage(image: string, signal: AbortSignal): Promise<void>
   }
 }
 
-/** Removes unused images of older code after a day. Before that, another checkout may still need them. */
+/**
+ * Removes unused images of older code after a day. Before that, another checkout may still need
+ * them.
+ */
 async function removeOldNodeImages(): Promise<void> {
   const filters = ['--filter', `label=${IMAGE_LABEL}`, '--filter', 'until=24h'];
   await tryDocker(['image', 'prune', '--all', '--force', ...filters]);

@@ -8,7 +8,10 @@ import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 import { StoreClients } from './clients.ts';
 import { ensureNodeImage } from './node-image.ts';
 
-/** Of `src/node/host/main.ts`: a node that found a bug or a broken disk, and one that could not start. */
+/**
+ * Of `src/node/host/main.ts`: a node that found a bug or a broken disk, and one that could not
+ * start.
+ */
 const EXIT_CODES = [70, 71];
 
 /** The ports that a node listens on, inside its container. */

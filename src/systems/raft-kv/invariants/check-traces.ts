@@ -61,7 +61,10 @@ function markRefusal(finding: Finding): Finding {
   return isAtStart && finding.events.length > 0 ? { ...finding, isAtStart } : finding;
 }
 
-/** The story of the first violation, whether the traces show it or clients saw it, and the rule that it breaks. */
+/**
+ * The story of the first violation, whether the traces show it or clients saw it, and the rule that
+ * it breaks.
+ */
 function tellFirst(
   traces: Iterable<NodeTrace>,
   finding: Finding | undefined,

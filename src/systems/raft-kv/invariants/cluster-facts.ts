@@ -143,8 +143,8 @@ export class ClusterFacts {
   }
 
   /**
-   * An entry that a leader commits is on the disks of a majority (§5.3). A joint configuration needs a majority in
-   * both halves (§6).
+   * An entry that a leader commits is on the disks of a majority (§5.3). A joint configuration
+   * needs a majority in both halves (§6).
    */
   #checkMajority(
     { line, index, entryTerm, configuration }: LeaderCommit,
@@ -164,7 +164,10 @@ export class ClusterFacts {
   }
 }
 
-/** The events in which one node reported that it had synced entries of one term, by increasing index. */
+/**
+ * The events in which one node reported that it had synced entries of one term, by increasing
+ * index.
+ */
 type SyncSteps = { readonly index: number; readonly line: TraceLine }[];
 
 /** Records when log entries reached the disk of each node. */
@@ -188,14 +191,18 @@ class DiskFacts {
     if (index > (steps.at(-1)?.index ?? 0)) steps.push({ index, line });
   }
 
-  /** The first event after which a node had the entry of `term` at `index` on its disk; null if there is none. */
+  /**
+   * The first event after which a node had the entry of `term` at `index` on its disk; null if
+   * there is none.
+   */
   findSync(node: NodeId, term: number, index: number): TraceLine | null {
     return firstReaching(this.#synced.get(node)?.get(term) ?? [], index)?.line ?? null;
   }
 
   /**
-   * The event that best explains why a node's disk did not have an entry in time: the later sync of this entry, or
-   * else the last sync of an entry of the same term, or else the node's last report about its disk.
+   * The event that best explains why a node's disk did not have an entry in time: the later sync of
+   * this entry, or else the last sync of an entry of the same term, or else the node's last report
+   * about its disk.
    */
   whyMissing(node: NodeId, term: number, index: number): TraceLine | null {
     const lastOfTerm = this.#synced.get(node)?.get(term)?.at(-1)?.line;

@@ -11,8 +11,8 @@ interface HalfWithoutMajority {
 }
 
 /**
- * Checks that a majority of the voters agreed. A joint configuration has two halves, and each needs its own majority
- * (§6). Learners do not count.
+ * Checks that a majority of the voters agreed. A joint configuration has two halves, and each needs
+ * its own majority (§6). Learners do not count.
  *
  * @returns the first half without a majority; null if there is none
  */
@@ -29,8 +29,9 @@ export function findHalfWithoutMajority(
 }
 
 /**
- * Whether a majority of one configuration always shares a server with a majority of the next one. That is certain if
- * both need a majority of the same voters, or of voters that differ by one server (thesis 4.1).
+ * Whether a majority of one configuration always shares a server with a majority of the next one.
+ * That is certain if both need a majority of the same voters, or of voters that differ by one
+ * server (thesis 4.1).
  */
 export function haveCommonVoters(one: Configuration, next: Configuration): boolean {
   const halves = ({ voters, outgoing }: Configuration) =>
@@ -44,7 +45,10 @@ function differences(one: readonly NodeId[], other: readonly NodeId[]): number {
   return missing(one, other) + missing(other, one);
 }
 
-/** Checks that the right voters elected each leader, and that snapshots have the log's configuration. */
+/**
+ * Checks that the right voters elected each leader, and that snapshots have the log's
+ * configuration.
+ */
 export class ConfigurationFacts {
   readonly #findings: Findings;
   /** By term, then by voter. */

@@ -6,8 +6,8 @@ export type TraceLine = {
   readonly time: number;
   readonly node: number;
   /**
-   * The uptime of the machine's kernel, rounded down to 10 ms. Nodes read it just before they use a lease and just
-   * after their role changes, but only in containers and only with lease reads.
+   * The uptime of the machine's kernel, rounded down to 10 ms. Nodes read it just before they use a
+   * lease and just after their role changes, but only in containers and only with lease reads.
    */
   readonly uptimeMs?: number;
   /** Identifies the boot of that kernel. Only in `start` events, in the same runs as `uptimeMs`. */
@@ -69,7 +69,10 @@ export function keyOf(line: TraceLine): string {
   return `${line.node} ${line.time} ${line.ev} ${'index' in line ? line.index : ''}`;
 }
 
-/** Of events that contradict each other, the one that must not happen. At equal times, their order decides. */
+/**
+ * Of events that contradict each other, the one that must not happen. At equal times, their order
+ * decides.
+ */
 export function wrongAmong(events: readonly TraceLine[]): TraceLine | undefined {
   return events.toSorted((a, b) => a.time - b.time).at(-1);
 }

@@ -33,7 +33,10 @@ export class NodeConfiguration {
     this.checkUse(line.configuration, logLine, line);
   }
 
-  /** A node uses the last configuration in its log, or else that of its snapshot, or its initial one. */
+  /**
+   * A node uses the last configuration in its log, or else that of its snapshot, or its initial
+   * one.
+   */
   checkUse(used: Configuration, logLine: TraceLine | null, line: TraceLine): void {
     if (isSameConfiguration(used, this.#current)) return;
     const message = `node ${line.node} uses the configuration ${JSON.stringify(used)}, but its log has ${JSON.stringify(this.#current)}`;
@@ -57,8 +60,8 @@ export class NodeConfiguration {
   }
 
   /**
-   * A leader changes the members step by step. It commits each step before the next one, and no two majorities
-   * can decide without a common server (§6).
+   * A leader changes the members step by step. It commits each step before the next one, and no two
+   * majorities can decide without a common server (§6).
    */
   checkChange(next: Configuration, index: number, committed: LogPosition, line: TraceLine): void {
     const before = this.#log.configurationIndex;

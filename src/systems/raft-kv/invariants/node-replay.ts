@@ -224,8 +224,8 @@ export class NodeReplay {
   }
 
   /**
-   * A leader counts copies only of entries of its own term. Figure 8 shows how entries of earlier terms can be lost
-   * although a majority has them.
+   * A leader counts copies only of entries of its own term. Figure 8 shows how entries of earlier
+   * terms can be lost although a majority has them.
    */
   #checkCommittedTerm(entryTerm: number, line: TraceLine & { readonly ev: 'commit' }): void {
     if (entryTerm === line.term) return;

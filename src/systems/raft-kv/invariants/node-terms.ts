@@ -49,7 +49,10 @@ export class NodeTerms {
     this.#findings.add('one vote per term', message, given, line);
   }
 
-  /** Each process of a node has a higher number than all before it, so that old messages can be told from new ones. */
+  /**
+   * Each process of a node has a higher number than all before it, so that old messages can be told
+   * from new ones.
+   */
   #checkIncarnation(line: Start): void {
     const before = this.#lastStart;
     this.#lastStart = line;

@@ -11,8 +11,8 @@ export interface NodeTrace {
 }
 
 /**
- * The traces of a run's nodes. The iterator reads `<folder>/<node>.jsonl` only when it gets there, so
- * that one trace at a time is in memory.
+ * The traces of a run's nodes. The iterator reads `<folder>/<node>.jsonl` only when it gets there,
+ * so that one trace at a time is in memory.
  */
 export function tracesIn(folder: string, nodes: readonly number[]): Iterable<NodeTrace> {
   return {
@@ -23,9 +23,9 @@ export function tracesIn(folder: string, nodes: readonly number[]): Iterable<Nod
 }
 
 /**
- * Reads the trace of one node. Skips lines that a kill cut off: the last line, and lines right before
- * the start of the next process. Stops at any other line that is not an event, because later events
- * could not be interpreted without it.
+ * Reads the trace of one node. Skips lines that a kill cut off: the last line, and lines right
+ * before the start of the next process. Stops at any other line that is not an event, because later
+ * events could not be interpreted without it.
  */
 function readTrace(file: string): Pick<NodeTrace, 'lines' | 'unread'> {
   const name = `nodes/${basename(file)}`;

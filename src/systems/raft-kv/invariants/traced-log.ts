@@ -10,7 +10,9 @@ export interface TracedEntry {
   readonly configuration?: Configuration;
 }
 
-/** Stands for the term of an entry that a snapshot covers: the entry is committed, its term unknown. */
+/**
+ * Stands for the term of an entry that a snapshot covers: the entry is committed, its term unknown.
+ */
 export const COVERED_TERM = 0xffff_ffff;
 
 /** A log at one moment. */
@@ -24,8 +26,8 @@ interface LogState {
 export class TracedLog {
   #log: LogState = { entries: [], snapshot: { index: 0, lastTerm: 0 } };
   /**
-   * The log before each truncation and snapshot since the last start. A crash brings one of them back
-   * if the change had not reached the disk.
+   * The log before each truncation and snapshot since the last start. A crash brings one of them
+   * back if the change had not reached the disk.
    */
   #earlierLogs: LogState[] = [];
   /** The last index whose entry is certainly on disk. */
@@ -35,7 +37,9 @@ export class TracedLog {
     return this.#log.entries.length;
   }
 
-  /** The term at `index`, 0 for index 0; undefined after the end and if a snapshot covers the entry. */
+  /**
+   * The term at `index`, 0 for index 0; undefined after the end and if a snapshot covers the entry.
+   */
   termAt(index: number): number | undefined {
     return termAt(this.#log, index);
   }
@@ -89,8 +93,8 @@ export class TracedLog {
   }
 
   /**
-   * The node restarted with a log that ends like this: a prefix of its last log, or of an earlier one
-   * if a truncation or a snapshot never reached the disk.
+   * The node restarted with a log that ends like this: a prefix of its last log, or of an earlier
+   * one if a truncation or a snapshot never reached the disk.
    *
    * @returns false if the node never had such a log
    */

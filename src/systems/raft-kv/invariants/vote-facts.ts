@@ -9,7 +9,10 @@ export interface LogEnd {
   readonly index: number;
 }
 
-/** Checks that servers vote only for candidates whose log is at least as up to date as their own (§5.4.1). */
+/**
+ * Checks that servers vote only for candidates whose log is at least as up to date as their own
+ * (§5.4.1).
+ */
 export class VoteFacts {
   readonly #findings: Findings;
   /** By term and node. */
@@ -43,8 +46,8 @@ export class VoteFacts {
 }
 
 /**
- * Remembers where the log of a node ended when the node entered each term. A trace reports votes only when they are
- * sent, and by then the log may be longer.
+ * Remembers where the log of a node ended when the node entered each term. A trace reports votes
+ * only when they are sent, and by then the log may be longer.
  */
 export class LogEnds {
   #ends: { readonly inTerm: number; readonly end: LogEnd }[] = [];

@@ -2,18 +2,21 @@ import type { NodeId } from '../../../base/network.ts';
 import type { PeerMessage } from '../../../node/peer-messages.ts';
 
 /**
- * The promise that a leader's lease relies on (thesis 6.4.1): a node that answers a heartbeat votes for nobody
- * else until an election timeout after that heartbeat has arrived, except if the leader hands over its leadership.
+ * The promise that a leader's lease relies on (thesis 6.4.1): a node that answers a heartbeat votes
+ * for nobody else until an election timeout after that heartbeat has arrived, except if the leader
+ * hands over its leadership.
  */
 export class LeasePromise {
   readonly #timeoutMs: number;
-  /** The leader that the node heard last, and when each of its rounds of heartbeats arrived first. */
+  /**
+   * The leader that the node heard last, and when each of its rounds of heartbeats arrived first.
+   */
   #heard: { readonly leader: NodeId; readonly term: number; readonly rounds: Map<number, number> } =
     { leader: 0, term: 0, rounds: new Map() };
   #given = { leader: 0, term: 0, untilMs: 0 };
   /**
-   * The candidates whose election a leader has asked for, each as term and node. Votes can be late, and a leader can
-   * ask several nodes in turn, so there may be several in a term.
+   * The candidates whose election a leader has asked for, each as term and node. Votes can be late,
+   * and a leader can ask several nodes in turn, so there may be several in a term.
    */
   readonly #successors = new Set<string>();
 

@@ -14,13 +14,17 @@ interface NodePromises {
   last: Pick<TraceRecord, 'incarnation' | 'term'>;
   /** The last entry on its disk, according to its trace. */
   durableIndex: number;
-  /** The highest acknowledgement, at one moment, of entries that were not known to be on its disk. */
+  /**
+   * The highest acknowledgement, at one moment, of entries that were not known to be on its disk.
+   */
   doubtful: Acknowledgement | null;
   readonly lease: LeasePromise | null;
 }
 
 export interface PromiseOptions {
-  /** How long a voter keeps to its leader, by the voter's clock. Null if no lease relies on that. */
+  /**
+   * How long a voter keeps to its leader, by the voter's clock. Null if no lease relies on that.
+   */
   readonly leaseTimeoutMs: number | null;
   nowNs(): number;
   monotonicMs(node: NodeId): number;
@@ -28,8 +32,9 @@ export interface PromiseOptions {
 }
 
 /**
- * Checks what nodes promise each other in messages. Only the simulator sees all messages, so it notices a
- * broken promise even if nothing comes of it. Usually it takes a rare series of faults to lose data by it.
+ * Checks what nodes promise each other in messages. Only the simulator sees all messages, so it
+ * notices a broken promise even if nothing comes of it. Usually it takes a rare series of faults to
+ * lose data by it.
  */
 export class Promises {
   readonly #options: PromiseOptions;
@@ -70,7 +75,10 @@ export class Promises {
     this.#of(to).lease?.arrived(from, message, this.#options.monotonicMs(to));
   }
 
-  /** A node may send an acknowledgement just before it traces, at the same moment, that its disk has the entries. */
+  /**
+   * A node may send an acknowledgement just before it traces, at the same moment, that its disk has
+   * the entries.
+   */
   #settle(id: NodeId, node: NodePromises): void {
     const { doubtful, durableIndex } = node;
     if (doubtful === null) return;

@@ -50,8 +50,8 @@ interface StoreObservation extends Observation {
 }
 
 /**
- * A cluster in one process with a virtual clock. With the same seed and the same calls, it behaves identically on
- * every machine.
+ * A cluster in one process with a virtual clock. With the same seed and the same calls, it behaves
+ * identically on every machine.
  */
 export class SimCluster extends NetworkedCluster implements Cluster {
   readonly clock: Timeline;

@@ -8,7 +8,10 @@ import { type NodeTrace, noEvents } from '../invariants/read-trace.ts';
 
 const MAX_BUFFER_LENGTH = 256 * 1024;
 
-/** Writes the nodes' traces, one file per node. Buffers them, because small writes would slow the simulator down. */
+/**
+ * Writes the nodes' traces, one file per node. Buffers them, because small writes would slow the
+ * simulator down.
+ */
 export class TraceFiles {
   readonly #folder: string;
   readonly #buffers = new Map<NodeId, string>();

@@ -11,8 +11,8 @@ import type { ClientReply, ClientRequest } from '../../../node/protocol.ts';
 import { isReply, type RaftMessage } from '../../../raft/messages.ts';
 
 /**
- * Sends everything through the code that servers use for sockets: what arrives is what they would read from the bytes.
- * That takes time, so only some seeds do it.
+ * Sends everything through the code that servers use for sockets: what arrives is what they would
+ * read from the bytes. That takes time, so only some seeds do it.
  */
 export class Wire {
   readonly #random: Random;

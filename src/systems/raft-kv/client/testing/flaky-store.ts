@@ -6,9 +6,9 @@ import { LoneClock } from './scripted-client.ts';
 type Pending = { readonly request: StoreRequest; readonly id: number };
 
 /**
- * A store that handles sessions correctly, in a cluster where everything else goes wrong: requests and answers are
- * lost, commands are applied long after their client gave up, leaders change, and sessions expire. It counts how
- * often each written value was really applied.
+ * A store that handles sessions correctly, in a cluster where everything else goes wrong: requests
+ * and answers are lost, commands are applied long after their client gave up, leaders change, and
+ * sessions expire. It counts how often each written value was really applied.
  */
 export class FlakyStore implements StoreClient {
   readonly nodes: readonly number[] = [1, 2, 3];

@@ -25,7 +25,9 @@ export class LoneClock implements Clock {
 /** Answers a request. `asked` is the number of earlier requests. */
 export type Script = (node: number, request: StoreRequest, asked: number) => StoreReply;
 
-/** A store that answers by script. An answer takes 1 ms, a `timeout` as long as the client waits. */
+/**
+ * A store that answers by script. An answer takes 1 ms, a `timeout` as long as the client waits.
+ */
 export class ScriptedClient implements StoreClient {
   readonly nodes: readonly number[] = [1, 2, 3];
   readonly clock: LoneClock = new LoneClock();
@@ -70,7 +72,10 @@ export const SILENCE: StoreReply = { ok: false, error: 'timeout', definite: fals
 /** The request was never sent. */
 export const NO_CONNECTION: StoreReply = { ok: false, error: 'no_connection', definite: true };
 
-/** Opens sessions 40, 41, …; `script` answers everything else, and its `asked` does not count the opens. */
+/**
+ * Opens sessions 40, 41, …; `script` answers everything else, and its `asked` does not count the
+ * opens.
+ */
 export function openingSessions(script: Script): Script {
   let opens = 0;
   return (node, request, asked) => {

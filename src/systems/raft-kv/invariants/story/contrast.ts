@@ -37,7 +37,10 @@ const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine)
   'of the leader': ({ role }) => role === 'leader',
 };
 
-/** Among so many circumstances, one often fits by chance. It is named only if that is less likely than this. */
+/**
+ * Among so many circumstances, one often fits by chance. It is named only if that is less likely
+ * than this.
+ */
 const MAX_CHANCE = 0.01;
 
 interface Count {
@@ -46,8 +49,9 @@ interface Count {
 }
 
 /**
- * Compares the events that went wrong with others of their kind: `In this run, it went wrong in 7 of 7 restarts after
- * the node had taken two snapshots, and in 0 of 3 others.` Undefined if there is nothing to compare.
+ * Compares the events that went wrong with others of their kind: `In this run, it went wrong in 7
+ * of 7 restarts after the node had taken two snapshots, and in 0 of 3 others.` Undefined if there
+ * is nothing to compare.
  *
  * @param wrong the keys of the events that broke one invariant
  */
@@ -86,7 +90,10 @@ function isComparable(line: TraceLine): boolean {
   return line.ev !== 'start' || line.incarnation > 1;
 }
 
-/** Whether all wrong events are in this group, although as many random ones hardly would be (Fisher's exact test). */
+/**
+ * Whether all wrong events are in this group, although as many random ones hardly would be
+ * (Fisher's exact test).
+ */
 function explains(group: Count, total: Count): boolean {
   if (group.wrong < total.wrong) return false;
   let chance = 1;

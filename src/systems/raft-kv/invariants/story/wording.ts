@@ -1,7 +1,10 @@
 import type { Cause } from '../../../../raft/index.ts';
 import type { TraceLine } from '../finding.ts';
 
-/** What a node did, as the rest of a sentence that begins with its name. Null if it is not worth a word. */
+/**
+ * What a node did, as the rest of a sentence that begins with its name. Null if it is not worth a
+ * word.
+ */
 export function textOf(line: TraceLine, isNeeded: boolean): string | null {
   switch (line.ev) {
     case 'start':

@@ -12,7 +12,9 @@ export interface TracesFolder {
   readonly path: string;
   /** Writes the traces of nodes 1, 2, 3 and checks them. */
   readonly check: (...traces: Trace[]) => StoreTraceCheck;
-  /** Checks the traces in the folder. Default: complete traces of three nodes with a shared clock. */
+  /**
+   * Checks the traces in the folder. Default: complete traces of three nodes with a shared clock.
+   */
   readonly checkAgain: (context?: Partial<TraceContext>) => StoreTraceCheck;
 }
 

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import type { TraceEvent } from '../../../../node/trace.ts';
 import { configurationOf } from '../../../../raft/index.ts';
 
-/** The events of one node in order, each after the node's term. A restart begins a new incarnation, unless it names one. */
+/**
+ * The events of one node in order, each after the node's term. A restart begins a new incarnation,
+ * unless it names one.
+ */
 export type Trace = readonly (readonly [number, TraceEvent & { readonly incarnation?: number }])[];
 
 type EventOf<E extends TraceEvent['ev']> = Extract<TraceEvent, { readonly ev: E }>;
@@ -70,8 +73,8 @@ export function restore(index: number, stateHash: string): EventOf<'restore'> {
 }
 
 /**
- * Replaces all traces in a folder by these, of node 1, 2, and so on. Each event happens 1 ns after the
- * one before.
+ * Replaces all traces in a folder by these, of node 1, 2, and so on. Each event happens 1 ns after
+ * the one before.
  */
 export function writeTraces(folder: string, traces: readonly Trace[]): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name));

@@ -3,8 +3,9 @@ import type { Lab } from './lab.ts';
 import { LabClient } from './lab-client.ts';
 
 /**
- * MIT's Figure8: each leader accepts a command and dies, usually before it has replicated the command, and
- * sometimes after. At least three of five nodes are up, so that the next leader is elected quickly.
+ * MIT's Figure8: each leader accepts a command and dies, usually before it has replicated the
+ * command, and sometimes after. At least three of five nodes are up, so that the next leader is
+ * elected quickly.
  */
 export async function figure8(
   lab: Lab,
@@ -36,8 +37,8 @@ export async function figure8(
 const VALUES_PER_CLIENT = 1_000_000;
 
 /**
- * MIT's churn: three clients append while nodes crash, restart and are cut off. Returns the number of acknowledged
- * appends. At the end of the test, all of them must be in the list.
+ * MIT's churn: three clients append while nodes crash, restart and are cut off. Returns the number
+ * of acknowledged appends. At the end of the test, all of them must be in the list.
  */
 export async function churn(lab: Lab, rounds: number): Promise<number> {
   return underLoad(lab, async () => {
@@ -49,7 +50,8 @@ export async function churn(lab: Lab, rounds: number): Promise<number> {
 }
 
 /**
- * Like `churn`, but the leaders also get random orders to change the members. Returns how many orders they accepted.
+ * Like `churn`, but the leaders also get random orders to change the members. Returns how many
+ * orders they accepted.
  */
 export async function membershipChurn(lab: Lab, rounds: number): Promise<number> {
   const { cluster, random } = lab;
@@ -127,8 +129,8 @@ export interface Absence {
 }
 
 /**
- * MIT's snapcommon: a follower, or every third time the leader, is unavailable while the others write so many
- * entries that they compact their logs. It may then need a snapshot.
+ * MIT's snapcommon: a follower, or every third time the leader, is unavailable while the others
+ * write so many entries that they compact their logs. It may then need a snapshot.
  */
 export async function snapshotsWhileAway(
   lab: Lab,

@@ -7,7 +7,10 @@ const LONG_TIMEOUT_MS = 2000;
 /** The pause after all nodes have refused. */
 const PAUSE_MS = 20;
 
-/** Appends values to a list and reads it. A value is appended only once, even if it takes several requests. */
+/**
+ * Appends values to a list and reads it. A value is appended only once, even if it takes several
+ * requests.
+ */
 export class LabClient {
   readonly #store: StoreClient;
   #session: number | null = null;
@@ -19,7 +22,10 @@ export class LabClient {
     this.#store = store;
   }
 
-  /** Asks each of these nodes once. Returns the log index, or undefined if none has confirmed the append. */
+  /**
+   * Asks each of these nodes once. Returns the log index, or undefined if none has confirmed the
+   * append.
+   */
   async append(value: number, nodes: readonly NodeId[]): Promise<number | undefined> {
     if (this.#session === null) {
       const opened = await this.#ask({ op: 'open' }, nodes);

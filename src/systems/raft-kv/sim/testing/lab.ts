@@ -39,8 +39,9 @@ const RETRYABLE_ERRORS: readonly AdminErrorCode[] = [
 const UNTIL_TIMEOUT_MS = 10_000;
 
 /**
- * A test that runs a script on a new simulated cluster and then reconnects all nodes. It passes if all members
- * reach the same state, the list has every acknowledged value exactly once, and the traces break no invariant.
+ * A test that runs a script on a new simulated cluster and then reconnects all nodes. It passes if
+ * all members reach the same state, the list has every acknowledged value exactly once, and the
+ * traces break no invariant.
  */
 export function labTest(
   seed: number,
@@ -81,7 +82,10 @@ export function labTest(
   };
 }
 
-/** A cluster with the operations of MIT 6.5840's tests, such as connect, disconnect, and agree on a value. */
+/**
+ * A cluster with the operations of MIT 6.5840's tests, such as connect, disconnect, and agree on a
+ * value.
+ */
 export class Lab {
   readonly cluster: SimCluster;
   readonly random: Random;
@@ -167,7 +171,10 @@ export class Lab {
     return term;
   }
 
-  /** Appends a new value through any connected node, and waits until `nodes` of them have committed it. */
+  /**
+   * Appends a new value through any connected node, and waits until `nodes` of them have committed
+   * it.
+   */
   async agree(nodes: number): Promise<number> {
     this.#value += 1;
     const value = this.#value;
@@ -224,7 +231,10 @@ export class Lab {
     return reply;
   }
 
-  /** Reconnects all nodes, waits until they have the same state, and checks that no value is lost or duplicated. */
+  /**
+   * Reconnects all nodes, waits until they have the same state, and checks that no value is lost or
+   * duplicated.
+   */
   async settle(): Promise<void> {
     this.#cut.clear();
     await this.cluster.heal();

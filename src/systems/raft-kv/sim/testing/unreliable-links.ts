@@ -11,12 +11,16 @@ export async function makeUnreliable(lab: Lab): Promise<void> {
 }
 
 /**
- * Elections as in the paper. With pre-vote and check-quorum there is hardly ever a leader if replies are late: an
- * election needs two rounds of replies, and a leader without replies steps down.
+ * Elections as in the paper. With pre-vote and check-quorum there is hardly ever a leader if
+ * replies are late: an election needs two rounds of replies, and a leader without replies steps
+ * down.
  */
 export const PAPER_ELECTIONS = { preVote: false, checkQuorum: false };
 
-/** MIT's UnreliableAgree: several concurrent commands, round after round. Returns how many were acknowledged. */
+/**
+ * MIT's UnreliableAgree: several concurrent commands, round after round. Returns how many were
+ * acknowledged.
+ */
 export async function unreliableAgree(lab: Lab, rounds: number): Promise<number> {
   await makeUnreliable(lab);
   let acknowledged = 0;
@@ -29,9 +33,9 @@ export async function unreliableAgree(lab: Lab, rounds: number): Promise<number>
 }
 
 /**
- * MIT's Figure8Unreliable: leaders accept a command and are disconnected, usually before it is replicated. After a
- * fifth of the rounds, many replies take so long that they belong to old terms. Returns how many commands were
- * acknowledged.
+ * MIT's Figure8Unreliable: leaders accept a command and are disconnected, usually before it is
+ * replicated. After a fifth of the rounds, many replies take so long that they belong to old terms.
+ * Returns how many commands were acknowledged.
  */
 export async function figure8Unreliable(lab: Lab, rounds: number): Promise<number> {
   const { cluster, random } = lab;
