@@ -2,7 +2,6 @@ import type { Link, NodeId } from '../contract/system.ts';
 import type { FaultKind } from './faults/list.ts';
 
 export type { Fault, FaultKind } from './faults/list.ts';
-export type { Target } from './targets/target.ts';
 
 /** One fault as it was injected, and its measured effect. */
 export interface FaultRecord {

@@ -31,7 +31,7 @@ export function load(address: number): Code {
   return [int(address), 0x28, 2, 0];
 }
 
-export function store(address: number, value: Code): Code {
+function store(address: number, value: Code): Code {
   return [int(address), value, 0x36, 2, 0];
 }
 
