@@ -12,7 +12,7 @@ export type { Cluster, ClusterConfig, Link, NodeId, System } from './contract/sy
 export type { FaultRecord } from './nemesis/fault-record.ts';
 export type { Fault, FaultKind } from './nemesis/faults/list.ts';
 export type { Scenario } from './nemesis/scenario/scenario.ts';
-export { type HistoryReportOptions, renderReport } from './report/history/render-report.ts';
+export { type HistoryReportOptions, renderReport } from './report/history-report.ts';
 export { writeReport } from './report/write.ts';
 export type { RunConfig } from './run/plan/config.ts';
 export type { PlannedRun, RunOptions } from './run/plan/plan.ts';

@@ -64,7 +64,7 @@ async function renderPage(
     throw new UsageError('--report shows at most 1,000,000 operations; check fewer keys at a time');
   }
   // Loading the renderer takes longer than checking a small history.
-  const { renderReport } = await import('../../report/history/render-report.ts');
+  const { renderReport } = await import('../../report/history-report.ts');
   const remarks = describeForPage(entry);
   return renderReport(history, result, { name: formatName(entry), command, remarks });
 }

@@ -1,25 +1,25 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
-import { type History, paired } from '../../../checker/history/operations.ts';
-import type { Note } from '../../../checker/history/pairing.ts';
-import { valueText } from '../../../checker/history/text.ts';
-import { visible } from '../../../checker/history/visible.ts';
-import type { CheckResult } from '../../../checker/index.ts';
-import { adviceFor } from '../../run/findings/advice.ts';
-import { consistencyFacts, promiseOf, summaryOf } from '../../run/findings/check-summary.ts';
-import type { VerdictFile } from '../../run/records/results.ts';
-import { asset } from '../assets.ts';
-import { pageDataOf } from '../data/collect.ts';
-import { EVENT_NS, type ReportedOperation, reportedOperations } from '../data/operations.ts';
-import { type Violation, violationOf } from '../data/violation.ts';
-import { count, countNoun, durationOfMs, moment } from '../format.ts';
-import { h } from '../html.ts';
-import { renderPage } from '../page.ts';
-import { anomalyFigure } from '../sections/cycle.ts';
-import { pageHeadline } from '../sections/headline.ts';
-import { command, facts, section } from '../sections/parts.ts';
-import { historyTimeline } from '../sections/timeline.ts';
-import { advice, badge } from '../sections/verdict.ts';
-import { violationSection } from '../sections/violation.ts';
+import type { HistoryEvent } from '../../checker/history/event.ts';
+import { type History, paired } from '../../checker/history/operations.ts';
+import type { Note } from '../../checker/history/pairing.ts';
+import { valueText } from '../../checker/history/text.ts';
+import { visible } from '../../checker/history/visible.ts';
+import type { CheckResult } from '../../checker/index.ts';
+import { adviceFor } from '../run/findings/advice.ts';
+import { consistencyFacts, promiseOf, summaryOf } from '../run/findings/check-summary.ts';
+import type { VerdictFile } from '../run/records/results.ts';
+import { asset } from './assets.ts';
+import { pageDataOf } from './data/collect.ts';
+import { EVENT_NS, type ReportedOperation, reportedOperations } from './data/operations.ts';
+import { type Violation, violationOf } from './data/violation.ts';
+import { count, countNoun, durationOfMs, moment } from './format.ts';
+import { h } from './html.ts';
+import { renderPage } from './page.ts';
+import { anomalyFigure } from './sections/cycle.ts';
+import { pageHeadline } from './sections/headline.ts';
+import { command, facts, section } from './sections/parts.ts';
+import { historyTimeline } from './sections/timeline.ts';
+import { advice, badge } from './sections/verdict.ts';
+import { violationSection } from './sections/violation.ts';
 
 /** Additional information for the page of a history. */
 export interface HistoryReportOptions {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { check } from '../../../checker/index.ts';
-import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import { dataOf, expectSelfContained, textsOf } from '../testing/html.ts';
-import { renderReport } from './render-report.ts';
+import { check } from '../../checker/index.ts';
+import { historyOf } from '../../checker/testing/histories/history-of.ts';
+import { renderReport } from './history-report.ts';
+import { dataOf, expectSelfContained, textsOf } from './testing/html.ts';
 
 const STALE = historyOf('0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1 \n 3 7 8 read 2');
 
