@@ -45,3 +45,12 @@ it('refuses a store in containers', async () => {
   const docker = planRun({ seed: 1, system: bundledSystem('docker') });
   await expect(simulate(docker)).rejects.toThrow(/does not run in the simulator/);
 });
+
+it('faults and their evidence call nodes by the names of the system', async () => {
+  const system = { ...bundledSystem('sim'), nodeCount: 3, nodeNames: ['kv1', 'kv2', 'kv3'] };
+  const faults = ['partition', 'crash', 'pause', 'skew', 'transfer', 'membership'] as const;
+  const verdict = await simulate(planRun({ ...OPTIONS, system, faults, durationMs: 30_000 }));
+  const texts = verdict.faults.flatMap(({ what, evidence }) => [what, evidence]).join('\n');
+  expect(texts).toMatch(/kv\d \(leader\)/);
+  expect(texts).not.toMatch(/\bn\d/);
+});
