@@ -16,7 +16,7 @@ import { watchHeap } from './check/heap.ts';
 import { formatResult, toJson } from './check/show.ts';
 import type { Invocation } from './check/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
-import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
+import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
 import { describeOptions, introduce, listing } from './usage/help.ts';
@@ -200,7 +200,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
       else printJson({ ...toJson(first), ...(page !== null && { report: page }) });
     } else if (histories.length === 1) await printResult(first, args);
     else for (const line of formatTable(histories, columnsOf(process.stdout))) print(line);
-    process.exitCode = chooseExitCode(histories);
+    process.exitCode = chooseExitCode(histories.map(({ verdict }) => verdict));
     const refused = histories.find(({ verdict }) => verdict === 'refused');
     if (refused === undefined || !('problem' in refused)) return;
     const { suggestFields } = await import('./check/suggest-fields.ts');
@@ -256,13 +256,6 @@ function formatCommand(args: CheckArguments, style: CommandStyle = forReader): s
 /** If an option is repeated, the last value wins, as with the other commands. */
 function takeLast<T>(given: T | readonly T[]): T | undefined {
   return Array.isArray(given) ? given.at(-1) : (given as T);
-}
-
-/** Returns the exit code of the most serious verdict, so that no other file hides a violation. */
-function chooseExitCode(results: readonly PathResult[]): number {
-  const order = ['violation', 'error', 'refused', 'inconclusive'] as const;
-  const worst = order.find((verdict) => results.some((one) => one.verdict === verdict)) ?? 'valid';
-  return worst === 'refused' ? EXIT_USAGE : EXIT_CODES[worst];
 }
 
 function parseSettings(args: CheckArguments): CheckSettings {

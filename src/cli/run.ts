@@ -16,7 +16,7 @@ import {
   seedOf,
   withCommonOptions,
 } from './options.ts';
-import { EXIT_CODES, worstOf } from './process/exit-codes.ts';
+import { chooseExitCode, EXIT_CODES } from './process/exit-codes.ts';
 import { Interrupt } from './process/interrupt.ts';
 import {
   describePlan,
@@ -97,7 +97,7 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
   if (!args.json)
     print(args.scenario === undefined ? formatSeedTotals(results) : summarizeScenario(results));
   const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
-  process.exitCode = EXIT_CODES[worstOf(verdicts)];
+  process.exitCode = chooseExitCode(verdicts);
 }
 
 interface FinishedRun {

@@ -8,12 +8,13 @@ export const EXIT_CODES: Readonly<Record<Verdict, number>> = {
   error: 3,
 };
 
-const WORST_FIRST: readonly Verdict[] = ['violation', 'error', 'inconclusive', 'valid'];
-
-/** The worst of several verdicts, which decides the exit code. */
-export function worstOf(verdicts: readonly Verdict[]): Verdict {
-  return WORST_FIRST.find((verdict) => verdicts.includes(verdict)) ?? 'inconclusive';
-}
-
 /** Wrong arguments or a malformed input file (EX_USAGE of sysexits.h). */
 export const EXIT_USAGE = 64;
+
+const WORST_FIRST = ['violation', 'error', 'refused', 'inconclusive', 'valid'] as const;
+
+/** The exit code of several runs or files: that of the worst, so that none hides a violation. */
+export function chooseExitCode(verdicts: readonly (Verdict | 'refused')[]): number {
+  const worst = WORST_FIRST.find((verdict) => verdicts.includes(verdict)) ?? 'inconclusive';
+  return worst === 'refused' ? EXIT_USAGE : EXIT_CODES[worst];
+}
