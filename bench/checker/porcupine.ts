@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from '../../checker/history/event.ts';
 import type { Operation } from '../../checker/history/operation.ts';
-import type { Paired } from '../../checker/history/pairing.ts';
+import type { Paired } from '../../checker/history/paired.ts';
 import { modelByName } from '../../checker/models/index.ts';
 import { interpret } from '../../checker/models/interpret.ts';
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { readOperations } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { paired } from '../../checker/history/operations.ts';
-import type { Paired } from '../../checker/history/pairing.ts';
+import type { Paired } from '../../checker/history/paired.ts';
 import type { Synthetic } from '../../checker/testing/histories/synthetic.ts';
 
 /** With more events than this, a history is read from a file for every pass. */

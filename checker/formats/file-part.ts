@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../history/event.ts';
-import { type Paired, Pairing } from '../history/pairing.ts';
+import type { Paired } from '../history/paired.ts';
+import { Pairing } from '../history/pairing.ts';
 import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';

@@ -1,7 +1,7 @@
 import { check } from '../check.ts';
 import type { HistoryEvent } from '../history/event.ts';
 import type { History } from '../history/operations.ts';
-import type { Paired } from '../history/pairing.ts';
+import type { Paired } from '../history/paired.ts';
 import { namedModels } from '../models/index.ts';
 import type { EventStreamOptions, FileFacts, HistoryFileOptions } from './event-stream.ts';
 import { EventStream, refuseMissingFields } from './event-stream.ts';

@@ -16,8 +16,6 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { FAIL, INFO, OK } from './table/outcomes.ts';
 import { OperationTable, TableRow } from './table/table.ts';
 
-export type { Note, Paired };
-
 const MIN_ROWS = 16;
 
 /** Pairs events into a table of operations, without keeping the events. */

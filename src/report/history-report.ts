@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { type History, paired } from '../../checker/history/operations.ts';
-import type { Note } from '../../checker/history/pairing.ts';
+import type { Note } from '../../checker/history/paired.ts';
 import { valueText } from '../../checker/history/text.ts';
 import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult } from '../../checker/index.ts';

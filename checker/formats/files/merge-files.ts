@@ -1,5 +1,5 @@
 import { mergeHistories } from '../../history/merged.ts';
-import type { Paired } from '../../history/pairing.ts';
+import type { Paired } from '../../history/paired.ts';
 import { FileFormatError, type FileLocation } from '../file-format-error.ts';
 
 import type { FilePart } from '../file-part.ts';

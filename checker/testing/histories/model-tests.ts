@@ -28,7 +28,7 @@ const modules = readdirSync(folder, { withFileTypes: true })
   .map(({ name }) => import(new URL(`${name}/${file}`, folder).href) as Promise<TestingModule>);
 
 /** Every model of this package by its name. */
-export const modelTests: Readonly<Record<string, ModelTest>> = Object.fromEntries(
+const modelTests: Readonly<Record<string, ModelTest>> = Object.fromEntries(
   (await Promise.all(modules)).flatMap(({ tests }) => Object.entries(tests)),
 );
 

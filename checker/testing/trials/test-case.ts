@@ -3,7 +3,7 @@ import type { Subject } from '../../engines/engine.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
 import { paired } from '../../history/operations.ts';
-import type { Paired } from '../../history/pairing.ts';
+import type { Paired } from '../../history/paired.ts';
 import { interpret } from '../../models/interpret.ts';
 import type { Model } from '../../models/model.ts';
 import { selectCandidates } from '../../partition/partition.ts';

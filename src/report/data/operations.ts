@@ -1,5 +1,5 @@
 import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
-import type { Paired } from '../../../checker/history/pairing.ts';
+import type { Paired } from '../../../checker/history/paired.ts';
 import { type EventPair, pairEvents } from '../../../workloads/pair-events.ts';
 
 /** How far apart the events of a history without times are drawn. */
