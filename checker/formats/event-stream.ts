@@ -25,7 +25,8 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * Refuse the file if more records than this are skipped per event: its events were probably missed.
+ * The maximum ratio of skipped records to events. A file above it is refused, because the reader
+ * probably failed to recognize most of its events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
 
@@ -77,7 +78,10 @@ export interface FileFacts {
   readonly skipped: number;
   /** The fields that the `fields` option names, but that no record contains. */
   readonly missing: readonly string[];
-  /** Whether one table column writes 5 and another 5.0. If so, reread the file with `hasFloats`. */
+  /**
+   * Whether integers look like `5` in one table column and like `5.0` in another. If so, the caller
+   * must read the file again with the option `hasFloats`.
+   */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
   readonly doubts: readonly Doubt[];
@@ -106,7 +110,7 @@ export class EventStream {
   readonly #linesBefore: number[] = [];
   /** The first lines, buffered until the format is detected. */
   readonly #firstLines: Line[] = [];
-  /** The start of the file, kept to explain what kind of file it is if it has no events. */
+  /** The start of the file. If no events are found, it is used to guess the file's type. */
   #beginning = '';
   #linesRead = 0;
 
@@ -155,7 +159,7 @@ export class EventStream {
   }
 
   /**
-   * Returns the line (from 1) of the event at a position (from 0). If several files are joined,
+   * Returns the 1-based line of the event with this 0-based index. If several files are joined,
    * lines are counted across all of them.
    */
   lineOf(event: number): number {

@@ -13,7 +13,7 @@ import type { FormatName } from './records/format.ts';
 
 /** What is known about a file after it has been read. */
 export interface ReadFile {
-  /** Returns the line (from 1) on which the event at a position (from 0) begins. */
+  /** Returns the 1-based line on which the event with this 0-based index begins. */
   readonly lineOf: (event: number) => number;
   readonly format: FormatName;
   /** Whether an incomplete last event was dropped. */
@@ -88,8 +88,8 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Refuses the file if an unused field could change its verdict. Without a model from the caller,
- * this uses the first built-in model that accepts the operations.
+ * Refuses the file if its verdict would change when an unused field is read as the key, the time or
+ * the like. If the caller names no model, the first built-in model that fits is used.
  */
 async function finishReading(
   facts: FileFacts & ReadFile,

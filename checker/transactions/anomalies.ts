@@ -4,7 +4,7 @@ import type { Anomaly, Dependency } from './result.ts';
 export interface Edge extends Omit<Dependency, 'reason'> {
   /** The key's number, or -1 for a real-time or process edge. */
   readonly key: number;
-  /** True if no read shows this order of writes, and it follows only by ruling out the opposite. */
+  /** True if the search for a write order assumed this edge, and no read proves it. */
   readonly isInferred?: boolean;
 }
 
@@ -19,7 +19,9 @@ export interface WrongRead {
 /** A dependency cycle: each transaction must come before the next, so no order exists. */
 export interface Cycle {
   readonly edges: readonly Edge[];
-  /** The edges of the other cycles, which rule out reversing an inferred edge. */
+  /**
+   * If `edges` assumes an order of writes: the edges of the cycles that the other orders lead to.
+   */
   readonly support: readonly Edge[];
 }
 

@@ -28,7 +28,8 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * How many rounds may drop the real-time assumption for some writers, before it is dropped for all.
+ * The search first assumes that writers commit in real-time order. Each cycle exempts some writers
+ * from that assumption. After this many rounds, the assumption is dropped for all writers.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -48,8 +49,8 @@ export function decide(
     decideWith(history, witnesses, { consistency, timed, hasTime });
   if (!hasSearch || consistency === 'strict-serializable' || consistency === 'read-committed')
     return attempt(null);
-  // Most databases commit writes in real-time order even if they do not promise it. Assuming that
-  // first avoids most of the search.
+  // Most databases commit writes in real-time order even if they do not promise it. Trying that
+  // order first avoids most of the search.
   const timed = new Uint8Array(history.table.length);
   for (let step = 0; step < history.kinds.length; step++)
     if (history.kinds[step] !== READ) timed[history.rows[step] as number] = 1;
@@ -66,7 +67,8 @@ export function decide(
 interface Attempt {
   readonly consistency: Consistency;
   /**
-   * For each row, 1 if it is assumed to commit in real-time order. Rows on a cycle are reset to 0.
+   * For each transaction, 1 if it is assumed to commit in real-time order. The entry is reset to 0
+   * if the transaction turns out to be on a cycle.
    */
   readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
@@ -133,7 +135,8 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // Unread appends need the search only under snapshot isolation: any serial order suits them.
+    // Appends that no read observed can be serialized in any order. They need the search only under
+    // snapshot isolation, where two writers of one key must not overlap.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }

@@ -86,8 +86,8 @@ export class Explainer {
   }
 
   /**
-   * Merges consecutive edges of one process or one list, to skip transactions that only connect
-   * them.
+   * Shortens a cycle: A → B → C becomes A → C if both edges are process edges, or both are ww edges
+   * of the same list.
    */
   #shorten(cycle: readonly Edge[]): Edge[] {
     const continues = (one: Edge, next: Edge) =>
@@ -137,8 +137,8 @@ export class Explainer {
   }
 
   /**
-   * Whether the edge leads to an append that no read contains, which must follow all observed
-   * appends.
+   * Whether this is a ww edge to an append that no read observed. Such an append must come after
+   * all observed appends.
    */
   #isUnread({ kind, key, to, isInferred }: Edge): boolean {
     if (kind !== 'ww' || isInferred) return false;
@@ -156,7 +156,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // Add the earlier writers. Each read its predecessor, so no other write fits between them.
+    // Add the writers of this and earlier versions. Each read the version before its own, which
+    // proves that no other write came between the two.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
@@ -175,7 +176,8 @@ export class Explainer {
 }
 
 /**
- * Returns a transaction that read both appends, or else the first append, or else the first writer.
+ * Returns a transaction that observed the appends at both ends of a ww edge. Falls back to one that
+ * observed only the append of `from`, and then to `from` itself.
  */
 function findReader(writes: Writes, { from, to }: Edge): number {
   return (

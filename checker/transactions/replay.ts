@@ -126,7 +126,10 @@ class Database {
     );
   }
 
-  /** The snapshot contains the writes before position `hidden`. The reader's own start at `own`. */
+  /**
+   * Whether a transaction may read this value. `hidden` and `own` are positions in `#values`: its
+   * snapshot has the writes before `hidden`, and its own writes start at `own`.
+   */
   #canRead(key: number, read: Json, hidden: number, own: number): boolean {
     const { keys, initialValue } = this.#history;
     const { kind } = keys[key] as Key;

@@ -79,8 +79,8 @@ export class Transactions {
   }
 
   /**
-   * Whether an event's `key` merely names one of the keys in its steps. With `jepsen.independent`
-   * it is a namespace instead, which has its own set of keys.
+   * Whether each event's `key` is just a label that repeats a key from its steps. If not, `key` is
+   * a namespace, as with `jepsen.independent`: `x` in two namespaces is two different keys.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {

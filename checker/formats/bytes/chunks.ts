@@ -12,7 +12,7 @@ import {
 const CHUNK_BYTES = 1 << 16;
 /** The bytes needed to detect compression. Waiting for more would delay a live history. */
 const MAGIC_BYTES = 6;
-/** The limit protects against archives that contain themselves. */
+/** Limits nested compression, to protect against an archive that contains itself. */
 const MAX_COMPRESSION_LAYERS = 2;
 
 /** A copy of the bytes read from a pipe, so that the input can be read a second time. */

@@ -42,7 +42,8 @@ function createCorruptionError(compression: string, why = 'its checksum is wrong
 }
 
 /**
- * Collects the output eagerly, because Node's stream drops its buffered chunks on a cut-off file.
+ * Buffers the output in an array, because Node's gunzip stream discards unread output if the file
+ * is truncated.
  */
 async function* gunzip(chunks: Chunks): Chunks {
   const output: Buffer[] = [];
@@ -56,7 +57,8 @@ async function* gunzip(chunks: Chunks): Chunks {
       await Promise.race([ended, new Promise((resolve) => stream.write(chunk, resolve))]);
       if (stream.errored !== null) throw createCorruptionError('gzip', stream.errored.message);
     }
-    // Tapes and `dd` pad files with zeros. zlib stops there and would silently ignore later data.
+    // Zero padding (from tapes or `dd`) may follow the gzip data. Refuse any other trailing bytes,
+    // which zlib would silently ignore.
     const unread = chunk.subarray(Math.max(0, stream.bytesWritten - length));
     if (unread.some((byte) => byte !== 0))
       throw createCorruptionError('gzip', 'there is data after its end');
@@ -69,7 +71,7 @@ async function* gunzip(chunks: Chunks): Chunks {
   if (cause !== null) throw new CutOffError('gzip', { cause });
 }
 
-/** Extracts the only file in a zip archive. The library is loaded late, because zip is rare. */
+/** Extracts the only file in a zip archive. `fflate` is loaded lazily, because zip is rare. */
 async function* unzip(chunks: Chunks, archive: string): Chunks {
   const { Unzip, UnzipInflate } = await import('fflate');
   const output: Buffer[] = [];

@@ -23,7 +23,9 @@ import { describeTimeUnit, type FileResult, type FirstCheck, toFailure } from '.
 const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
-/** How many operations to search for a transaction. A test may begin with other operations. */
+/**
+ * How many leading operations to scan for a transaction. A test may begin with setup operations.
+ */
 const MAX_SEARCHED_OPERATIONS = 100;
 
 /** Reads and checks one file, or the history file in a folder. Returns errors as results. */
@@ -179,8 +181,8 @@ function hasTransactions({ table }: Paired): boolean {
 }
 
 /**
- * Turns a first check into the final result. Tries the other possible readings of the file, and
- * makes a valid history inconclusive if it has no answers or its clock never moved.
+ * Computes the final result. Checks whether another plausible reading of the file changes the
+ * verdict. Downgrades `valid` to `inconclusive` if nothing was answered or all times are equal.
  *
  * @throws FileFormatError if another reading gives another verdict
  */

@@ -33,7 +33,7 @@ export async function checkHistoryFiles(
   if (model !== undefined && !MODEL_NAMES.includes(model)) {
     throw new ArgumentError(`no model is called '${model}'; choose from ${MODEL_NAMES.join(', ')}`);
   }
-  // Report invalid fields once, instead of once for every file.
+  // Parse `fields` here, so that an invalid value is reported once and not for every file.
   parseFields(fields);
   const files = await checkEachFile(paths, options, checkFile);
   return [...new Set(files.map(({ result }) => result))];

@@ -17,12 +17,16 @@ export interface Evidence {
   readonly writtenValues: number;
   /** The number of answers that granted a lock. */
   readonly acquisitions: number;
-  /** `none`: no operation ended before another began. `one time`: all times are identical. */
+  /**
+   * How much real-time order the history has. `none`: no operation returned before another was
+   * called. `one time`: all events have the same time.
+   */
   readonly order: 'some' | 'none' | 'one time';
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
   /**
-   * Counts of failed `cas` operations that were ignored, by error. An error may mean "mismatch".
+   * The number of failed `cas` operations that the check ignored, by error text. The user may know
+   * that one of these errors means "mismatch".
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -33,7 +37,7 @@ const INITIAL_VALUES: Readonly<Record<string, Json>> = {
   'knossos-cas-register': 0,
   'porcupine-kv': '',
 };
-/** How many operations to search for equal times. */
+/** How many operations `hasTies` scans for a call and a return with the same time. */
 const MAX_SAMPLED_OPERATIONS = 10_000;
 
 /** Collects the `Evidence` of a history, either answer by answer or all at once. */
@@ -138,7 +142,7 @@ function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {
   const returns = new Map<number | undefined, number>();
   const rows = Array.from({ length: Math.min(length, MAX_SAMPLED_OPERATIONS) }, (_, row) => row);
   for (const row of rows) returns.set(returnsAt[row], (returns.get(returnsAt[row]) ?? 0) + 1);
-  // An operation that takes no time must not count as a tie with its own return.
+  // If an operation is called and returns at the same time, its own return is not a tie.
   return rows.some(
     (row) => (returns.get(callsAt[row]) ?? 0) > Number(callsAt[row] === returnsAt[row]),
   );

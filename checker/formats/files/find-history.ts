@@ -47,7 +47,7 @@ export function findHistory(path: string): readonly [string, ...string[]] {
   throw new ArgumentError(`${path} contains no history (${HISTORIES.join(', ')})${hint}`);
 }
 
-/** Expands a folder with several history files to these files. Any other path stays as it is. */
+/** Returns the files of a folder that has several history files. Returns `[path]` otherwise. */
 export function expandPath(path: string): readonly string[] {
   try {
     const files = findHistory(path);
@@ -58,15 +58,18 @@ export function expandPath(path: string): readonly string[] {
   }
 }
 
-/** Whether a path may hold only part of a history. A folder or a file of a run holds all of it. */
+/**
+ * Whether a path may hold only part of a history. A folder always holds a whole history, and so
+ * does a file of a splitbrain run.
+ */
 export function mayBePart(path: string): boolean {
   const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
   return !isWhole && canReadAgain(path);
 }
 
 /**
- * False for standard input, pipes and sockets. True for a missing file: it fails the same way
- * twice.
+ * False for standard input, pipes and sockets. True for a missing file, because a second read fails
+ * with the same error.
  */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -102,7 +105,7 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // Take the largest set of files. The smaller ones are probably notes or results.
+  // Take the largest set of files. The smaller sets are probably notes or results.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

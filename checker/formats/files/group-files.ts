@@ -55,8 +55,8 @@ const SEVERAL_CLIENTS =
   'checked alone, because each file has operations at the same time, like a whole test; if they are clients of one test, pass --merge';
 
 /**
- * Decides which files form one history, and reads them. The caller must check any file that is in
- * no group by itself.
+ * Groups the files that form one history, and reads them. Some files may be in no group; the caller
+ * must check each of those separately.
  *
  * @param filesByPath for each path that the user named, the files that it stands for
  * @throws ArgumentError if files need to be merged, but `stream` is set
@@ -69,7 +69,7 @@ export async function* groupFiles(
     if (settings.stream) throw new ArgumentError('--merge reads whole files; leave out --stream');
     return yield await groupAll(filesByPath.flat(), settings);
   }
-  // Each folder is grouped separately, and so are the files that the user named directly.
+  // Groups never span two folders. Files that the user named directly are grouped with each other.
   const named = filesByPath.filter(({ length }) => length === 1).flat();
   for (const candidates of [named, ...filesByPath.filter(({ length }) => length > 1)]) {
     const files = [...new Set(candidates)].filter(mayBePart);
@@ -222,9 +222,9 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Makes up the processes of a file that names none. If no operations overlap, the file is from one
- * client and conflicts with no other file. Otherwise it may hold a whole test, so all such files
- * get the same process, which keeps them from being merged.
+ * Returns placeholder processes for a file without process names. Files that share a process are
+ * not merged. If no operations overlap, the file is from one client and gets no placeholder.
+ * Otherwise it may hold a whole test, so it gets a placeholder that all such files share.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -240,7 +240,7 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
   return others.some((other) => !areDisjoint(other.processes, processes));
 }
 
-/** A log that has several processes and lies in another folder is a separate test, not a client. */
+/** Whether a log is a separate test: it has several processes, and is in a different folder. */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;
   const isElsewhere = others.some((other) => dirname(other.log.files[0]) !== dirname(file));
@@ -260,7 +260,7 @@ function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string):
 function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
   if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
   const files = logs.flatMap(({ log }) => log.files);
-  // An unreadable file may hold writes that explain the others, so the whole group gets its error.
+  // If one file is unreadable, the whole group fails: that file may hold writes that others read.
   const failed = logs.find(({ part }) => part === null);
   const parts = logs.flatMap(({ part }) => part ?? []);
   return [{ files, reading, parts: failed === undefined ? parts : { error: failed.error } }];

@@ -24,7 +24,7 @@ interface Preview {
   readonly isCut: boolean;
   /** The time of the first event in nanoseconds; null if it has no time. */
   readonly startsAt: bigint | null;
-  /** The closed stream, which knows the file's clock. */
+  /** The stream, already closed. It provides the unit and origin of the file's times. */
   readonly stream: EventStream;
 }
 
@@ -107,9 +107,7 @@ async function tryToJoin(
   }
 }
 
-/**
- * Returns the files oldest first, or no files if nothing suggests that they continue each other.
- */
+/** Sorts the parts of a split log, oldest first. Returns [] if the files seem unrelated. */
 async function guessOrder(
   files: readonly string[],
   options: EventStreamOptions,

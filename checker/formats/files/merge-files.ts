@@ -63,7 +63,8 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
 }
 
 /**
- * Dates without a zone are read as UTC. If they are far from other files' times, that was wrong.
+ * Dates without a time zone are read as UTC. Throws if that puts a file more than half an hour away
+ * from another file, because its dates are then probably local time.
  */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);

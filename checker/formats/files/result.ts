@@ -55,7 +55,7 @@ export interface CheckedHistory {
   readonly readMs: number;
   /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
   readonly calledAt?: string;
-  /** The line of the violating operation's call. Set unless the file has one event per line. */
+  /** The line of the violating operation's call. Omitted if it is just the event index + 1. */
   readonly calledInLine?: number;
   readonly details: ViolationDetails;
 }
@@ -70,7 +70,7 @@ interface ViolationDetails {
   readonly anomalyLines: readonly string[];
 }
 
-/** The outcome of reading a history in one way, before other possible readings are tried. */
+/** The result of checking a history once, before alternative readings (`doubts`) are tried. */
 export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
   readonly doubts: readonly Doubt[];
   /** Checks the history again with other `fields`. Null if the input cannot be read twice. */

@@ -15,12 +15,13 @@ import { EvidenceCounter, isAnswer } from './evidence.ts';
 import { ArgumentError, type CheckSettings, chooseModel, RW_REGISTER } from './options.ts';
 import { describeTimeUnit, type FirstCheck } from './result.ts';
 
-/** If a key has more events than this, they are not read again to build a counterexample. */
+/** The most events of one key that are read a second time to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether a history is still being recorded. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * Live events advance at most this many times faster than real time, allowing for late delivery.
+ * Input counts as live if its timestamps advance less than this many times as fast as the wall
+ * clock. The factor allows for events that are delivered late.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
@@ -61,7 +62,7 @@ async function streamOnce(
   const locate = (event: number) => ({ file, line: stream.lineOf(event) });
   const checker = new Checker(model, settings);
   const isLive = file === STANDARD_INPUT;
-  // Ctrl-C ends a live history, and the events read so far get a verdict.
+  // On Ctrl-C, stop reading standard input and report the verdict for the events so far.
   const endInput = () => void process.stdin.push(null);
   if (isLive) process.once('SIGINT', endInput);
   const batches = stream.batches();
@@ -187,7 +188,8 @@ function getTime({ time, index }: HistoryEvent): number {
 }
 
 /**
- * If the checker kept too few operations for a counterexample, this reads them from the file again.
+ * Adds a counterexample if the streaming checker has already discarded the operations needed for
+ * one. They are read from the file again.
  */
 async function addCounterexample(
   file: string,

@@ -4,15 +4,15 @@ import { ACQUIRES, LOCKS } from './vocabulary.ts';
 type Process = RecordedEvent['process'];
 
 /**
- * Renames a client after a timeout: `0` becomes `0.1`. The timed-out operation may still take
- * effect during the client's next one, but a process can have only one open operation. Most test
- * programs keep using the old name, so the reader renames for them.
+ * Renames a client after a timeout: `0` becomes `0.1`. A timed-out operation stays open forever,
+ * and a process can have only one open operation, so the client must continue as a new process.
+ * Most test programs do not do this themselves.
  */
 export class ClientRenamer {
   /** The first generated name, as an example for the notes. */
   renamed: string | null = null;
   readonly #timeouts = new Map<Process, number>();
-  /** The number of locks each client holds. Null if it held a lock before it was renamed. */
+  /** The number of locks that each client holds. Null if it timed out while holding a lock. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 

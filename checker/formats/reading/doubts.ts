@@ -12,11 +12,11 @@ export interface Doubt {
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries that reject the alternative. If unset, a different verdict only adds a
-   * remark, and the file is not refused.
+   * The `--fields` entries with which the user can rule out the alternative. If unset, the
+   * alternative never causes a refusal: a different verdict only adds a remark.
    */
   readonly otherwise?: string | undefined;
-  /** If set, the alternative can change only this verdict, and is not tried for others. */
+  /** If set, the alternative is tried only when the first check gave this verdict. */
   readonly only?: CheckVerdict;
 }
 
@@ -32,7 +32,7 @@ export interface DoubtfulVerdict {
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
-/** Each combination of doubts costs another check, so long histories get fewer combinations. */
+/** Each combination of alternative readings costs one more check, so long histories get fewer. */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
@@ -74,7 +74,7 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
 }
 
-/** Builds combinations of doubts, for example that both the key and the time have unusual names. */
+/** Combines alternative readings, such as "`id` is the key" and "`at` is the time". */
 function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
   const limit = Math.max(
     MIN_COMBINATIONS,
@@ -98,7 +98,7 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
   return [...new Set(fields)].join(',');
 }
 
-/** Adds the unused fields to a model error, because the missing value may be in one of them. */
+/** Adds the names of unused fields to an error message: one of them may hold a missing value. */
 export function mentionUnusedFields(
   error: FileFormatError,
   unused: readonly string[],

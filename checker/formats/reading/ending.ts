@@ -57,7 +57,8 @@ export function readEnding(
 }
 
 /**
- * Returns the failure that `--fields` assigns to a value in the record. It overrides other fields.
+ * Returns the failure that the user declared for one of the record's values, as in `--fields
+ * fail=409`. Returns null if there is none. A declared failure overrides all other fields.
  */
 export function readDeclaredEnding(
   f: string,
@@ -69,7 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // Drop error text such as "not found", which would imply more than the declared outcome.
+    // Drop error text such as "not found": the model would treat it as an observation of the state,
+    // but the user declared only `fail` or `info`.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -137,7 +139,7 @@ export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
   if (typeof value === 'string' && /^\d{3} /.test(value))
     return classifyStatus(parseInt(value, 10));
   const word = classifyWord(value);
-  // A status of `fail` often means a timeout, so treat it as unclear.
+  // Programs often log a timeout as `fail`, so that status does not prove a definite failure.
   return word === 'fail' ? 'unclear' : word === 'invoke' || word === 'return' ? null : word;
 }
 

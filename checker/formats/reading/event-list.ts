@@ -5,9 +5,9 @@ import type { Doubt } from './doubts.ts';
 
 type Timed = { time?: number };
 
-/** After this many calls without a completion, a guessed time field is accepted anyway. */
+/** A guessed time field is confirmed by the first completion, or else after this many calls. */
 const MAX_WAITING_CALLS = 1_000;
-/** If guessed times decrease while still below this value, the field may be a counter. */
+/** A guessed time field that decreases while below this value may be a counter, not a time. */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
@@ -16,7 +16,7 @@ export class EventList {
   readonly events: HistoryEvent[] = [];
   readonly times: EventTimes;
   count = 0;
-  /** The line of each event. Null while event n is on line n + 1, which saves memory. */
+  /** The line of each event. To save memory, it is null as long as event n is on line n + 1. */
   #lines: number[] | null = null;
   readonly #file: string;
   /** The first events, held back until the time field and its unit are known. */
@@ -34,7 +34,7 @@ export class EventList {
     this.times = new EventTimes(clockStarts);
   }
 
-  /** Returns the line (from 1) on which the event at a position (from 0) begins. */
+  /** Returns the 1-based line on which the event with this 0-based index begins. */
   lineOf(event: number): number {
     return this.#lines?.[event] ?? event + 1;
   }
@@ -101,7 +101,8 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // Events with a recorder may come from whole operations, whose records overlap in time.
+    // A call is not compared with the last return if it has a recorder: the file may have one
+    // record per operation, and such records overlap in time.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

@@ -20,11 +20,14 @@ interface RecordLayout {
   readonly names: readonly string[];
   /** The standard fields that were found, each with the property that holds it. */
   readonly fields: readonly (readonly [field: string, name: string])[];
-  /** Properties that say how an operation ended. With `isFlag`, only a boolean value counts. */
+  /**
+   * Properties that say how an operation ended. If `isFlag` is set, the property is used only when
+   * its value is a boolean.
+   */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
-  /** Properties that are not standard fields, including flags whose value may not be boolean. */
+  /** The unused properties. Includes the `isFlag` endings, which are unused unless boolean. */
   readonly others: readonly string[];
-  /** Whether the record can serve as a draft without copying, because no property is renamed. */
+  /** Whether no property needs renaming, so that the record itself can be used as the `Draft`. */
   readonly isDraft: boolean;
   /** Whether the record has only the fields of a standard event. */
   readonly isEvent: boolean;
@@ -42,7 +45,7 @@ export interface EndingField {
   readonly guess?: string;
 }
 
-/** A record, split into standard fields, ending fields and unused values. */
+/** A record, split into standard event fields, fields that give the outcome, and all others. */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
@@ -51,7 +54,7 @@ export interface ParsedRecord {
 
 /** Used instead of a path if the time is taken from the log prefix before each record. */
 const LINE_DATE = 'the date of each line';
-/** The integer fields that splitbrain's own events have in addition. */
+/** Extra integer fields in the events that splitbrain itself writes. */
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
 const JEPSEN_FIELDS = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];
 const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'time', 'recorder'];
@@ -130,7 +133,7 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // In foreign files, `node` or `term` may mean something else, so list them as unused.
+    // In files of other tools, `node` or `term` may mean something else, so list them as unused.
     for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
       const isOurs =
         Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);

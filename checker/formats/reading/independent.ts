@@ -11,10 +11,9 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Splits the values of tests that use `jepsen.independent`, which writes `[key value]` instead of a
- * plain value. Such a tuple looks like any other pair, for example the argument of a cas. The proof
- * is an operation without an argument that is invoked with `[key nil]`. Events are held back until
- * the question is decided.
+ * Splits the `[key value]` tuples that `jepsen.independent` writes in place of plain values. A
+ * tuple looks like any other pair, such as the argument of a cas. So events are buffered until one
+ * settles the question: for example, a read invoked with `[key nil]` proves that they are tuples.
  */
 export class IndependentKeys {
   /** Whether values are tuples; null while undecided. */
@@ -53,7 +52,7 @@ export class IndependentKeys {
    * @throws HistoryError if values may or may not be tuples, and the verdict could depend on it
    */
   end(): HistoryEvent[] {
-    // A history with only writes is valid either way, so look for an operation that observes.
+    // A history of only writes is valid with or without tuples, so look for any other operation.
     const position = this.#heldBack.findIndex(({ type, f }) => {
       return type === 'invoke' && (f === 'cas' || WITHOUT_ARGUMENT.has(f));
     });

@@ -179,7 +179,7 @@ export class Interpreter {
     const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
     const word = declared === undefined ? classifyWord(type) : declared;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
-    // Only files with `index` or `recorder` use `node` in our sense. Elsewhere it is unused.
+    // `node` is a splitbrain node id only in files with `index` or `recorder`. Else it is unused.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     for (const { guess } of word === 'invoke' ? [] : endingFields)
@@ -255,7 +255,7 @@ export class Interpreter {
     }
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
     if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
-    // Without a return time, an error such as "not found" cannot serve as an answer.
+    // Without a return time, drop the error: "not found" would count as an observation.
     const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];

@@ -1,4 +1,7 @@
-/** What the reader guessed or ignored. The verdict depends on this, so show both together. */
+/**
+ * What the file reader guessed or ignored. Show these notes with the verdict, which depends on
+ * them.
+ */
 export interface ReadingNotes {
   /** The field mapping, in `--fields` syntax: `time=ts (ms)`. Empty if nothing was guessed. */
   readonly fields: readonly string[];

@@ -75,8 +75,9 @@ export function addFields(text: string | undefined, more: string): string {
 }
 
 /**
- * Lists every path that an expression such as `start+took` may refer to. Names can contain hyphens,
- * so the result has the whole expression, followed by both sides of each sign.
+ * Lists every path that an expression such as `start+took` may refer to. A `+` or `-` may be an
+ * operator or part of a name. So the result has the whole expression, and then the text to the left
+ * and to the right of each sign.
  */
 export function splitExpression(expression: string): string[] {
   const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');

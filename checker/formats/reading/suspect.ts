@@ -11,17 +11,22 @@ import { ERRORS, isNoError, LOCKS, parseBoolean, READS, WRITES } from './vocabul
 export class ColumnStats {
   first: unknown;
   varies = false;
-  /** Whether every value is a number or a date. `falls` is set if these values ever decrease. */
+  /**
+   * `areTimes`: every value is a number or a date. `falls`: some value is below the previous one.
+   */
   areTimes = true;
   last = 0;
   falls = false;
-  /** The number of `ok` operations with this field. `words` counts their first distinct values. */
+  /**
+   * `answers`: how many `ok` operations have this field. `words`: how often each value occurs in
+   * them, for the first few distinct values.
+   */
   answers = 0;
   readonly words: Map<string, number> = new Map();
   readonly errorWords: Set<string> = new Set();
 }
 
-/** A sampled operation, with the field's text at its call and its end. Empty means absent. */
+/** A sampled operation. `atCall` and `atEnd` hold the unused field's text, or '' if absent. */
 interface Row {
   readonly call: HistoryEvent;
   readonly end: HistoryEvent | undefined;
@@ -69,7 +74,7 @@ export function suspectField(
     history,
   );
   const keys = suspectKey(name, column, rows, history);
-  // Put the likelier role first, because the error message names the first one that matters.
+  // Put the likelier role first: the error message names the first role that changes the verdict.
   const isLikelier = column.errorWords.size > 0 || column.words.has('false') || rows[0]?.call.key;
   return [
     ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
@@ -97,7 +102,7 @@ function suspectKey(
   const { size } = new Set(rows.map(({ atCall }) => atCall));
   const crossings = countCrossings(rows);
   if (rows.some(({ atCall }) => atCall === '')) {
-    // Some calls lack the field. That is still possible for a key: Go omits one that is 0.
+    // Some calls lack the field. It may still be the key, because Go omits zero values from JSON.
     const fields = `${doubt.fields},optional=key`;
     return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
   }
@@ -111,15 +116,17 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // The field is an unlikely key if a long history alternates between its values and is still valid
-  // as one object, or if every operation has a value of its own.
+  // The field is probably not the key if a long history often switches between its values and is
+  // still valid as a single object. The same holds if no two operations share a value.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
   return [isUnlikely ? { ...doubt, only: 'violation' } : doubt];
 }
 
-/** Counts reads of a value that was written only by operations with a different field value. */
+/**
+ * Counts the reads that, if the field were the key, would return a value written to another key.
+ */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
   for (const { call, atCall } of rows.filter(({ call }) => WRITES.includes(call.f))) {
@@ -152,8 +159,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether the field may be the result of reads: it appears when a read completes, and either other
- * operations lack it or it holds a written value.
+ * Whether the field may hold the result of reads. It must appear when a read completes. In
+ * addition, only reads may have it, or it must hold a value that was written.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -206,8 +213,8 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Treat these values as timeouts only if they are rare, since many timeouts make almost any
-    // history valid. Also skip values that merely follow from the operation's name.
+    // Treat the `bad` values as timeouts only if they are rare: many timeouts make almost any
+    // history valid. Skip them too if all operations of one type have them, such as all writes.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -225,13 +232,14 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
   const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
   const bad = all.filter((word) => (/^\d+$/.test(word) ? !success.test(word) : !isNoError(word)));
   if (!areBits && bad.length < all.length) return bad.length === 0 ? [] : [bad];
-  // No value clearly means success. A single value that only some operations have may be an error.
+  // No value clearly means success. If the field has only one value and some operations lack it,
+  // that value may be an error.
   if (!areBits && isSparse && all.length === 1) return [[...all]];
   const falseFirst = all.toSorted((a, b) => Number(!!parseBoolean(a)) - Number(!!parseBoolean(b)));
   return areBits || all.every((word) => /^\D+$/.test(word)) ? falseFirst.map((one) => [one]) : [];
 }
 
-/** Extends a doubt so that the values in `bad` are failures, and all other values mean success. */
+/** Extends an alternative reading: the values in `bad` mean failure, and all others success. */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
     const finding = findingIn(word);

@@ -16,11 +16,13 @@ const DURATION = /^(\d+(?:\.\d+)?(?:e-\d+)?)(ns|[uµμ]s|ms|s)?$/;
 const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
-/** Records that a time and a duration were added on the assumption that they have the same unit. */
+/** The paths of a time and a duration that were summed, assuming that both have the same unit. */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
-  /** The duration's unit. Set only if the time has a fraction, and so may be in seconds instead. */
+  /**
+   * The duration's unit, if the assumption is doubtful: a time with a fraction may be in seconds.
+   */
   readonly doubted: Unit | undefined;
 }
 
@@ -83,7 +85,7 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // Next to a duration in ns, a 10-digit time is more likely ns too than seconds since 1970.
+      // If the duration is in ns, a 10-digit time is probably in ns too, not seconds since 1970.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
       const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
@@ -106,8 +108,7 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // Add as if both were seconds: nine decimal places keep every digit, whatever the real unit
-      // is.
+      // The unit is unknown. Treat both as seconds, which keeps nine decimal places in the sum.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
@@ -117,8 +118,8 @@ export function createTimeFinder(
 }
 
 /**
- * Detects the unit of a time since 1970. If the field name states a smaller unit, as `start_us`
- * does, then 1,500,000,000 is a relative time and not a date in 2017.
+ * Detects the unit of a time since 1970, or returns null for a relative time. For example,
+ * 1,500,000,000 is normally a date in 2017, but in a field named `start_us` it is 1,500 seconds.
  */
 function detectEpochUnit(time: string | number, named: Unit | undefined) {
   const unit = detectUnitSince1970(time);

@@ -17,12 +17,14 @@ interface SampledOperation {
 
 /** How many operations to sample when guessing the role of an unused field. */
 const MAX_SAMPLED_OPERATIONS = 2_000;
-/** A file with more distinct fields probably has a map whose keys are data. */
+/** The most fields to track. A file with more probably uses data, such as ids, as field names. */
 const MAX_COLUMNS = 200;
 
 /** Collects statistics about the fields that the current reading does not use. */
 export class UnusedFields {
-  /** Whether an unused field has been seen. Until then, callers may use the faster `count`. */
+  /**
+   * Whether an unused field has been seen. Until then, callers may use `count` instead of `add`.
+   */
   isActive = false;
   readonly #columns = new Map<string, ColumnStats>();
   readonly #sample: SampledOperation[] = [];
@@ -110,7 +112,7 @@ export class UnusedFields {
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));
     });
-    // Drop doubts about fields that the user has already decided in `--fields`.
+    // Drop the alternatives that the user has already settled with `--fields`.
     return doubts.filter(({ role }) =>
       role === 'outcome' ? !paths.has(role) : paths.get(role) !== '',
     );

@@ -18,12 +18,15 @@ const CAPITALS = /^[A-Z_-]+$/;
 
 /** Reads the name, key, argument and result of an operation from a draft. */
 export class ValueReader {
-  /** Placeholders such as `NA` that were read as null, but that another file may have written. */
+  /**
+   * One alternative reading for each placeholder, such as `NA`, that was read as null. It may be a
+   * real value whose write is in another file.
+   */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #guesses: Set<string>;
-  /** For each placeholder such as `NA`: true if it was first written as a value, false if null. */
+  /** For each placeholder such as `NA`: true if it is a real value, false if it stands for null. */
   readonly #placeholders = new Map<unknown, boolean>();
   /** The key of each client's last call. */
   readonly #keys = new Map<unknown, unknown>();

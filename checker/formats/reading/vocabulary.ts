@@ -7,7 +7,8 @@ import { type Finding, findingIn } from '../../models/failures.ts';
  */
 
 /**
- * The meaning of a type or status. `return`: completed. `unclear`: the error decides the outcome.
+ * What the word in a type or status field means. `return`: the operation completed, with any
+ * outcome. `unclear`: something went wrong, and the error text decides the outcome.
  */
 type WordKind = 'invoke' | 'return' | 'ok' | 'fail' | 'info' | 'mismatch' | 'unclear';
 
@@ -47,7 +48,8 @@ export const ERRORS: Readonly<Record<Finding, string>> = {
 };
 
 /**
- * The operations of all models. `READS` take no argument; `WRITES` take one that a read can show.
+ * The operation names of all models. `READS` take no argument. `WRITES` take a value that a later
+ * read may return.
  */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
 export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
@@ -73,9 +75,7 @@ export const CAS_NAMES: readonly RegExp[] = [
 /** The kinds of field that say how an operation ended. `answer` is a result such as `acquired`. */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
-/**
- * Classifies field names that describe the end of an operation regardless of their value's type.
- */
+/** Classifies field names such as `status` or `error`, which always say how an operation ended. */
 export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
   status: 'status result code statuscode httpstatus',
@@ -89,7 +89,8 @@ const FLAG_NAMES = createLookup<EndingKind>({
 });
 
 /**
- * Matches values that mean "no error". `{}` is not one: it is an error that lost its text in JSON.
+ * Matches values that mean "no error". It excludes `{}`, which is how JSON serializes many error
+ * objects.
  */
 const NO_ERROR =
   /^(?:|0|2\d\d(?: [a-z ]+)?|false|f|no?|none|nil|<nil>|null|undefined|no.?error|\[(?:null|"")?\])$/i;
@@ -102,7 +103,7 @@ export function classifyWord(word: unknown): WordKind | null {
   return WORDS(word) ?? (findingIn(word) === null ? null : 'unclear');
 }
 
-/** Classifies names such as `isUnknown` or `acked`, which count only if their value is boolean. */
+/** Classifies field names such as `acked`, which give the outcome only if the value is boolean. */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);

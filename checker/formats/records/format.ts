@@ -17,7 +17,7 @@ import { END_OF_OBJECT } from './unsupported-forms.ts';
  * - `edn`: the EDN of Jepsen and Knossos, as one list of maps or as one map after another.
  *   Porcupine's kv files have this format too.
  * - `jepsen-log`: a Jepsen log, such as Porcupine's etcd files, or a `history.txt`.
- * - `log`: any other log or table: JSON behind text, logfmt, printed objects, CSV.
+ * - `log`: any other log or table: JSON after a prefix, logfmt, printed objects, CSV.
  */
 export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log';
 
@@ -69,7 +69,8 @@ export function detectFormat(
 }
 
 /**
- * Whether a line is a table header, or an event in logfmt, as a printed object or after a prefix.
+ * Whether a line indicates the `log` format: a table header, an event in logfmt, a printed object,
+ * or JSON after a log prefix.
  */
 function isLog(text: string, countsJson: boolean): boolean {
   if (PRINTED.test(text) || hasEventFields(parseHeader(text)?.columns ?? [])) return true;

@@ -14,7 +14,7 @@ export interface FileRecord {
 
 /** An incomplete line or event at the end of a file. */
 export interface Truncation {
-  /** The unit that `--allow-truncated` drops. */
+  /** What `--allow-truncated` would drop: the last line or the last event. */
   readonly what: 'line' | 'event';
   /** Counts from 1. */
   readonly line: number;

@@ -10,7 +10,10 @@ import type { CheckFilesOptions, FileResult } from '../index.ts';
 /** A temporary folder. Each test file that uses it must call `afterAll(removeFiles)`. */
 export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
 
-/** Test files may share this module, so an `afterAll` here would run only for the first of them. */
+/**
+ * Deletes `folder`. Each test file must register this itself: test files may share this module, so
+ * an `afterAll` in it would run only for the first file.
+ */
 export function removeFiles(): void {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -9,9 +9,9 @@ import {
 
 /** The unit is decided after the time has changed this many times. */
 const MIN_STEPS = 8;
-/** The average gap between events is at most this, even for one client with long timeouts. */
+/** The largest plausible average gap between events, even for one client with long timeouts. */
 const MAX_STEP_S = 100;
-/** The average gap between events is at least this. */
+/** The smallest plausible average gap between events. */
 const MIN_STEP_NS = 1_000;
 const MAX_TEST_NS = 1e18;
 const DAY_S = 86_400;
@@ -102,7 +102,7 @@ export class EventTimes {
       number >= MIN_STEP_NS &&
       !this.#isNearOtherFile(number, false);
     if (first === 'ns' || first === 'iso' || isNs) return this.#settle(first);
-    // The unit changed within the file. Keep the first one, so that `convert` refuses this time.
+    // The unit changed within the file. Keep the first unit, so that `convert` refuses this event.
     if (first !== null && unit !== null && unit !== first) return this.#settle(first);
     if (number === this.#last) this.#isCoarse = true;
     else if (this.#last !== null) {
@@ -150,7 +150,7 @@ export class EventTimes {
     });
   }
 
-  /** @param unit null if times count from the start of the test */
+  /** @param unit null if times are nanoseconds since the start of the test */
   #settle(unit: TimeUnit | null): void {
     this.isKnown = true;
     if (this.#first === undefined) return;

@@ -44,9 +44,9 @@ function quoteLong(token: string): string {
 }
 
 /**
- * Parses untyped text, such as a CSV cell, as a number only if printing the number gives the same
- * text. So `1.10` stays a string: it may be a version that differs from `1.1`. The same goes for
- * `007`, `5.0`, `12e4` and `+5`.
+ * Parses untyped text, such as a CSV cell. The text becomes a number only if that number prints as
+ * the same text. So `1.10` stays a string: it may be a version that differs from `1.1`. The same
+ * goes for `007`, `5.0`, `12e4` and `+5`.
  */
 export function parseVerbatimNumber(text: string): number | string {
   const number = Number(text);
@@ -55,8 +55,8 @@ export function parseVerbatimNumber(text: string): number | string {
 }
 
 /**
- * Like `JSON.parse`, but applies `parseVerbatimNumber` to each number. So the cas `[1.10,2]`
- * expects the same value that a write of `1.10` wrote.
+ * Like `JSON.parse`, but applies `parseVerbatimNumber` to each number. That way, `1.10` is the same
+ * value inside the cas argument `[1.10,2]` as in a cell of its own.
  *
  * @throws SyntaxError if the text is not JSON
  */

@@ -9,7 +9,7 @@ export type TimeUnit = 'ns' | 'us' | 'ms' | 's' | 'iso' | 'elapsed';
 /** A time as written in a file. A string is a date, or a number too long for JavaScript. */
 export type RawTime = number | string;
 
-/** One second is 10 to this power in each unit. */
+/** The number of units per second, as a power of ten. */
 const DIGITS = { elapsed: 0, s: 0, ms: 3, us: 6, ns: 9, iso: 0 } as const;
 /** The plausible range of seconds since 1970: the years 2014 to 2039. */
 const [EARLIEST, LATEST] = [1.4e9, 2.2e9];

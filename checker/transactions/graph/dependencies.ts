@@ -52,7 +52,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Add a ww edge only if a list read shows it. Otherwise the wr edge below covers the next writer.
+  // Add a ww edge only if a list read shows the order. Otherwise the next writer has read this
+  // version, so the loop below adds a wr edge to it.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {
@@ -86,8 +87,9 @@ export function addProcessEdges(
 }
 
 /**
- * Orders transactions that do not overlap in time. A chain of junction nodes, one between each
- * return and the next call, keeps the number of edges linear.
+ * Adds real-time edges between transactions that do not overlap. An edge for each pair would be
+ * quadratic, so the edges go through a chain of helper nodes (junctions) that stand for points in
+ * time.
  */
 export function addRealTimeEdges(
   graph: Graph,

@@ -7,10 +7,16 @@ export const WR = 1;
 export const RW = 2;
 export const PROCESS = 3;
 export const REALTIME = 4;
-/** A helper edge that is not a dependency: from a snapshot to its commit, or out of a junction. */
+/**
+ * The kind of a helper edge, which is not a dependency. It leads from a transaction's snapshot node
+ * to its commit node, or out of a junction node (see `Graph`).
+ */
 export const ONWARD = 5;
 
-/** An edge is stored as its source, the next edge to the same target, and its key and kind. */
+/**
+ * An edge takes three integers: its source, the next edge with the same target, and its key and
+ * kind combined.
+ */
 const INTS_PER_EDGE = 3;
 const KIND_BITS = 3;
 

@@ -4,7 +4,9 @@ import { type Graph, ONWARD } from './graph.ts';
 const MAX_VISITED_EDGES = 30_000_000;
 
 interface Components {
-  /** The roots and all their predecessors. This is a topological order if there is no cycle. */
+  /**
+   * The start nodes and all nodes with a path to them, in topological order if there is no cycle.
+   */
   readonly order: Int32Array;
   /**
    * For each node, the id (from 1) of its strongly connected component, or 0 if it is on no cycle.
@@ -21,7 +23,10 @@ export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
-  /** For each node, the last search that reached it. `#edges` and `#targets` hold its next hop. */
+  /**
+   * For each node, the number of the last search that reached it. `#edges` and `#targets` hold the
+   * next edge and the next node on its path.
+   */
   readonly #searches: Int32Array;
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
@@ -34,7 +39,7 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
-  /** Whether the last search found a path from this node to its target. */
+  /** Whether the last `find` discovered a path from `node` to `to`. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }
@@ -48,7 +53,8 @@ export class Paths {
   ): number[] | null {
     const graph = this.#graph;
     this.#search += 1;
-    // Both queues hold (edge, target) pairs. Helper edges add no length, so they go into `now`.
+    // `now` is the current BFS level, and `next` the following one. Both hold (edge, target) pairs.
+    // Helper edges have length 0, so they stay in the current level.
     let [now, next]: [number[], number[]] = [[], []];
     const expand = (node: number) => {
       for (let edge = graph.firstEdgeTo(node); edge >= 0; edge = graph.nextEdge(edge)) {
@@ -107,7 +113,7 @@ export function findShortestCycle(
   );
 }
 
-/** Among the edges between the same two nodes, returns the one that shows the worst anomaly. */
+/** Among parallel edges, returns the one whose kind shows the worst anomaly: ww, then wr, rw … */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
   let worst = edge;
   for (let other = graph.firstEdgeTo(to); other >= 0; other = graph.nextEdge(other)) {
@@ -149,7 +155,8 @@ export function findComponents(graph: Graph, roots: Int32Array): Components {
       top.lowest = Math.min(top.lowest, ranks[source] as number);
     }
     path.pop();
-    // Either close the component, or store the low link as the rank for the parent to pick up.
+    // If this node is the root of a component, pop the component. Otherwise overwrite the node's
+    // rank with its low link, which the parent reads next.
     if (top.lowest === ranks[top.node]) close(top.lowest);
     else ranks[top.node] = top.lowest;
   };

@@ -11,7 +11,7 @@ interface Choice {
   readonly reason: Conflict | null;
 }
 
-/** A cycle, together with the choices that added its edges. */
+/** A cycle that the search ran into, together with the earlier conflicts and guesses behind it. */
 interface Conflict {
   readonly edges: readonly Edge[];
   readonly reasons: readonly Conflict[];
@@ -20,10 +20,10 @@ interface Conflict {
 }
 
 /**
- * Searches for an order of the writes that no read has ordered. The problem is NP-complete, but the
- * order of returns is usually almost right. So the search adds edges only between chains that
- * overlap in the current order. On a cycle, it backjumps to the last guess that the cycle depends
- * on.
+ * Searches for an order of the writes whose order no read reveals. The problem is NP-complete, but
+ * ordering transactions by return time is usually almost right. So the search starts from that
+ * order, and adds edges only between chains of versions that overlap in it. On a cycle, it
+ * backjumps to the last guess that the cycle depends on.
  */
 export class WriteOrders {
   readonly #graph: Graph;
@@ -46,7 +46,8 @@ export class WriteOrders {
    * @returns a cycle if there is no such order
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // Make only forced choices at first, so that unrelated guesses cannot delay a simple violation.
+    // At first, make only forced choices. Guesses on unrelated keys could cause much backtracking
+    // before a simple violation is found.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -62,7 +63,7 @@ export class WriteOrders {
     return 'found';
   }
 
-  /** Like `#separate`, but keeps an order only if the opposite order is impossible. */
+  /** Tries both orders of two chains, and keeps an order only if the opposite one gives a cycle. */
   #probe(early: Chain, late: Chain): Conflict | null {
     const at = this.#choices.length;
     for (const [one, other] of [
@@ -107,7 +108,8 @@ export class WriteOrders {
   }
 
   /**
-   * Orders two chains, and backjumps on conflicts. Returns a conflict if no guess is left to flip.
+   * Guesses that `early` precedes `late`. On a cycle, backjumps and reverses the last guess
+   * involved. Returns a conflict if a cycle depends on no guess.
    */
   #separate(early: Chain, late: Chain): Conflict | null {
     let conflict = this.#choose({ early, late, reason: null });
@@ -160,7 +162,9 @@ export class WriteOrders {
   }
 
   /**
-   * Both orders of the last two chains give a cycle. Show the first one tried, which reads best.
+   * Builds the violation after both orders of two chains gave a cycle. It shows the cycle of the
+   * order tried first, which is easier to follow. The edges of all cycles involved go into
+   * `support`.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

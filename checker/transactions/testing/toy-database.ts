@@ -5,22 +5,24 @@ import type { Chance } from '../../testing/histories/chance.ts';
 export interface Plan {
   readonly transactions: number;
   readonly clients: number;
-  /** The number of keys in use at a time. A new key replaces each after `writesPerKey` writes. */
+  /** The number of keys in use at a time. A key is replaced after `writesPerKey` writes. */
   readonly keys: number;
   readonly writesPerKey: number;
   readonly isRegister: (key: Json) => boolean;
   /** How many commits old a snapshot may be. With 0, the database is strictly serializable. */
   readonly lag: number;
   /**
-   * Which transactions get stale snapshots. `readers`: read-only ones (serializable). `checked`:
-   * all, and write conflicts abort (snapshot isolation). `unchecked`: all, without aborts. `steps`:
-   * every single read gets its own snapshot.
+   * Which transactions get stale snapshots:
+   * - `readers`: read-only transactions. The database is serializable.
+   * - `checked`: all, and a write conflict aborts. The database has snapshot isolation.
+   * - `unchecked`: all, and nothing aborts.
+   * - `steps`: all, with a new snapshot for each read.
    */
   readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
   readonly unknownPercent: number;
 }
 
-/** A key's data is freed after this many replacements, when no transaction can still use it. */
+/** A retired key is freed once its slot has had this many newer keys. By then, nothing uses it. */
 const KEPT_GENERATIONS = 1000;
 
 interface Running {

@@ -102,7 +102,10 @@ export class ListReads {
     );
   }
 
-  /** Reports a wrong read. An invalid element takes precedence, because it breaks the order too. */
+  /**
+   * Reports a wrong read. If the list has an unwritten, aborted or duplicate element, reports that
+   * instead, because it is the likely cause.
+   */
   #wrong(
     name: WrongRead['name'],
     row: number,

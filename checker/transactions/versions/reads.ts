@@ -79,7 +79,7 @@ function findRegisterVersion(
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key that is never written may be a list, so an empty list is a valid read.
+  // A key that is never written could be a list or a register, so a read of `[]` is valid.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&
@@ -111,8 +111,8 @@ function findRegisterVersion(
 }
 
 /**
- * Links each version to the write of a transaction that read it. Two such writers are a lost
- * update.
+ * If a transaction read a version and then wrote the key, its write is the next version. Adds these
+ * links. Returns a lost update if two transactions updated the same version.
  */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;
@@ -133,8 +133,8 @@ function addUpdates(writes: Writes): Cycle | null {
 }
 
 /**
- * Finds the transactions with an unknown outcome that must have committed, because another one read
- * their writes. All others are treated as aborted, which is always easiest to explain.
+ * Finds the transactions with an unknown outcome that must have committed, because their writes
+ * were read. The other unknown ones are treated as aborted, which can never cause a violation.
  *
  * @returns a map from the row of each such writer to the row of a reader
  */

@@ -119,9 +119,7 @@ export class Writes {
     return `. ${this.history.formatName(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
   }
 
-  /**
-   * Registers the writer of a value. Retrying a value after a definite failure is not a duplicate.
-   */
+  /** Records the writer of a value. A value is not a duplicate if its other write failed. */
   #add(value: Json, version: Version): void {
     const isTaken =
       this.findWriter(value) !== undefined ||

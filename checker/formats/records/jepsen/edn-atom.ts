@@ -37,10 +37,9 @@ export type EdnKind =
   `a ${'string' | 'keyword' | 'symbol' | 'number' | 'character' | 'regular expression'}`;
 
 /**
- * Several EDN types become strings in JSON. So the string `":x"` and the keyword `:x` would be the
- * same value, and a read of one would look like a read of the other. This class remembers the type
- * of every string in a file, so that a file with both is refused instead of getting a wrong
- * verdict.
+ * Detects EDN values that would collide in JSON. The string `":x"` and the keyword `:x` both become
+ * the JSON string `":x"`, which could give a wrong verdict. So this class remembers the EDN type of
+ * each string, and refuses a file that uses one string with two types.
  */
 export class EdnKinds {
   readonly #kinds = new Map<string, EdnKind>();

@@ -8,7 +8,7 @@ interface EdnMap {
  * The tokens that matter inside a map: strings (possibly unclosed), comments, characters, brackets.
  */
 const INSIDE = /"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|\\.|[()[\]{}]/gs;
-/** Between maps, every token is matched, so that stray ones can be refused. */
+/** Matches every token between maps, so that unexpected tokens can be refused. */
 const BETWEEN = /#?"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|#_|#?[([{]|[)\]}]|(?:\\.|[^\s,()[\]{}"\\;])+/gs;
 
 /**

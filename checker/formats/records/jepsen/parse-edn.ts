@@ -48,7 +48,7 @@ export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; res
 
 class Parser {
   readonly #text: string;
-  /** Null while parsing a value that is never compared. */
+  /** The EDN type of each string so far. Null inside a value that the checker never compares. */
   #kinds: EdnKinds | null;
   #at = 0;
   #depth = 0;

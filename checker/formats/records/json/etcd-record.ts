@@ -41,7 +41,8 @@ interface Step {
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
 /**
- * Requests that touch no key directly. Lease expiry is modelled with the put that uses the lease.
+ * Request types that are skipped because they name no key. A lease's expiry is added when a put
+ * uses the lease.
  */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
@@ -109,7 +110,7 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // Skip empty values, which a keys-only request returns too.
+  // Skip empty values: a keys-only request returns them whatever the key holds.
   return found.filter(({ output }) => output !== '');
 }
 

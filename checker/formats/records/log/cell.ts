@@ -60,8 +60,9 @@ export class CellParser {
   }
 
   /**
-   * Whether one value column writes integers only as `5.0`, and another only as `5`. pandas does
-   * this if only one of the columns has gaps, so both mean the same number. Ask after the last row.
+   * Whether one value column writes integers only as `5.0`, and another only as `5`. Both then mean
+   * the same number: pandas writes floats in any column with missing values. Read this after the
+   * last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

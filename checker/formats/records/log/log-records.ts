@@ -130,7 +130,7 @@ export class LogRecords implements RecordReader {
     });
   }
 
-  /** Returns a plain-text record. Throws a SyntaxError if the text looks like a damaged event. */
+  /** Returns an empty record for a line of plain text. Throws if it looks like a damaged event. */
   #asText(text: string, line: number): FileRecord {
     const [f = '', ...others] = this.#paths.map(getLastName);
     const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));

@@ -134,7 +134,7 @@ class Parser {
     }
     const constant = CONSTANTS.get(word);
     if (constant !== undefined) return constant;
-    // Accept Ruby symbols and Rust enum variants. Any other word is an unquoted string.
+    // Accept Ruby symbols and Rust enum variants. Any other word is an unquoted string: refuse it.
     if (word.startsWith(':')) return word.slice(1);
     if (/^[A-Z][a-z]\w*$/.test(word)) return word;
     throw new SyntaxError(`expected quotes around ${word}`);

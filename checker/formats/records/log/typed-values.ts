@@ -39,7 +39,7 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // Wrappers take up to three levels for each plain level. Deeper values are refused later.
+  // Wrappers can triple the nesting depth. A value that is deeper still is refused later.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
