@@ -168,7 +168,7 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
   return worst;
 }
 
-/** Returns `zones`, or `zones 30, search 2` if different engines decided the objects. */
+/** Names the engine, as in `zones`. Several engines get object counts: `zones 30, search 2`. */
 export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';
   if (results.every(({ engine }) => engine === first)) return first;

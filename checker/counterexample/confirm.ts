@@ -11,9 +11,10 @@ export interface ConfirmedCulprits extends Culprits {
 }
 
 /**
- * Checks again that the culprits have no linearization, by a different method if possible. Brute
- * force checks a few operations. Otherwise the search confirms an engine's violation, and an engine
- * confirms the search's. If time runs out, all of `among` become the culprits.
+ * Checks again that the culprits (the counterexample's operations) have no linearization, by a
+ * different method if possible. Small sets go to brute force. Otherwise the search confirms an
+ * engine's violation, and an engine confirms the search's. If time runs out, the result falls back
+ * to all operations in `among`.
  *
  * @param among the operations that `foundBy` refuted
  * @throws Error if the culprits have an order, which is a bug in this checker

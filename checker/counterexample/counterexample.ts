@@ -23,7 +23,7 @@ const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
 /** Minimizing gets this share of its time budget. The rest is for confirming the result. */
 const MINIMIZING_SHARE = 0.7;
 
-/** The limits of a check, as far as they apply to a counterexample. */
+/** The limits of a check that also apply to building a counterexample. */
 export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
   /** True until the time limit of the check is reached. */
@@ -67,7 +67,7 @@ export function buildCounterexample(
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
-  // Simplified operations lose detail, so look for the first violation in the recorded ones.
+  // The model's `simplify` loses detail, so find the first violation in the original operations.
   const recorded =
     window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
@@ -99,7 +99,7 @@ export function buildCounterexample(
   return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);
 }
 
-/** Returns the history up to the last return of a culprit. */
+/** Returns the prefix of the history that ends when the last of `culprits` returns. */
 function takeRecordedPrefix(
   { subject, context }: Partition,
   culprits: readonly Operation[],
@@ -144,9 +144,9 @@ function locateViolation(
 /** A counterexample that writes its explanation when it is first read or copied. */
 class LazyCounterexample implements Counterexample {
   /**
-   * All counterexamples share one getter. With a getter in an object literal, V8 keeps each getter
-   * and its operations in the object's hidden class until a full garbage collection, which made
-   * checks of many short histories twice as slow.
+   * All counterexamples share this getter. A getter in an object literal made checks of many short
+   * histories twice as slow: V8 keeps it, and the operations that it captures, in the object's
+   * hidden class until a full garbage collection.
    */
   static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
     configurable: true,

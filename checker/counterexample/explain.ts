@@ -92,9 +92,9 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 }
 
 /**
- * Returns an engine's explanation of the minimized culprits, or else of the whole history. The
- * culprits are used only if they include every operation on their values. Otherwise the engine
- * might claim that an operation never happened, when minimizing merely removed it.
+ * Returns an engine's explanation of the minimized counterexample, or else of the whole history.
+ * The counterexample is used only if it has every operation on each value that it mentions.
+ * Otherwise the engine might claim that an operation never happened, when minimizing removed it.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -110,13 +110,13 @@ function chooseEngineExplanation(
   return (again?.verdict === 'violation' ? again.explanation : null) ?? decision.explanation;
 }
 
-/** Returns the operation that would be the violating one if the history had only the culprits. */
+/** Returns the operation with the first wrong answer when the culprits are checked alone. */
 function findViolatingAmong(
   culprits: Culprits,
   first: FirstViolation,
   context: RefuteContext,
 ): Operation {
-  // The explanation may be read long after the check, so its time limit does not apply.
+  // Ignore the check's time limit, because the explanation may be requested long after the check.
   const { violatingOperation, mayStopEarly } = runSearch(
     culprits.operations,
     { ...context, canContinue: () => true },
@@ -138,7 +138,7 @@ function listCulprits(
   culprits: Culprits,
   relevant: readonly JsonKey[],
 ): string {
-  // The culprits may have changed to `info`, so list the operations as they were recorded.
+  // Minimizing may have turned operations into `info`, so list them as they were recorded.
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));
   const say = createWording(history, 'the object', listed);
@@ -168,7 +168,7 @@ function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
-/** Names the interval of the first wrong answer, when the budget ran out before it was found. */
+/** Names the interval that contains the first wrong answer. Used if the budget ran out. */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
   const possible = history.operations.filter((one) => {

@@ -20,8 +20,8 @@ export interface FirstViolation {
 }
 
 /**
- * Finds the first violation by binary search over prefixes of the history. A search that prunes by
- * looking ahead can get stuck before the first violation, so its position is not enough.
+ * Finds the first violation by binary search over prefixes of the history. The point where the
+ * search got stuck is only a lower bound, because pruning uses later answers.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search got stuck. If null, the violation is assumed to be near the end.

@@ -37,7 +37,7 @@ interface Pass {
   readonly isUnsure: boolean;
 }
 
-/** Tries to remove each group of `size` units once. */
+/** Tries once to remove each run of `size` units. A `Unit` is a removable set of operations. */
 function runPass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
   let smallest = operations;
   let isUnsure = false;

@@ -35,7 +35,7 @@ export function reduceToWindow(
   return operations;
 }
 
-/** Removes all units that share no value with the operations of the window. */
+/** Removes the operations that share no value with those in `window`, where that is safe. */
 function keepOnly(
   operations: readonly Operation[],
   window: ReadonlySet<Operation>,

@@ -52,15 +52,15 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // The window may lie beyond the point that the search had reached, and skip a violation.
+  // The refuted window may be later than the search got, so an earlier violation may lie between.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * Looks for the shortest non-linearizable prefix of the history, because engines and windows find
- * some violation, not always the first. It often is the first, so that case is tested first. Then
- * prefixes are tried from the front, where they are short and cheap.
+ * Looks for the shortest non-linearizable prefix of the history, because the violation in `found`
+ * may not be the first. It usually is, so the prefix that ends just before it is checked first. If
+ * that check does not settle it, prefixes are tried from short to long.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -88,7 +88,7 @@ function findEarliest(
     const next = mayTryLast
       ? wrong - 1
       : Math.min((right + wrong) >> 1, (right + 1) * PREFIX_GROWTH);
-    // The long first attempt gets half the budget, to leave steps for the short prefixes.
+    // The first prefix is the longest. It gets half the budget, to leave steps for the others.
     const share = mayTryLast ? budget.half() : budget;
     const refuted = refutePrefix(moments[next] as number, all, context, share);
     if (refuted === null && !mayTryLast) return { ...earliest, mayBeLate: true };

@@ -37,7 +37,7 @@ export class StepBudget {
 
   /** Runs the search until it ends or the budget is used up. */
   run(search: Search): Search {
-    // The last slice is not charged, because the search rarely uses all of it.
+    // The final batch of steps is not charged, because the search rarely uses all of it.
     while (search.run(STEPS_PER_SLICE) === 'running' && this.take(STEPS_PER_SLICE));
     search.abandon();
     return search;

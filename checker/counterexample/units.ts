@@ -5,9 +5,9 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { createValueLookup, type ValueLookup } from './values-used.ts';
 
 /**
- * The unit of minimizing: a group of operations whose removal cannot turn a linearizable history
- * into a violation. It is a read-only operation, a write that nobody read, or all operations on one
- * value.
+ * A group of operations that minimizing removes together: a read-only operation, a write that
+ * nobody read, or all operations on one value. Removing such a group never turns a linearizable
+ * history into a violation.
  */
 export type Unit =
   | { readonly kind: 'operation'; readonly operation: Operation }
@@ -77,7 +77,7 @@ function dropOnValues(
   }
 }
 
-/** Drops each failed cas whose comparison might succeed now that some writes are removed. */
+/** Drops each failed cas that may have failed only because of a removed write. */
 function dropMismatches(
   operations: readonly Operation[],
   since: number,

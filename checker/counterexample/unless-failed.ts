@@ -11,9 +11,9 @@ import { isRefuted, type RefuteContext } from './refute.ts';
 const MAX_NAMED_OPERATIONS = 3;
 /** The maximum number of failed cas operations that are tested as possible client retries. */
 const MAX_RETRY_CANDIDATES = 16;
-/** Above this length, only the culprits are rechecked, and client retries are not considered. */
+/** In a longer history, only the counterexample is rechecked, and client retries are ignored. */
 const MAX_OPERATIONS = 20_000;
-/** The budget of one attempt, in slices of the search. It takes far less than a second. */
+/** How many batches of steps one search may run. They take far less than a second. */
 const MAX_SLICES = 25;
 
 /**
@@ -35,7 +35,7 @@ export function suggestFailedOperations(
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
   const lost = called.filter((one) => isLost(one) && canChange(model, toPending(one)));
-  // Skip the culprits: their answers are the ones that need an explanation.
+  // Skip the counterexample's own operations: their answers are what must be explained.
   const accused = new Set(culprits.map(({ id }) => id));
   const repeated = called
     .filter(
@@ -101,7 +101,7 @@ function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
-/** True for a failed comparison, which the client's own earlier attempt may have caused. */
+/** True for a failed cas. It may be a retry that failed because its first attempt succeeded. */
 function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }

@@ -16,9 +16,9 @@ export type ValueLookup = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
- * Returns a function that gives the values an operation uses, if the model's values are
- * independent. Independent means that an order stays correct when all operations on a value are
- * removed, along with those on any value that a cas replaced it with.
+ * Returns a function that gives the values that an operation uses. This requires independent
+ * values: a linearization must stay valid when all operations on one value are removed. After
+ * `cas(1→2)`, removing the value 1 also removes 2.
  *
  * @returns null if the values of the model, or of these operations, depend on each other
  */

@@ -19,7 +19,7 @@ export class EventOrder {
   line = 0;
   /**
    * The timestamp of the last event: its time, or its index in an untimed history. With a single
-   * recorder, a call that follows a return with the same time is moved just after it.
+   * recorder, a call that has the same time as the preceding return gets a slightly later one.
    */
   at = 0;
   #lastReturnAt = -1;
@@ -98,7 +98,7 @@ export class EventOrder {
     return at;
   }
 
-  /** Rejects times above 2^53: when only times order operations, rounding can hide a violation. */
+  /** Rejects times above 2^53. They are rounded, which can hide a violation in a merged history. */
   #requireExact(event: HistoryEvent, time: number): number {
     if (time <= Number.MAX_SAFE_INTEGER) return time;
     const problem = `time ${time} is above 2^53 and has lost its last digits`;

@@ -135,7 +135,7 @@ function describeTarget(f: string, key: string | null): string {
 
 /**
  * Tracks the pending operation of each process, and which processes are retired (after an `info`).
- * Every event looks this up, so it is a typed array.
+ * It uses a typed array for speed, because every event needs a lookup.
  */
 export class Processes {
   /** The result of `getRow` for a process that has no pending operation and is not retired. */

@@ -70,7 +70,7 @@ function findValueProblem(value: unknown, depth = 0): string | null {
   return null;
 }
 
-/** True for a valid event type. This runs for every event, and comparisons beat a lookup. */
+/** True for a valid event type. Comparisons are faster than a `Set`, and this runs per event. */
 function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }

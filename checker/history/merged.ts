@@ -6,9 +6,9 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** The amount by which `EventOrder` moves a call at time 0 past a return at time 0. */
+/** `EventOrder` adds this to a call at time 0 that follows a return at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
-/** A double represents every decimal number with this many significant digits distinctly. */
+/** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
 
 /** A history of some of the clients, such as one file of several. */
@@ -71,8 +71,9 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
 }
 
 /**
- * Restores the recorded time of an event. `EventOrder` moves a call slightly past a return with the
- * same time; this undoes that, but keeps real fractions such as those of `performance.now()`.
+ * Restores the recorded time of an event. `EventOrder` adds a tiny amount to a call that has the
+ * same time as the preceding return. This removes that amount, but keeps real fractions such as
+ * those of `performance.now()`.
  */
 function restoreTime(at: number): number {
   const whole = Math.floor(at);

@@ -13,7 +13,7 @@ export const WRITE = 2;
 
 const KINDS: ReadonlyMap<unknown, number> = new Map(
   Object.entries({ r: READ, read: READ, append: APPEND, w: WRITE, write: WRITE }).flatMap(
-    // Keywords of EDN keep their colon.
+    // Also accept EDN keywords, such as `:append`.
     ([name, kind]) => [name, `:${name}`].map((spelling) => [spelling, kind] as const),
   ),
 );
@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * True if a step of an `ok` matches the step `asked` of its `invoke`. A read that was invoked with
- * a null key matches any key.
+ * True if `step`, from a transaction's `ok`, matches `asked`, the same step in its `invoke`. A read
+ * that was invoked with a null key matches any key.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);

@@ -23,7 +23,7 @@ export class SubOperationIds {
   }
 }
 
-/** Returns a copy of the operation as its next sub-operation, with an id not used in `others`. */
+/** Copies the operation as a sub-operation that follows it. The new id is not used in `others`. */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
   return {

@@ -46,7 +46,7 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** True if the operation was called at time `at`: for a call, or an instantaneous return. */
+  /** True if the operation began at `at`: for every call, and for a return that took no time. */
   readonly isNew: boolean;
 }
 

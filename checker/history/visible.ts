@@ -19,7 +19,7 @@ export function visibleLines(text: string): string {
   return text.replace(/[^\n\t]+/g, visible);
 }
 
-/** Like `slice`, but drops half of a surrogate pair at either end. */
+/** Like `slice`, but removes any surrogate pair that the slice would cut in half. */
 export function partOf(text: string, from: number, to?: number): string {
   return text.slice(from, to).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
 }

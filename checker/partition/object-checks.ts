@@ -46,9 +46,7 @@ export class ObjectChecks {
     this.stopIf(this.#rounds.hasRefuted);
   }
 
-  /**
-   * Stops the check after a violation if `stopAtViolation` is set, even one from another thread.
-   */
+  /** Stops the check if there is a violation, in any thread, and `stopAtViolation` is set. */
   stopIf(hasViolation: boolean): void {
     this.isStopped ||= this.limits.stopAtViolation && hasViolation;
   }

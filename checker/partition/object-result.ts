@@ -87,7 +87,7 @@ function findLinearization({ subject, phase }: Partition): readonly number[] | n
   throw new Error(`internal error: ${what} that have the order ${phase.search.order.join(', ')}`);
 }
 
-/** Returns the number of returns that the search's best order got past. */
+/** Returns the number of answers that the search's best partial order explains. */
 function countOrdered(phase: Phase): number {
   return hasSearch(phase) ? phase.search.furthest.event : 0;
 }

@@ -18,7 +18,7 @@ interface ObjectRows {
   readonly candidates: Rows;
 }
 
-/** Which object each operation belongs to, and whether it is a candidate. */
+/** Each operation's object, and whether it is a candidate: one that a linearization may need. */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];

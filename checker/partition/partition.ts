@@ -20,8 +20,8 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
- * The minimum number of steps per turn when the search confirms an engine's violation. One turn is
- * then usually enough, so machine speed does not decide which of several violations is reported.
+ * The minimum number of search steps per turn for confirming an engine's violation. One turn is
+ * then usually enough, so the reported violation does not depend on the machine's speed.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -41,13 +41,13 @@ interface CheckContext {
  *        └────▶ searching ──a shortcut decides──▶ ordered, verifying or window
  */
 export type Phase =
-  /** The object has not had a turn yet. */
+  /** Work on the object has not started. */
   | { readonly kind: 'waiting' }
   /** An engine found a linearization. */
   | { readonly kind: 'ordered'; readonly engine: string; readonly order: readonly number[] }
   | SearchPhase;
 
-/** A phase that a search decides. The search's status says whether it has ended, and how. */
+/** A phase in which a search decides the object. The search's `status` has the outcome. */
 export type SearchPhase = Searching | Verifying | InWindow;
 
 /** No engine could decide, so the search orders the whole object. */
@@ -137,7 +137,7 @@ export class Partition {
     return { kind: 'searching', search, shortcuts: new Shortcuts(operations, this.rows, model) };
   }
 
-  /** Runs the search and any shortcut that is due. Returns true if there is more to do. */
+  /** Runs the search, and periodically tries shortcuts. Returns true if there is more to do. */
   #continueSearch({ search, shortcuts }: Searching, steps: number): boolean {
     const status = search.run(steps, shortcuts.nextAttemptAt);
     if (status === 'refuted') this.#preferSmallerProof(shortcuts.tryAfterRefutation(search));
@@ -193,7 +193,7 @@ export function createPartitions(history: Paired, context: CheckContext): Partit
   });
 }
 
-/** A subject that creates its list of operations only when it is needed. */
+/** The input of an engine. It creates the array of operations only on first use. */
 class RowSubject implements Subject {
   readonly key: string | null;
   readonly clock: ClockKind;

@@ -1,8 +1,8 @@
 import type { Partition } from './partition.ts';
 
 /**
- * The target duration of a slice: long enough that reading the clock is cheap in comparison, and
- * much shorter than any time limit.
+ * The target duration of a time slice. It is much longer than reading the clock takes, and much
+ * shorter than any time limit.
  */
 const SLICE_MS = { min: 1, max: 4 };
 /** The initial and the maximum number of search steps per slice. */
@@ -23,7 +23,7 @@ export interface StopConditions {
  * object does not delay an easy one. The steps per slice adapt to the measured time, because a step
  * of one model may take a thousand times as long as a step of another.
  *
- * A slice touches only its own partition, so the total time is linear in their number.
+ * A slice touches only its own partition, so the overhead is linear in the number of partitions.
  */
 export class RoundRobin {
   /** True once a partition is known to have a violation. */

@@ -49,8 +49,8 @@ export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
- * Converts the arguments of a call (the key, then the values) to event fields. There is no key if
- * the arguments only cover the values, as in `enqueue(5)`.
+ * Converts the arguments of a call (the key, then the values) to event fields. A call with no extra
+ * argument before its values has no key, as in `enqueue(5)`.
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */

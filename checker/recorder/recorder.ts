@@ -57,7 +57,7 @@ export class Recorder implements Iterable<RecordedEvent> {
     const known =
       methods === undefined ? builtInMethods : new Map(methods.map((name) => [name, ownMethod]));
     const idle: number[] = [];
-    // The proxy's target is an empty object, because a proxy cannot replace a frozen one's methods.
+    // Proxy an empty object: if the client were the target and frozen, `get` could not wrap it.
     return new Proxy<Client>(Object.create(Object.getPrototypeOf(client)), {
       get: (_, name) => {
         const property: unknown = Reflect.get(client, name);
@@ -82,8 +82,8 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Runs and records one call. The call takes an idle process of its client, or a new one, because
-   * a process has one operation at a time and cannot be reused after an unknown outcome.
+   * Runs and records one call. A process runs one operation at a time and is retired after an
+   * `info`. So each call takes one of the client's idle processes, or a new one if none is idle.
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;

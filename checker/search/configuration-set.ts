@@ -4,7 +4,7 @@ const WORD_BYTES = 4;
 const FIRST_CAPACITY = 16;
 const NO_ROWS: Int32Array = new Int32Array(0);
 
-/** The size of the spare table, which searches reuse. Most are short, and allocation is slow. */
+/** The size of one spare table that searches reuse, because allocation dominates a short search. */
 const SPARE_WORDS = 2048;
 /** The spare table, or null while a search uses it. */
 let spare: Int32Array | null = new Int32Array(SPARE_WORDS);
@@ -17,7 +17,7 @@ function allocate(words: number): Int32Array {
   return rows;
 }
 
-/** Zeroes the first `words` words of the table and keeps it as the spare, if it has that size. */
+/** Keeps the table for reuse if it has the spare's size. Zeroes its first `words` words. */
 function release(rows: Int32Array, words: number): void {
   if (spare !== null || rows.length !== SPARE_WORDS) return;
   rows.fill(0, 0, words);
@@ -37,7 +37,7 @@ function release(rows: Int32Array, words: number): void {
  */
 export class ConfigurationSet {
   readonly #memory: Memory;
-  /** The number of words in a row's key: event, state and slots. The crashed operations follow. */
+  /** The number of words in a row's hash key: everything but the bits of crashed operations. */
   readonly #keyWords: number;
   readonly #width: number;
   readonly #firstCapacity: number;
@@ -99,7 +99,7 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** True if the row at `at` has linearized only crashed operations that `mask` has too. */
+  /** True if the row's linearized crashed operations are a subset of those in `mask`. */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;

@@ -13,11 +13,11 @@ interface StepObserver {
 export class Configuration {
   /** The index of the next return in `Timeline.returnOrder`. */
   event = 0;
-  /** One bit per slot and crashed operation, set if it is linearized. */
+  /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */
   readonly mask: number[];
   /**
-   * The steps so far: the position of a linearized operation, or `~event` for a return that was
-   * passed.
+   * The undo log. An entry is the position of a linearized operation, or `~event` when the search
+   * moved past a return.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
@@ -57,12 +57,15 @@ export class Configuration {
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
   }
 
-  /** Returns the position of the operation in an open slot. */
+  /** Returns the position of the pending operation that occupies the slot. */
   openIn(slot: number): number {
     return this.#pending[slot] ?? NONE;
   }
 
-  /** Returns the first open slot at or after `from`, or the number of slots if there is none. */
+  /**
+   * Returns the first slot from `from` on whose operation can be linearized next, or the number of
+   * slots if there is none.
+   */
   nextOpen(from: number): number {
     const { slots, slotWords } = this.#timeline;
     if (from >= slots) return slots;
@@ -77,16 +80,16 @@ export class Configuration {
   }
 
   /**
-   * True if an operation of this class of crashed operations has been called. Classes are sorted by
-   * their first call, so false also holds for all later classes.
+   * True if any operation in this class (a group of identical crashed operations) has been called.
+   * Classes are sorted by first call, so if this is false, it is false for all later classes.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * Returns the first unused operation of a class of crashed operations, or NONE if it has not been
-   * called yet.
+   * Returns the first operation that is not yet linearized in a class of identical crashed
+   * operations. Returns NONE if there is none, or if it has not been called yet.
    *
    * @param skipped the number of unused operations to skip
    */
@@ -152,7 +155,7 @@ export class Configuration {
   /** @param pending the new content of the operation's slot: its position, or NONE to clear it */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
-    // A later sub-operation opens only when its predecessor is linearized.
+    // A later sub-operation becomes available only when its predecessor is linearized.
     if (this.#timeline.sequences?.follows(position) !== true) this.#toggleOpen(position);
   }
 

@@ -33,8 +33,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes that matter when they run right before an operation of this kind: they make
-   * its answer legal in `state`, or change the resulting state.
+   * Returns the classes of crashed operations that are worth running right before an operation of
+   * this kind. Such a class makes the operation's answer legal, or changes the resulting state.
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -69,7 +69,7 @@ export class CrashedClasses {
     return this.#dependent;
   }
 
-  /** Marks each class as dependent whose result in this state differs from its earlier results. */
+  /** Applies each class to `state`. If the result differs from before, the class is dependent. */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;
     this.#compared.add(state);

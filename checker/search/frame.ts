@@ -12,9 +12,9 @@ export class Frame {
   readonly trail: number;
   /** The position of an upcoming read that the state must be a prefix of, or NONE. */
   readonly answer: number;
-  /** In a hard search, enumerates the crashed operations that are worth trying here. */
+  /** Enumerates the crashed operations worth trying here. Used only after pruning has started. */
   insertions: Insertions | null = null;
-  /** A cursor over the candidates: REQUIRED, then each slot, then each class of crashed ones. */
+  /** The next candidate: first REQUIRED, then each pending operation, then the crashed ones. */
   #next = REQUIRED;
 
   constructor(state: number, trail: number, answer: number) {

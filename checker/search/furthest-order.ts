@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
 import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
-/** The best partial order so far: it passed the most returns, with ties going to the longer one. */
+/** The best partial order so far: the one that explains the most returns, then the longest. */
 export class FurthestOrder {
   /** The number of returns that the order passed. */
   event = 0;
@@ -10,7 +10,7 @@ export class FurthestOrder {
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
-  /** The length of the common prefix of the order's trail and the search's current trail. */
+  /** The length of the common prefix of `#trail` and the search's current undo log. */
   #shared = 0;
 
   constructor(timeline: Timeline) {
@@ -22,7 +22,7 @@ export class FurthestOrder {
     return listTrailIds(this.#trail, this.#timeline);
   }
 
-  /** The operation whose return the order could not pass; undefined if it passed all returns. */
+  /** The first operation, by return, that the order does not explain; undefined if none. */
   get violatingOperation(): Operation | undefined {
     const { operations, returnOrder } = this.#timeline;
     return operations[returnOrder[this.event] ?? NONE];

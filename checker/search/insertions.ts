@@ -7,12 +7,12 @@ const STEPS_PER_PAUSE = 500;
 
 /**
  * Enumerates the crashed operations worth trying in a configuration. An insertion is a chain of
- * crashed operations, followed by an answered operation that needs all of them. A read-only one is
- * left out of the list, because the search takes it automatically.
+ * crashed operations, followed by an answered operation that needs all of them. If that operation
+ * is read-only, the insertion omits it, because the search linearizes it automatically.
  *
- * A crashed operation never returns, so it can always be postponed or dropped. If it is as late as
- * possible, the next answered operation needs it: that operation would be refused without it, or
- * swapping the two would change the state. So the search never inserts a crashed operation alone.
+ * A crashed operation never returns, so it can be postponed until an answered operation needs it.
+ * "Needs" means that the answered operation is refused without it, or that swapping the two changes
+ * the state. So the search never inserts a crashed operation alone.
  */
 export class Insertions {
   /** True if chains of several crashed operations may exist but were skipped. */
@@ -23,7 +23,10 @@ export class Insertions {
   /** The pending answered operations, split into read-only ones and the rest. */
   readonly #pure: number[] = [];
   readonly #other: number[] = [];
-  /** The current chain of crashed operations. `#taken` has their classes, `#along` the states. */
+  /**
+   * The current chain of crashed operations. `#taken` has the class (group of identical operations)
+   * of each, and `#along` has the states that the chain passes through.
+   */
   readonly #chain: number[] = [];
   readonly #taken: number[] = [];
   readonly #along: number[];
@@ -122,8 +125,8 @@ export class Insertions {
   }
 
   /**
-   * True if appending this operation makes the previous one in the chain useless, or if the two
-   * commute and are out of order. Of two that commute, the one with the lower class goes first.
+   * True if this operation need not be tried at the end of the chain. Either it makes the previous
+   * operation useless, or the two commute and the swapped order is tried instead.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);

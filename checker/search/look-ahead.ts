@@ -19,7 +19,7 @@ export class LookAhead {
   readonly #replacingBefore: Int32Array;
   /** The latest return time of any answer that was used to prune an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** For each state, the last read that it was found to be a prefix of. */
+  /** A cache for `canReach`: for each state, the last read whose answer began with that state. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {

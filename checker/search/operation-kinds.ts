@@ -9,7 +9,7 @@ export class Kinds {
   /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;
-  /** Maps an operation's short code, or its text if it has no code, to the number of its kind. */
+  /** Maps the key from `#makeKey`, a number or a string, to the number of the kind. */
   readonly #numbers = new Map<number | string, number>();
   readonly #fs: string[] = [];
   #cached: ReadonlyMap<Operation, number> | null = null;

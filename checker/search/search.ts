@@ -45,14 +45,15 @@ const MAX_INITIAL_CAPACITY = 256;
 /** A search restarts with pruning after this many configurations, plus two per operation. */
 const HARD_AFTER = 500;
 
-/** The cost of finding one insertion of crashed operations, in ordinary steps. */
+/** The cost, in ordinary steps, of finding one chain of crashed operations to try. */
 const STEPS_PER_INSERTION = 100;
 
 /** The estimated memory per operation that the search needs before its first step. */
 const BYTES_PER_OPERATION = 140;
 const BYTES_PER_START = 1_000;
 /**
- * The maximum number of initial states. A `Set` holds 2^24 values, and one step can double them.
+ * The maximum number of initial states. A `Set` holds at most 2^24 values, and one step can double
+ * the number of states.
  */
 const MAX_STARTS = 2 ** 22;
 
@@ -80,7 +81,7 @@ export class Search {
   readonly #visited: ConfigurationSet;
   readonly #states: States;
   readonly #keepsStates: boolean;
-  /** Null until the search counts as hard. */
+  /** Null until the search restarts with pruning. */
   #crashed: CrashedClasses | null = null;
   readonly #steps: Steps;
   readonly #memory: Memory;
@@ -171,8 +172,8 @@ export class Search {
   }
 
   /**
-   * True if the search pruned orders because of an answer at or after the violating operation's
-   * return. The first violation may then be later than `violatingOperation`.
+   * True if the search may have got stuck before the first violation. That happens when pruning
+   * used an answer at or after the return of `violatingOperation`.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -207,7 +208,7 @@ export class Search {
     this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
   }
 
-  /** Tries the frame's next insertions of crashed operations. Returns false if none are left. */
+  /** Tries the frame's next chains of crashed operations. Returns false if none are left. */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
     if (this.#steps.isHopeless) return false;
@@ -272,7 +273,8 @@ export class Search {
   }
 
   /**
-   * Called when a pass has tried all orders. Ends the search, or restarts it with longer chains.
+   * Called when a pass has tried all orders. Ends the search, unless the pass skipped chains of
+   * several crashed operations: then another pass tries those.
    */
   #finish(): void {
     if (!this.#isCut) return this.#end('refuted');
@@ -289,7 +291,7 @@ export class Search {
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
   }
 
-  /** Takes all steps that need no choice, and pushes a frame if the result is unvisited. */
+  /** Takes all forced steps, and pushes a frame if that leads to an unvisited configuration. */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
       this.#current,

@@ -5,7 +5,7 @@ import type { Memory } from '../memory.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
-/** Up to this many kinds of operations, every transition is cached. Above it, only recent ones. */
+/** With at most this many distinct operations, all transitions are cached; else recent ones. */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
 
@@ -106,7 +106,7 @@ class RecentSteps {
     this.#to = new Int32Array(size);
   }
 
-  /** The next state, or the result of `compute` if the step is not known. */
+  /** Returns the cached next state, or calls `compute` on a cache miss. */
   after(state: number, kind: number, compute: (state: number, kind: number) => number): number {
     const from = state * MAX_KINDS + kind + 1;
     const slot = ((Math.imul(state, 0x9e3779b1) ^ Math.imul(kind, 0x85ebca6b)) >>> 7) & this.#mask;

@@ -97,8 +97,8 @@ export function takeForcedSteps(
 }
 
 /**
- * Linearizes every pending read-only operation whose answer fits the state, which is always safe. A
- * write that happens to leave this state unchanged is not taken: it may be needed later.
+ * Linearizes every pending read-only operation whose answer fits the state. This is always safe. It
+ * is not safe for a write that happens to leave this state unchanged: it may be needed later.
  */
 function linearizePure(
   current: Configuration,

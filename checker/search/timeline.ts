@@ -81,7 +81,7 @@ export function buildTimeline(
   };
 }
 
-/** Returns the ids of the operations in a trail, and skips its entries for returns. */
+/** Returns the ids of the linearized operations in a trail (the search's undo log). */
 export function listTrailIds(trail: readonly number[], { operations }: Timeline): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
@@ -124,7 +124,7 @@ function assignSlots(
   return { calledBefore, slotOf, pureSlots: pure.size, slots };
 }
 
-/** Divides the crashed operations into classes. */
+/** Groups identical crashed operations into classes. */
 function classifyCrashed(
   operations: readonly Operation[],
   kindOf: readonly number[],
@@ -150,7 +150,7 @@ function returns({ returnAt }: Operation): boolean {
   return returnAt !== Number.POSITIVE_INFINITY;
 }
 
-/** Insertion sort is fast here, because the calls are in order and most returns soon follow. */
+/** Uses insertion sort: operations in call order are almost sorted by return already. */
 function orderByReturn(operations: readonly Operation[]): readonly number[] {
   const sorted: number[] = [];
   let moves = operations.length * MAX_MOVES_PER_OPERATION;

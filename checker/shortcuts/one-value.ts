@@ -15,7 +15,8 @@ const STEPS_PER_OPERATION = 10;
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
- * Searches the operations on one value, together with the whole-object reads reduced to that value.
+ * Searches the operations on one element of a set or list. Reads of the whole object are included,
+ * with their outputs reduced to that element.
  */
 type SearchValue = (
   value: JsonKey,
@@ -25,7 +26,7 @@ type SearchValue = (
 
 /**
  * Checks each element of a set or list separately. If the operations on one element have no
- * linearization, neither has the object. If all have one, this tries to merge them.
+ * linearization, the object has none. If every element has one, this tries to merge them.
  *
  * @param operations in the order of their calls
  * @param maxSteps the step budget of all elements together
@@ -70,9 +71,9 @@ export function decideByValue(
 }
 
 /**
- * Aligns the orders of the values, which must agree on when each whole-object read took effect.
- * Each read is pinned to the latest point that any value gave it, and the values are searched
- * again.
+ * Makes the separate orders of the elements agree on when each read of the whole object took
+ * effect. Each read is pinned to its latest linearization point in any of those orders. Then each
+ * element is searched again.
  *
  * @param points the linearization points from the separate search of each value
  * @returns candidate linearization points, which the caller must verify

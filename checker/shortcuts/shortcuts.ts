@@ -13,7 +13,8 @@ const FIRST_ATTEMPT_AT = 2_000;
 /** The step budget of an attempt, per configuration that the search has entered. */
 const STEPS_PER_CONFIGURATION = 10;
 /**
- * The step limit of one attempt. It cannot be interrupted, and takes a second with a slow model.
+ * The step limit of one attempt. An attempt cannot be interrupted, and with a slow model this many
+ * steps take a second.
  */
 const MAX_STEPS = 200_000;
 /** Up to this many operations, a violation is minimized directly, without trying a shortcut. */
@@ -30,8 +31,9 @@ export type Shortcut =
     };
 
 /**
- * Tries to decide a hard object without searching all of it: value by value (`one-value.ts`), or by
- * a few consecutive operations that have no order from any state (`windows.ts`).
+ * Tries to decide a hard object without searching all of it. One shortcut checks each element of a
+ * set or list separately (`one-value.ts`). The other looks for a few consecutive operations that
+ * have no linearization from any start state (`windows.ts`).
  */
 export class Shortcuts {
   /**
@@ -69,7 +71,7 @@ export class Shortcuts {
   }
 
   #tryAll(search: Search, maxSteps: number): Shortcut | null {
-    // For lists, try windows first: they give a smaller counterexample than a single value does.
+    // For lists, try windows (short runs of operations) first: their counterexamples are smaller.
     return this.#model.growth === undefined
       ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
       : (this.#tryWindows(search, maxSteps) ?? this.#tryValues(maxSteps));
@@ -87,7 +89,7 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // A search that looks ahead can get stuck long before the wrong answer, so look later too.
+    // Pruning can stop the search long before the wrong answer, so also try later windows.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);

@@ -28,9 +28,8 @@ export class WindowPicker {
   }
 
   /**
-   * Returns the last `size` operations that returned by `until`, plus every other operation that
-   * may take effect among them. The others become `info`, because they may also fall outside the
-   * window.
+   * Returns a window: the last `size` operations that returned by `until`, plus any that overlap
+   * them. An operation that may take effect outside the window becomes `info`.
    *
    * @param until the return time of the last operation in the window
    * @param size how many answered operations are certain to happen within the window

@@ -11,15 +11,17 @@ import { WindowPicker } from './window-picker.ts';
 /** A window (a short run of operations) that has no linearization from any start state. */
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
-  /** The culprits, plus every operation that may have taken effect among them, as `info`. */
+  /** `culprits`, plus an `info` for every other operation that may take effect among them. */
   readonly operations: readonly Operation[];
-  /** The model, starting in the state from which the search got furthest. */
+  /**
+   * The model, with its initial state set to the start state from which the search got furthest.
+   */
   readonly model: Model;
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if `operations` were simplified using later answers. `culprits` are then the recorded
-   * operations, and have no linearization from the object's initial state.
+   * True if the model's `simplify` rewrote `operations`, using later answers. `culprits` then has
+   * the original operations, which have no linearization from the object's initial state.
    */
   readonly isSimplified?: boolean;
 }
@@ -112,7 +114,7 @@ export class Windows {
     return this.#states !== null;
   }
 
-  /** Removes every answer that the violation does not need. */
+  /** Minimizes the window. An operation whose answer is not needed is dropped or becomes `info`. */
   #minimize(window: readonly Operation[], found: Model): RefutedWindow {
     let [operations, model] = [window, found];
     for (const one of window) {
@@ -133,8 +135,9 @@ export class Windows {
   }
 
   /**
-   * Returns the model with a start state that explains all answers but the last, or null if none is
-   * found quickly. From other start states, an earlier answer would get the blame.
+   * Returns the model with a start state that explains all answers but the last. With any other
+   * start state, an earlier answer would be reported as wrong. Returns null if none is found
+   * quickly.
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -149,8 +152,9 @@ export class Windows {
   }
 
   /**
-   * If the operations have no linearization from any start state, returns the model with the start
-   * state that got furthest. Returns null if they have one, or if the steps run out.
+   * Tries to prove that the operations have no linearization from any start state. On success,
+   * returns the model, starting in the state from which the search got furthest. Returns null if
+   * there is a linearization, or if the steps run out.
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {

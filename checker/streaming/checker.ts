@@ -45,8 +45,8 @@ export interface CheckerOptions {
   /** The time budget for minimizing a counterexample. Default: two seconds. */
   readonly minimizingMs?: number;
   /**
-   * The fast engines that may be used. A stream itself uses only zones; the others help to minimize
-   * a counterexample. Default: all.
+   * The fast engines that may be used. Only `zones` checks events as they arrive; the others help
+   * to minimize a counterexample. Default: all.
    */
   readonly engines?: readonly Engine[];
   /** The clock for the time limits. Default: `performance.now`. */
@@ -61,9 +61,9 @@ const DEFAULT_CUT_EVERY = 64;
  * not grow with the length of the history. It grows with the number of objects, crashed operations
  * and retired processes, and with the size of the states.
  *
- * `push` reports a violation as soon as it is certain: when all operations have completed that were
- * pending when the impossible answer came, and the clock advanced. Later events are ignored. See
- * {@link StreamResult} for what `valid` means.
+ * `push` reports a violation as soon as it is certain. For that, every operation that was pending
+ * at the impossible answer must have completed, and the clock must have advanced. Later events are
+ * ignored. See {@link StreamResult} for what `valid` means.
  *
  * @example
  * const checker = new Checker('cas-register');
@@ -121,8 +121,9 @@ export class Checker {
   }
 
   /**
-   * The amount of data held now. For an object that zones decide, `configurations` counts blocks
-   * and `states` counts values. None of these numbers grows with the length of a history.
+   * The amount of data held now. With the register engine `zones`, `states` counts readable values,
+   * and `configurations` counts chains of values linked by cas. None of these numbers grows with
+   * the length of a history.
    */
   get held(): { operations: number; configurations: number; states: number } {
     return this.#partitions.held;
@@ -142,7 +143,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // This must come first, because queued events may be released as soon as the clock advances.
+      // Interpret before advancing the clock, which may pass this operation on to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);

@@ -16,7 +16,7 @@ interface QueuedEvent {
 export class EventQueue {
   readonly #events: QueuedEvent[] = [];
   #head = 0;
-  /** The returns at the current time, which may still be followed by a call at the same time. */
+  /** The returns at the current time. They are held back in case a call has the same time. */
   #returns: Invocation[] = [];
   #time = Number.NEGATIVE_INFINITY;
 

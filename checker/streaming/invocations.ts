@@ -16,7 +16,7 @@ export interface Invocation {
   expanded?: readonly Operation[];
 }
 
-/** The effect of a client's event. */
+/** What an event did: it invoked or completed an operation. */
 export interface Change {
   readonly kind: 'invoked' | 'completed';
   readonly invocation: Invocation;

@@ -55,13 +55,13 @@ export class PartitionStream {
     this.advance();
   }
 
-  /** Gives the engine all events that are no longer held back. */
+  /** Passes the queued events to the engine, up to the first call that has not completed. */
   advance(): void {
     while (this.status === 'undecided') {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Engines compare operations by identity, so the call and the return must share the objects.
+      // Expand only once: engines match a return to its call by object identity.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -123,8 +123,8 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // A failed cas that zones have not ordered yet may be an earlier violation. Check with a
-    // frontier.
+    // The `zones` engine has not ordered some failed cas yet, and that cas may be an earlier
+    // violation. Check this with the general engine, `Frontier`.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -133,7 +133,8 @@ export class PartitionStream {
   }
 
   /**
-   * Switches from zones to a frontier, which replays the events that zones have not verified.
+   * Switches from the register engine (`ZonesStream`) to the general one (`Frontier`), which
+   * replays the events that are not verified yet.
    *
    * @returns true if the frontier explained all of those events
    */
@@ -177,7 +178,7 @@ interface Continuation {
   } | null;
 }
 
-/** Creates a frontier, and feeds it all events that the zones have not verified. */
+/** Creates a `Frontier`, and feeds it all events that `zones` has not verified. */
 function continueWithFrontier(zones: ZonesStream, context: StreamContext): Continuation {
   const { state, events } = zones.handOver();
   const frontier = new Frontier(context, state);

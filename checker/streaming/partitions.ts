@@ -8,7 +8,7 @@ import type { ExhaustedBudget } from './stream-engine.ts';
 export class Partitions {
   /** In the order of their first operations. */
   readonly all: PartitionStream[] = [];
-  /** The first object that was refuted. */
+  /** The first object that was found to have a violation. */
   refuted: PartitionStream | null = null;
   /** Whether an object was given up because a budget ran out. */
   hasGivenUp = false;

@@ -46,11 +46,10 @@ export interface StreamPartitionResult {
 /**
  * The result of a `Checker`.
  *
- * `valid` means that every object has a linearization, and that it was verified. It was verified in
- * segments of a few dozen to a thousand operations, by code that shares nothing with what found the
- * order. Each segment contains every operation that returned in it, real time allows its order,
- * every answer is right, and it ends in the state in which the next one starts. Together the
- * segments are a linearization. It is not kept; use `check` to get it.
+ * `valid` means that every object has a linearization, and that independent code verified it in
+ * segments of a few dozen to a thousand operations. Each segment must contain every operation that
+ * returned in it, respect real time, explain every answer, and end in the next segment's start
+ * state. The linearization is not kept; use `check` to get it.
  */
 export interface StreamResult {
   readonly verdict: CheckVerdict;

@@ -17,13 +17,15 @@ export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | ExhaustedBu
 export interface StreamEngine {
   /** The engine's name in results. */
   readonly name: string;
-  /** The amount of data held. For zones, `configurations` counts blocks and `states` values. */
+  /** The amount of data held. `ZonesStream` counts blocks as configurations, values as states. */
   readonly size: { configurations: number; states: number; operations: number };
   /**
    * The operations that were pending at the last cut (checkpoint) or called since, in call order.
    */
   readonly window: readonly Operation[];
-  /** The state and the linearized pending operations of each possible order at the last cut. */
+  /**
+   * For each possible order at the last checkpoint: its state and linearized pending operations.
+   */
   readonly starts: readonly SegmentStart[];
 
   /**

@@ -35,8 +35,8 @@ interface ViolationContext {
 
 /**
  * Confirms and explains a violation that a streaming engine found. If all operations on the object
- * were kept, this builds a counterexample. Otherwise it checks the operations since the last cut
- * again, from each state that was possible at the cut.
+ * were kept, this builds a counterexample. Otherwise it rechecks the operations since the last cut
+ * (checkpoint), from each state that was possible there.
  *
  * @throws Error if the operations have an order, which is a bug of this checker
  */
@@ -120,9 +120,9 @@ function isRefutedFrom(
 }
 
 /**
- * Builds a partition of the operations that remain after a cut. If a single operation can set up
- * the state at the cut, it is prepended. The fast engines can then be used, and they narrow the
- * violation down to a few operations.
+ * Builds a partition of the operations that remain after a cut (checkpoint). If one operation, such
+ * as a write, can set up the state at the cut, it is prepended. That lets the fast engines narrow
+ * the violation down to a few operations.
  */
 function createPartitionFrom(
   { state, linearized }: SegmentStart,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 
-/** Any text, in which these parts are frequent. */
+/** Generates arbitrary Unicode strings that often contain the given `parts`. */
 export function anyTextWith(...parts: readonly string[]): fc.Arbitrary<string> {
-  // The unit 'binary' of `fc.string` has the same characters, but takes a second to prepare.
+  // `fc.string({ unit: 'binary' })` gives the same characters, but takes a second to set up.
   const character = fc
     .oneof(fc.nat(0x3000), fc.nat(0x10ffff))
     .map((code) => String.fromCodePoint(code));

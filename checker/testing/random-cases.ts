@@ -14,15 +14,15 @@ export interface RandomCases {
   /** The first seed. */
   readonly seed: number;
   readonly runs: number;
-  /** The same as `runs`, under the name that fast-check has for it. */
+  /** An alias of `runs`, for fast-check. */
   readonly numRuns: number;
   /** For the title of the test: `5000 cases from seed 7`. */
   readonly title: string;
 }
 
 /**
- * Scales a random test to the command that runs it. State what the cases must cover as a share of
- * `runs`, with enough room for any seed.
+ * Returns the seeds for a random test: `longRuns` cases in `npm run test:long`, else a tenth. A
+ * test that asserts coverage should use a share of `runs`, with a margin that holds for any seed.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
   const runs = IS_LONG ? longRuns : Math.ceil(longRuns / 10);

@@ -30,9 +30,9 @@ const RESERVED_SHARE = 0.1;
 const MIN_SHARE = 0.25;
 
 /**
- * Runs a check with a time limit that ends before the test's timeout, unless the options have one.
+ * Runs a check for a matcher. By default, the check's time limit ends before the test's timeout.
  *
- * @param promise returns the property for the message, such as `linearizable`
+ * @param promise returns the adjective for the message, such as `linearizable`
  */
 export function match<Options extends TimeLimitOption, Result extends CheckResult>(
   context: MatcherContext | undefined,
@@ -76,7 +76,7 @@ export function runningTask(): VitestTask | undefined {
  * Returns a time limit that ends before the test's timeout, or undefined if the test has none.
  *
  * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout.
- * More time may be left than it suggests, so a check always gets at least `MIN_SHARE`.
+ * So the remaining time may be underestimated, and a check always gets at least `MIN_SHARE`.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -63,8 +63,8 @@ export function toBeSerializable(
 
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 
-// Augment these two interfaces, because they have no type parameters in any version of vitest.
-// Those of its interface for matchers changed in vitest 5.
+// Augment these two interfaces, because they have no type parameters in any version of vitest. The
+// usual interface for matchers has type parameters, which changed in vitest 5.
 declare global {
   namespace Chai {
     interface Assertion {

@@ -11,8 +11,8 @@ import type { CheckResult, PartitionResult } from '../result.ts';
 import type { Task } from './task.ts';
 
 /**
- * How long the calling thread works alone. Workers restart each object with cold code, so they only
- * pay off for objects that take longer.
+ * How long the calling thread works before it starts workers. A worker starts each object from
+ * scratch and with a cold JIT, so it only pays off for objects that take longer than this.
  */
 const DEFAULT_ALONE_MS = 1_000;
 /** The workers' entry point. It is in `dist/bundle/`, even when this file runs from source. */
@@ -98,7 +98,7 @@ function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model
 /**
  * Decides objects of a check in threads, which start from the beginning.
  *
- * @returns the results, without those of threads that did not stop in time
+ * @returns the results; missing for the objects of a thread that did not stop in time
  */
 async function decideInThreads(
   objects: readonly Partition[],
@@ -136,10 +136,7 @@ async function decideInThreads(
   return decided;
 }
 
-/**
- * Divides the objects into groups of similar size, by dealing them out from the largest to the
- * smallest.
- */
+/** Divides the objects into groups of similar size: round-robin, largest object first. */
 function divide(objects: readonly Partition[], count: number): Partition[][] {
   const groups: Partition[][] = Array.from({ length: count }, () => []);
   const bySize = objects.toSorted((a, b) => b.operations.length - a.operations.length);

@@ -1,6 +1,6 @@
 const MAX_SCANNED_NAMES = 4;
 
-/** Assigns numbers to names, from 0. The first few are found by a scan, which beats a `Map`. */
+/** Numbers names from 0. The first few are found by a scan, which is faster than a `Map`. */
 export class NameNumbers<T> {
   /** The names, by their numbers. */
   readonly all: T[];
@@ -28,8 +28,8 @@ export class NameNumbers<T> {
 }
 
 /**
- * Returns V8's interned copy of a string, by using it as a property name. Comparing an interned
- * string with a literal only compares pointers, which is not true of a slice of a line.
+ * Returns V8's interned copy of a string, by using it as a property name. V8 compares interned
+ * strings by pointer, but a substring of an input line character by character.
  */
 function internString<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;

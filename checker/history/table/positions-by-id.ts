@@ -2,8 +2,8 @@ import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * Ids are looked up in an array if it needs at most this many entries per operation, and else in a
- * `Map`. A history with one object needs two: one per event.
+ * Ids are looked up in an array if their range is at most this many times the number of operations.
+ * Otherwise a `Map` is used. With one object the factor is 2: each operation has two events.
  */
 const MAX_ENTRIES_PER_OPERATION = 4;
 

@@ -9,9 +9,9 @@ import { RequiredValues } from './required-values.ts';
 export const PRUNING_BYTES_PER_OPERATION = 200;
 
 /**
- * Prunes a hard search. It uses two facts: identical operations are interchangeable, and the model
- * may know what the remaining operations require. An order is dropped only if it is a dead end, or
- * if another order is at least as good.
+ * Prunes a search that takes long. It uses two facts: identical operations are interchangeable, and
+ * the model may know what the remaining operations require. An order is dropped only if it is a
+ * dead end, or if another order is at least as good.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
@@ -55,7 +55,7 @@ export class Pruning {
     return this.#identical.canPostpone(position, current);
   }
 
-  /** False if the step from `state` to `next` leaves the remaining operations without an order. */
+  /** False if the remaining operations cannot be linearized after the step to `next`. */
   allows(state: number, next: number, position: number): boolean {
     if (next !== state && this.#requiredValues?.canReplace(state, position) === false) return false;
     return this.#outlook?.allows(this.#states.at(next), position) ?? true;
@@ -68,8 +68,8 @@ export class Pruning {
 }
 
 /**
- * Pending operations of the same kind are interchangeable, so the search tries only the one that
- * returns first. In any order that takes a later one first, the two can be swapped.
+ * Identical pending operations are interchangeable, so the search tries only the one that returns
+ * first. An order that starts with another of them stays valid if the two are swapped.
  */
 class IdenticalOperations {
   readonly #timeline: Timeline;

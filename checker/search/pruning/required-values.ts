@@ -23,7 +23,8 @@ export class RequiredValues {
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
   /**
-   * For each kind of operation, the value that it requires, or NONE. `#set` is the same for writes.
+   * For each kind of operation, the value that it requires, or NONE. `#set` has the value that it
+   * writes.
    */
   readonly #required: readonly number[];
   readonly #set: readonly number[];

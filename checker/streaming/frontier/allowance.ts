@@ -1,9 +1,9 @@
-/** The bucket holds at most the allowance of this many events. */
+/** The token bucket holds at most the tokens of this many events. */
 const SAVED_EVENTS = 64;
 
 /**
- * Limits how many configurations may be examined, as a token bucket: each event adds some, and what
- * is left over is saved for a harder event. Unlike a time limit, it has the same effect on every
+ * A token bucket that limits how many configurations may be examined. Each event adds tokens, and
+ * unused ones are saved for harder events. Unlike a time limit, this behaves the same on every
  * machine.
  */
 export class Allowance {

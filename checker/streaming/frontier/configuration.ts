@@ -19,7 +19,7 @@ export interface Configuration {
   readonly used: number;
   /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /** The index of this configuration's ancestor among those at the last cut. */
+  /** The index of this configuration's ancestor among the configurations at the last checkpoint. */
   from: number;
 }
 

@@ -23,11 +23,11 @@ const REGISTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Finds all configurations after a return, given those before it. The returning operation must be
- * linearized before it returns, and any other pending operation may be linearized before it (Lowe,
- * "Testing for Linearizability", 2017). Operations that never change the state are linearized as
- * soon as their answer fits, without branching. Orders with fewer crashed operations are tried
- * first, so that an order that needs more of them for the same result is never kept.
+ * Finds all configurations after a return, given those before it (Lowe, "Testing for
+ * Linearizability", 2017). The returning operation must be linearized, and any other pending
+ * operation may go before it. Read-only operations are linearized as soon as their answer fits,
+ * without branching. Orders with fewer crashed operations are tried first, so an order that uses
+ * more of them for the same result is dropped.
  */
 export class Expansion {
   readonly #context: StreamContext;
@@ -157,12 +157,12 @@ export class Expansion {
 }
 
 /**
- * Finds the classes of crashed operations that can help to explain an answer before the next
- * return.
+ * Finds the classes (groups of identical crashed operations) that can help to explain an answer
+ * before the next return.
  *
- * A crashed write to a register helps only if the next operation needs its value, or is a failed
- * cas. Otherwise it can be postponed. So for registers, this returns only the classes whose value
- * some pending operation needs.
+ * A crashed write to a register can be postponed, unless the next operation needs its value or is a
+ * failed cas. So for registers, this returns only the classes whose value some pending operation
+ * needs.
  */
 function findUsableClasses(
   pending: PendingOperations,

@@ -9,11 +9,11 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * A cut is postponed while there are more configurations than this, because it has to verify the
- * order of each one.
+ * A cut (checkpoint) verifies the order of every configuration, so it is postponed while there are
+ * more configurations than this.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
-/** A cut is postponed for at most this many times the usual number of returns. */
+/** A postponed cut (checkpoint) happens anyway after this many times `cutEvery` returns. */
 const POSTPONE_FACTOR = 16;
 
 /**
@@ -125,7 +125,8 @@ export class Frontier implements StreamEngine {
   }
 
   /**
-   * Verifies the configuration's order since the last cut. Returns the start of its next segment.
+   * Verifies the configuration's order since the last cut (checkpoint). Returns the starting point
+   * for the next verification.
    */
   #verify(one: Configuration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;

@@ -76,7 +76,9 @@ export class PendingOperations {
     this.slotWords = Math.max(1, Math.ceil(this.slots.length / WORD_BITS));
   }
 
-  /** True if the slot's operation is not linearized in `mask`, and waits for no sub-operation. */
+  /**
+   * True if the slot's operation is not linearized in `mask`, but its earlier sub-operations are.
+   */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
     const previous = this.#previous[slot] ?? null;

@@ -5,14 +5,14 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import type { StateOperations } from '../../models/state-operations.ts';
 import { type MustContain, replay } from '../../replay.ts';
 
-/** The situation of an order at a cut: a checkpoint up to which the order has been verified. */
+/** Where an order resumes after a cut: a checkpoint up to which the order has been verified. */
 export interface SegmentStart {
   readonly state: Json;
   /** The ids of the pending operations that are linearized already. */
   readonly linearized: ReadonlySet<number>;
 }
 
-/** The part of an order between two cuts. */
+/** The part of an order between two cuts (checkpoints). */
 export interface Segment {
   readonly start: SegmentStart;
   /** Every operation that was pending at the first cut or was called since. */
@@ -24,11 +24,10 @@ export interface Segment {
 }
 
 /**
- * Verifies a segment with `replay`, which shares no code with what found the order. The segment
- * must contain every operation that returned before the second cut and was not linearized before,
- * and none twice. Real time must allow its order, every answer must be right, and it must lead from
- * the start to the end. Each segment starts where the previous one ended, so together they are a
- * linearization.
+ * Verifies a segment (the order between two cuts, or checkpoints) with the independent `replay`.
+ * Every operation that returned before the second cut must be linearized exactly once, in this
+ * segment or an earlier one. The order must respect real time, explain every answer, and lead from
+ * `start` to `end`. Consecutive segments then form a linearization.
  *
  * @param hasReturned whether an operation returned before the second cut
  * @returns what is wrong, or null
@@ -49,7 +48,10 @@ export function findSegmentProblem(
   return replay(left, order, fromStart, mustHold) ?? findEndProblem(left, order, fromStart, end);
 }
 
-/** Returns the model's `states`. Null for a custom model, which may have inherited wrong ones. */
+/**
+ * Returns the model's `states`: how to build operations that set up or test a state. Returns null
+ * for a custom model, which may have copied them from a built-in model that behaves differently.
+ */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }

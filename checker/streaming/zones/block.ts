@@ -14,12 +14,12 @@ export interface Value {
   isWriterSettled: boolean;
   /** The completed reads of the value that are not in the order yet, sorted by return. */
   readonly reads: Operation[];
-  /** The value before this one in its block. */
+  /** The value that a cas replaced with this one; null at the start of the `Block`. */
   previous: Value | null;
   next: Value | null;
   /**
-   * The earliest return of an operation on a later value of the same block, or Infinity. An
-   * operation that is called after this time cannot read the value.
+   * When the value was certainly overwritten: the earliest return of an operation on a later value
+   * in its cas chain, or Infinity. An operation called after this time cannot read the value.
    */
   closedAt: number;
 }

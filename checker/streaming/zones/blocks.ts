@@ -4,8 +4,8 @@ import { type Block, listUnsettledOperations, makeBlock, makeValue, type Value }
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
- * Tracks the values of a register that can still be read, grouped into blocks. An operation's value
- * determines its block, and real time determines whether it can belong there.
+ * Tracks the values of a register that can still be read. They are grouped into blocks: chains of
+ * values linked by cas. An operation belongs to the block of its value, if real time allows that.
  */
 export class Blocks {
   /** All readable values, including those of pending and crashed writes. */
@@ -50,7 +50,8 @@ export class Blocks {
     if (block.firstReturnAt === Number.POSITIVE_INFINITY) this.#active.add(block);
     block.firstReturnAt = Math.min(block.firstReturnAt, operation.returnAt);
     block.lastCallAt = Math.max(block.lastCallAt, operation.callAt);
-    // If a value is closed, so are all values before it, and the loop can stop.
+    // Mark the earlier values in the cas chain as overwritten. Stop at one that is marked already,
+    // because all values before it are marked too.
     let { previous } = value;
     for (; previous?.closedAt === Number.POSITIVE_INFINITY; previous = previous.previous) {
       previous.closedAt = operation.returnAt;
@@ -60,8 +61,8 @@ export class Blocks {
 
   /**
    * True if a failed cas fits into every order, because the register certainly did not hold `key`
-   * at one end of its interval. Either the value's write was called after the cas, or the value was
-   * overwritten by the time the cas returned.
+   * at the cas's call or at its return. Either the write of `key` was called after the cas was, or
+   * `key` was overwritten before the cas returned.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -103,10 +104,10 @@ export class Blocks {
   }
 
   /**
-   * Removes the settled prefix of the only active block. Otherwise a block could grow forever, if
-   * one value is read again and again or if every write is a cas. This is safe because every
-   * pending operation was called after the block's first return, so all other blocks must come
-   * later.
+   * Removes the settled prefix (the operations whose order is final) of the only active block.
+   * Without this, a block grows forever if one value is read repeatedly or every write is a cas. It
+   * is safe because every pending operation was called after the block's first return, so all other
+   * blocks must come later.
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -158,11 +159,9 @@ export class Blocks {
 /**
  * The blocks that have had a return and can still grow, and what real time says about their order.
  *
- * Block X must come before Y if an operation of X returned before one of Y was called: if X's first
- * return is before Y's last call (Gibbons and Korach 1997). The blocks can be ordered unless two of
- * them must each come before the other. So X is closed as soon as a block that must come after it
- * has had a return: an operation of X that is called later would make the two contradict each
- * other.
+ * Block X must come before Y if X's first return is before Y's last call (Gibbons and Korach 1997).
+ * The blocks can be ordered unless two of them must each come before the other. So once such a Y
+ * has had a return, X is closed: a later call in X would also force Y to come before X.
  *
  * The number of active blocks never exceeds the history's concurrency. For any two of them, the
  * last call of each precedes the first return of the other. So at the earliest of these returns,

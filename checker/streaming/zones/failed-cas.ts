@@ -18,8 +18,8 @@ interface WaitingCas {
 
 /**
  * The failed cas operations that have returned but are not in the order yet. A cas is uncertain if
- * it may not fit into the order being built. The part of the order after its return may then have
- * to change.
+ * it may not fit into the order being built. While one is, everything appended since its return may
+ * have to be reordered.
  */
 export class FailedCas {
   /** In the order of their returns. */
@@ -42,8 +42,8 @@ export class FailedCas {
   }
 
   /**
-   * Appends each waiting cas that can come next. That requires that the register holds a different
-   * value than the cas expected, and that all operations that precede the cas are in the order.
+   * Appends each waiting cas that can come next. The register must hold a different value than the
+   * cas expected, and all operations that precede the cas must be in the order already.
    *
    * @param append adds the cas to the order
    * @param oldestReturn the earliest return of an operation that is not in the order

@@ -12,13 +12,13 @@ const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
- * Builds a linearization from settled operations. At each cut (checkpoint), it verifies the order
- * so far and discards it. Operations that are not in the order yet carry over. If one of them
- * belonged before the cut, the replay at the next cut detects that.
+ * Builds a linearization from settled operations: those that no future operation can precede. At
+ * each cut (checkpoint), it verifies the order so far and discards it. Operations that are not in
+ * the order yet carry over. If one of them belonged before the cut, the next cut detects that.
  *
- * A failed cas may fit into some orders but not into this one. So operations that were called after
- * such a cas returned wait until it is in the order. Meanwhile the order since its return is kept,
- * because it may have to change.
+ * A failed cas may fit into some orders but not into the one being built. So operations that were
+ * called after its return wait until the cas is in the order. Until then, the part of the order
+ * after its return is not discarded, because it may have to change.
  */
 export class OrderBuilder {
   /** The value that the register holds at the end of the order. */
@@ -98,7 +98,7 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // A cut costs time linear in the window, so wait until it removes at least half of the window.
+    // A cut (checkpoint) scans all of `#window`, so wait until it would remove at least half.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;

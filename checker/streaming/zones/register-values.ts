@@ -8,7 +8,7 @@ interface RegisterValues {
   readonly valueRead?: Json;
   /** The value after the operation, for a write or a successful cas. */
   readonly valueWritten?: Json;
-  /** The value that the register did not hold, for failed cas. */
+  /** The value that the register did not hold, for a failed cas. */
   readonly valueNotHeld?: Json;
 }
 

@@ -16,7 +16,7 @@ import { readRegisterValues } from './register-values.ts';
 interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
-  /** The calls and returns of all other operations, in their order. */
+  /** The calls and returns of the operations that are not verified yet, in time order. */
   readonly events: readonly HandoverEvent[];
 }
 
@@ -33,8 +33,8 @@ interface HandoverEvent {
  *
  * The engine gives up if a value is written again too soon, if a failed cas does not fit its order,
  * or if there is an append. A `Frontier` then takes over, starting from the register's value after
- * the verified operations. This is sound because no pending operation can precede those: if the
- * history has a linearization, it has one that begins with them.
+ * the verified operations. This is sound because no pending operation can precede a verified one:
+ * if the history has a linearization, it has one that begins with the verified operations.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
@@ -132,8 +132,8 @@ function getEventTime({ kind, operation }: HandoverEvent): number {
 }
 
 /**
- * True if `ZonesStream` supports the model. It must be built in, because zones recognize models by
- * name and a custom model may reuse one.
+ * True if `ZonesStream` supports the model. The model must be built in, because `zones` recognizes
+ * models by name, and a custom model may reuse a built-in name.
  */
 export function canUseZones(model: Model, engines: readonly Engine[]): boolean {
   return engines.includes(zones) && isBuiltIn(model) && zones.models.includes(model.name);

@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../history/event.ts';
 
-/** An operation for brute force, which shares no code with the checker. */
+/** An operation. Brute force has its own type, so that it shares no code with the checker. */
 export interface Span {
   readonly id: number;
   readonly f: string;
@@ -14,7 +14,7 @@ export interface Span {
 
 /**
  * Decides whether a small history of registers is linearizable, by trying all orders, with and
- * without the operations in doubt. A dozen operations on one key take too long.
+ * without each `info` operation. It is too slow for a dozen operations on one key.
  *
  * @param mustHappen the answered operations that an order must contain. Default: all
  */
@@ -34,12 +34,12 @@ export function spansByKey(history: readonly HistoryEvent[]): Map<string, Span[]
   const open = new Map<number | string, Span>();
   const result = new Map<string, Span[]>();
   for (const event of history) {
-    // Times order only a history merged from several recorders.
+    // Use times only if the history was merged from several recorders.
     const at = event.recorder === undefined ? event.index : (event.time ?? event.index);
     const key = event.key ?? '';
     if (event.process === 'nemesis') continue;
     if (event.type === 'invoke') {
-      // Not built by spreading, which is slow for many objects.
+      // Avoids object spread, which is slow for many objects.
       const span: Span = {
         id: event.index,
         f: event.f,

@@ -3,9 +3,9 @@ import type { Spec } from '../histories/spec.ts';
 import { tryOrders } from './try-orders.ts';
 
 /**
- * Checks that the culprits prove a violation: no order explains their answers, whichever of the
- * other operations took effect. It is not enough that they have no order among themselves, because
- * a read never has one without the write that it saw.
+ * Checks that the culprits (a counterexample's operations) prove a violation: no order explains
+ * their answers, whichever of the other operations took effect. Checking them in isolation would
+ * prove too little, because even a correct read looks wrong without the write that it saw.
  *
  * @param operations the whole history of one object
  * @throws Error if the culprits prove nothing
@@ -27,11 +27,10 @@ export function expectEvidence(
 }
 
 /**
- * Checks the violating operation: the first operation, by time of return, up to whose return there is no
- * order.
+ * Checks that the return of `violatingOperation` ends the shortest non-linearizable prefix.
  *
  * @param operations the operations on one object, without failed ones
- * @throws Error if the violating operation is another operation
+ * @throws Error if brute force finds a different operation
  */
 export function expectViolatingOperation(
   violatingOperation: number | null,

@@ -4,7 +4,7 @@ import { toOperations } from '../../history/operations.ts';
 import { interpret } from '../../models/interpret.ts';
 import { casRegister } from '../../models/register/registers.ts';
 
-/** The history of each register, as engines get it. */
+/** Splits a history of registers into one engine input per key. */
 export function subjectsOf(history: readonly HistoryEvent[]): Subject[] {
   const { operations: recorded, clock } = toOperations(history);
   const operations = recorded.map((operation) => interpret(casRegister, operation));

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Spec } from '../histories/spec.ts';
 
-/** The sets of operations are 32-bit masks. */
+/** The maximum number of operations. Sets of operations must fit into a 32-bit mask. */
 export const MAX_FOR_BRUTE_FORCE = 30;
 
 /**
@@ -41,7 +41,7 @@ export function tryOrders(
       const earlier = before[i] ?? 0;
       if ((left & (1 << i)) === 0 || (earlier & left & needed) !== 0) continue;
       const next = apply(state, operation, spec);
-      // Operations that returned before this one and are not in the order by now did not happen.
+      // Drop the optional operations that returned before this call: it is too late for them.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
     deadEnds.add(configuration);

@@ -3,8 +3,8 @@ import type { EventType, HistoryEvent, Json } from '../../history/event.ts';
 const NS_PER_MS = 1e6;
 
 /**
- * Builds a history of key `x` from a short text. A line is an operation: process, call and return
- * in milliseconds, name, values (of a read: what it saw), and the outcome if it is not `ok`:
+ * Builds a history of key `x` from text with one operation per line. The fields are: process, call
+ * and return time in milliseconds, name, values (for a read, the result), and outcome unless `ok`.
  *
  *     0 1.5 2 write 7
  *     1 3 4 cas 7 8 mismatch

@@ -1,7 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import type { Chance } from './chance.ts';
 
-/** Properties of all operations in one random history. */
+/** Settings for the operations of one random history. */
 export interface OperationStyle {
   /** Whether every written value is new. */
   readonly unique: boolean;
@@ -18,7 +18,7 @@ export interface Invocation {
   readonly input?: Json;
 }
 
-/** What a generator can base its choice on. */
+/** The input of a function that draws the next random operation. */
 export interface GeneratorContext {
   readonly chance: Chance;
   readonly style: OperationStyle;
@@ -30,7 +30,7 @@ export interface GeneratorContext {
   readonly last: string | null;
 }
 
-/** A value to write: a new one, or one of three. */
+/** Draws a value to write: an unused one if `style.unique` is set, else 0, 1 or 2. */
 export function newValue({ chance, style, fresh }: GeneratorContext): number {
   return style.unique ? fresh : chance.int(3);
 }

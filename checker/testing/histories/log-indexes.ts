@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../history/event.ts';
 
-/** Adds a `logIndex` to the answers. `indexOf` gets the id of the operation. */
+/** Adds a `logIndex` to each answer. `indexOf` maps an operation's id to its log index. */
 export function withLogIndexes(
   history: readonly HistoryEvent[],
   indexOf: (id: number) => number | undefined,

@@ -4,35 +4,35 @@ import type { Chance } from './chance.ts';
 import type { GeneratorContext, Invocation } from './invocation.ts';
 import type { Spec } from './spec.ts';
 
-/** What the tests of all models need to know about one. */
+/** What the shared tests need to know about a model. */
 export interface ModelTest {
   readonly spec: Spec;
   /** Draws the next operation of a random history. */
   readonly draw: (context: GeneratorContext) => Invocation;
-  /** Makes a wrong answer of a right one, if any change of lists and numbers would be malformed. */
+  /** Turns a right answer into a wrong one. Set it if the default would give malformed answers. */
   readonly change?: (seen: unknown, chance: Chance) => unknown;
-  /** Some different states of the model. */
+  /** A few distinct example states of the model. */
   readonly states: readonly Json[];
 }
 
-/** What the file `testing.ts` in a model's folder exports: its models, by their names. */
+/** The exports of `testing.ts` in a model's folder: test data by model name. */
 export interface TestingModule {
   readonly tests: Readonly<Record<string, ModelTest>>;
 }
 
 const folder = new URL('../../models/', import.meta.url);
-/** `testing.js` after compiling. */
+/** `testing.ts`, or `testing.js` when this file runs compiled. */
 const file = `testing${import.meta.url.slice(-3)}`;
 const modules = readdirSync(folder, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => import(new URL(`${name}/${file}`, folder).href) as Promise<TestingModule>);
 
-/** Every model of this package by its name. */
+/** The test data of every built-in model, by model name. */
 const modelTests: Readonly<Record<string, ModelTest>> = Object.fromEntries(
   (await Promise.all(modules)).flatMap(({ tests }) => Object.entries(tests)),
 );
 
-/** @throws Error if the model's folder lacks it */
+/** @throws Error if the model's folder exports no test data for the model */
 export function testOf(model: string): ModelTest {
   const test = modelTests[model];
   if (test !== undefined) return test;

@@ -1,10 +1,11 @@
 import type { HistoryEvent, Json } from '../../history/event.ts';
 
-/** An operation: its input and its answer, if it has them. */
+/** An operation's name, input and output. */
 export type Call = readonly [f: string, input: Json | undefined, output: Json | undefined];
 
 /**
- * One operation after the other, long after all events before them.
+ * Builds the events of sequential operations. Their times start at 1e6, after a test's other
+ * events.
  *
  * @param first the index of the first event
  */

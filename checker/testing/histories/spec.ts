@@ -3,7 +3,10 @@ export interface Request {
   readonly process: number | string;
   readonly f: string;
   readonly input: unknown;
-  /** The answer that it got, if an order is tried. Only for answers that are not determined by the state. */
+  /**
+   * The recorded answer, set when brute force tries an order. A spec needs it only if the state
+   * does not determine the answer.
+   */
   readonly output?: unknown;
   readonly outcome?: string;
 }
@@ -16,7 +19,7 @@ export interface Answer {
    */
   readonly seen: string | null;
   readonly state: string;
-  /** The error of a failure that says the same as this answer. */
+  /** An error that a store may return instead of this answer, with the same meaning. */
   readonly error?: string;
 }
 
@@ -26,21 +29,21 @@ export interface Answer {
  */
 export type Spec = (state: string, request: Request) => Answer;
 
-/** The operation changes the state. */
+/** Builds the answer of an operation that succeeds and sets the state. */
 export const changeTo = (state: unknown): Answer => ({
   outcome: 'ok',
   seen: null,
   state: JSON.stringify(state ?? null),
 });
-/** The operation looks at the state. */
+/** Builds the answer of a read-only operation that returns `value`. */
 export const answer = (state: string, value: unknown): Answer => ({
   outcome: 'ok',
   seen: JSON.stringify(value ?? null),
   state,
 });
-/** The operation is impossible now. */
+/** Builds the answer of an operation that cannot succeed in this state. */
 export const refuse = (state: string): Answer => ({ outcome: 'fail', seen: null, state });
-/** The operation found something else than it needs, and says so. */
+/** Builds the answer of an operation whose precondition failed, such as a cas. */
 export const mismatch = (state: string, error?: string): Answer => ({
   outcome: 'mismatch',
   seen: null,

@@ -10,11 +10,11 @@ export interface Synthetic {
   readonly seed: number;
 }
 
-/** The circumstances of the next operation. */
+/** What a `SyntheticStore` gets in order to choose and perform the next operation. */
 export interface Turn {
   /** Draws an integer from 0 to below the limit. */
   readonly int: (limit: number) => number;
-  /** New for each operation, to be used as a value. */
+  /** The operation's sequence number, which can serve as a unique value. */
   readonly number: number;
   readonly client: number;
   readonly key: string;
@@ -40,8 +40,8 @@ type Moment = Pick<HistoryEvent, 'process' | 'f' | 'type'> & {
  * Generates a history that is linearizable by construction: each operation takes effect at one
  * point within its interval. A client whose operation crashed continues as a new process.
  *
- * Use this for long histories. `randomRun` has more variety, but its specifications copy the whole
- * state in each step.
+ * Use this for long histories. `randomRun` has more variety, but copies the whole state in each
+ * step.
  */
 export function syntheticHistory(
   plan: Synthetic,
@@ -92,8 +92,8 @@ function createRegisters(): SyntheticStore {
 }
 
 /**
- * Builds events as the file readers do, without spreading, so that benchmarks measure the same
- * objects.
+ * Builds an event without object spread, as the file readers do. Benchmarks then run on objects
+ * with the same V8 layout as in a real check.
  */
 function momentOf(
   { process, f, key }: Pick<Moment, 'process' | 'f' | 'key'>,

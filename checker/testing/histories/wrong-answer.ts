@@ -3,7 +3,7 @@ import type { Invocation } from './invocation.ts';
 import type { ModelTest } from './model-tests.ts';
 import type { Answer } from './spec.ts';
 
-/** Draws an answer that is usually wrong: the one of another state, or a changed value. */
+/** Draws an answer that is usually wrong: the answer in another state, or a mutated value. */
 export function drawWrongAnswer(
   right: Answer,
   invocation: Invocation,

@@ -22,8 +22,7 @@ export function checkTrial(model: Model): Trial {
     }
     if (counterexample === null) return outcomeOf(expected);
     expectEvidence(operations, counterexample.culprits, spec);
-    // After an engine the violating operation is the one among its culprits, not the one of the whole
-    // history.
+    // Only the search is compared here: an engine's result is based on a subset of the history.
     if (engine === 'search') {
       expectViolatingOperation(counterexample.violatingOperation, subject.operations, spec);
     }
@@ -31,14 +30,14 @@ export function checkTrial(model: Model): Trial {
   };
 }
 
-/** Like `checkTrial`, with the same object as a custom model: so only the search can decide it. */
+/** Like `checkTrial`, but wraps the model as a custom one, so only the search can decide it. */
 export function customModelTrial(model: Model): Trial {
   return checkTrial(toCustomModel(model));
 }
 
 /**
- * The model without its optional parts. Like a user's model, it expects no answer from an operation
- * in doubt.
+ * Strips the model's optional parts. Like a user's model, the result ignores the output of an
+ * `info` operation.
  */
 function toCustomModel({ name, init, step, isPure, objection, interpret }: Model): Model {
   return defineModel({

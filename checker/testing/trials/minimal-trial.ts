@@ -8,9 +8,9 @@ import type { Spec } from '../histories/spec.ts';
 import type { Trial } from './try-many.ts';
 
 /**
- * Tests the units of minimization and its result. A linearizable history stays linearizable if any
- * unit is removed. The culprits of a violation prove it, and if any unit of them is removed, they
- * have an order up to the return of the violating operation.
+ * Tests minimizing, which removes groups of operations called units. A linearizable history must
+ * stay linearizable without any one unit. A counterexample must prove its violation. Without any
+ * one unit, it must be linearizable up to the violating operation's return.
  */
 export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) => {
   const { operations } = subject;
@@ -37,7 +37,7 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   return 'violation';
 };
 
-/** @throws Error if the history up to the moment has no order without one of its units */
+/** @throws Error if removing some `Unit` makes the history up to `moment` non-linearizable */
 function expectUnits(
   operations: readonly Operation[],
   moment: number,

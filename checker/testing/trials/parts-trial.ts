@@ -7,8 +7,9 @@ import type { Trial } from './try-many.ts';
 const MAX_STEPS = 300;
 
 /**
- * Compares what is known from parts with brute force: no linearizable history has a small contradiction, and each
- * holds if all other operations may have happened or not. The verdict is `unknown` if a violation has none.
+ * Compares the shortcuts (`decideByValue` and `Windows`) with brute force. They must find no
+ * violation in a linearizable history. A refuted window must stay a violation whichever other
+ * operations took effect. The verdict is `unknown` if both shortcuts miss a violation.
  */
 export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   const { operations } = subject;
@@ -16,7 +17,7 @@ export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   if (decision !== null && decision.verdict !== answer) {
     throw new Error(`expected ${answer}, but its values say ${decision.verdict}`);
   }
-  // With fewer steps it looks only at some of the reads of a set or list.
+  // With a smaller budget, `decideByValue` uses only some of the reads of a set or list.
   const verdict = decideByValue(operations, model, 2 * operations.length)?.verdict ?? answer;
   if (verdict !== answer) throw new Error(`expected ${answer}, but few reads say ${verdict}`);
   if (decision?.verdict === 'valid') {

@@ -1,4 +1,4 @@
-// Vitest's `expect` would take as long as checking a small history.
+// Uses `assert`, because vitest's `expect` takes as long as checking a small history.
 
 import assert from 'node:assert/strict';
 import { check } from '../../check.ts';
@@ -29,8 +29,8 @@ function selectKey(history: readonly HistoryEvent[], wanted: string | null): His
 }
 
 /**
- * Compares the search with brute force: the verdict, and for a violation the first violating operation and the
- * linearized prefix.
+ * Compares the search with brute force on the verdict. For a violation, it also compares the
+ * violating operation and the linearized prefix.
  */
 export const searchRegisters: Trial = (testCase) => {
   const { history } = testCase;
@@ -43,8 +43,8 @@ export const searchRegisters: Trial = (testCase) => {
 };
 
 /**
- * Checks that the operations returned before the violating operation have an order, and have none together
- * with it.
+ * Checks that the history is linearizable until just before the violating operation returns, and
+ * not after that.
  */
 function compareViolation({ history, operations }: TestCase, counterexample: Counterexample): void {
   const { key, violatingOperation, linearizedPrefix } = counterexample;
@@ -53,7 +53,7 @@ function compareViolation({ history, operations }: TestCase, counterexample: Cou
   const violatingSpan = spans.find(({ id }) => id === violatingOperation);
   if (violatingSpan === undefined)
     throw new Error(`operation ${violatingOperation} is not of key ${key}`);
-  // Of operations that return at the same time, the one that was called first counts as the first.
+  // Sort by return time, and break ties by call order.
   const byReturn = operations.toSorted((a, b) => a.returnAt - b.returnAt || a.id - b.id);
   const ids = byReturn.map(({ id }) => id);
   const isBefore = ({ id }: Span) => ids.indexOf(id) < ids.indexOf(violatingSpan.id);
@@ -64,7 +64,7 @@ function compareViolation({ history, operations }: TestCase, counterexample: Cou
   assert(!linearizedPrefix.includes(violatingOperation));
 }
 
-/** How often an engine decided what. */
+/** How often an engine gave each verdict. `nothing` counts the objects it could not decide. */
 export interface Decisions {
   valid: number;
   violation: number;
@@ -72,11 +72,11 @@ export interface Decisions {
 }
 
 /**
- * Compares an engine with brute force on each register. Also replays its orders, and checks that its culprits
- * have none.
+ * Compares an engine with brute force on each register. Also replays the engine's linearizations,
+ * and checks that the operations it blames for a violation have none.
  *
  * @param decisions is updated with the decision on each register
- * @param distort changes the history that the engine gets, to test that this comparison finds mistakes
+ * @param distort alters the engine's input, to test that this comparison finds mistakes
  */
 export function decideRegisters(
   engine: Engine,

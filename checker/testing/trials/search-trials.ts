@@ -21,8 +21,8 @@ export function searchTrial(model: Model): Trial {
 }
 
 /**
- * Compares the search with brute force, with pruning from the first step: the
- * verdict, the order, the violating operation, and that the history up to `refutedAt` has no order.
+ * Compares the search with brute force, with pruning on from the first step. Checks the verdict,
+ * the order, the violating operation, and that the history up to `refutedAt` is not linearizable.
  */
 export const prunedTrial: Trial = ({ model, spec, operations, subject, answer }) => {
   const relevant = model.relevant?.(subject.operations) ?? subject.operations;

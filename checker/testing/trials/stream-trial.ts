@@ -63,11 +63,11 @@ function expectRefuted(
 }
 
 /**
- * Compares the two engines for streams, zones and frontiers: the verdict, and the time when the
- * violating operation returned. If several operations returned at that time, each engine may report a
- * different one.
+ * Compares the two streaming engines, `ZonesStream` and `Frontier`, on the verdict and on the
+ * violating operation's return time. Ids are not compared, because several operations may return at
+ * that time.
  *
- * @param counts is updated with the engine and the verdict of the check by zones
+ * @param counts is updated with the engine and the verdict of the run that starts with `zones`
  */
 export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
   return ({ history, model, operations }) => {
@@ -88,7 +88,7 @@ export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
   };
 }
 
-/** The percentage of histories that zones decided. */
+/** The percentage of histories that the `zones` engine decided. */
 export function shareOfZones(counts: ByEngine): number {
   let [all, byZones] = [0, 0];
   for (const [what, times] of counts) {
@@ -104,12 +104,12 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
 }
 
 /**
- * Models whose answers reveal the order of changes late or never. Streams must follow too many
- * orders then.
+ * Models whose answers reveal the order of writes late or never. A streaming check has to track too
+ * many orders for them, so they get shorter histories.
  */
 const ORDERED = ['fifo-queue', 'list-append'];
 
-/** Draws the parameters of a history that is long enough for several cuts of a stream. */
+/** Draws the parameters of a history that spans several checkpoints of a streaming check. */
 export function longPlan(model: string): (chance: Chance) => RunPlan {
   return (chance) => {
     const plan = { ...smallPlan(model, chance), wrongAnswers: chance.pick([0, 0, 2]) };

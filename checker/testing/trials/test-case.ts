@@ -14,8 +14,8 @@ import { testOf } from '../histories/model-tests.ts';
 import type { Spec } from '../histories/spec.ts';
 
 /**
- * A history of one object, and what trials need to know about it. Everything is computed when a trial first
- * asks for it, and then shared by all trials.
+ * A history of one object, with the derived data that trials (randomized tests) need. Each value is
+ * computed on first use, and then shared by all trials.
  */
 export class TestCase {
   readonly history: readonly HistoryEvent[];
@@ -45,7 +45,7 @@ export class TestCase {
     return this.#operations;
   }
 
-  /** The object as engines get it. */
+  /** The history as the input of an engine. */
   get subject(): Subject {
     this.#subject ??= {
       key: null,
@@ -55,13 +55,13 @@ export class TestCase {
     return this.#subject;
   }
 
-  /** The answer of brute force. */
+  /** The verdict of brute force. */
   get answer(): 'valid' | 'violation' {
     this.#answer ??= tryOrders(this.operations, this.spec) ? 'valid' : 'violation';
     return this.#answer;
   }
 
-  /** The verdict that `check` must give: a history without any answered operation is inconclusive. */
+  /** The verdict that `check` must give. A history without answers is inconclusive. */
   get expected(): CheckVerdict {
     return this.operations.some(hasAnswer) ? this.answer : 'inconclusive';
   }

@@ -13,7 +13,7 @@ export type TrialVerdict = 'valid' | 'violation' | 'unknown';
 /** The number of histories with each verdict. */
 export type Tally = Record<TrialVerdict, number>;
 
-/** Tests something on one history. @throws Error if a result is wrong */
+/** A test that runs on each random history. @throws Error if a result is wrong */
 export type Trial = (testCase: TestCase) => TrialVerdict;
 
 /** Which histories to draw. */
@@ -26,8 +26,8 @@ export interface Seeds {
 }
 
 /**
- * Each trial gets this many histories in a row. If the trials took turns after every history, all
- * of them would be a third slower, because of misses in the processor's caches.
+ * Each trial runs on this many histories in a row. Switching trials after every history is a third
+ * slower, because of CPU cache misses.
  */
 const BATCH = 50;
 
@@ -76,12 +76,12 @@ export function tryTogether<Name extends string>(
   return tallies;
 }
 
-/** A trial's verdict for a verdict of `check`. */
+/** Converts a verdict of `check` to a `TrialVerdict`. */
 export function outcomeOf(verdict: CheckVerdict): TrialVerdict {
   return verdict === 'inconclusive' ? 'unknown' : verdict;
 }
 
-/** The smallest part of the history that still fails, with its error. */
+/** Shrinks a failing history, and returns a message with the error and the shrunk history. */
 function describeFailure(
   trial: Trial,
   history: readonly HistoryEvent[],
