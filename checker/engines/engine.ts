@@ -16,8 +16,8 @@ export interface Subject {
 }
 
 /**
- * An engine's verdict with its evidence. The checker verifies both kinds: it replays the order, or
- * has the search confirm that the culprits are not linearizable.
+ * An engine's verdict with its evidence. The checker verifies the evidence. For `valid` it replays
+ * the order. For `violation`, the search confirms that the culprits are not linearizable.
  */
 export type Decision = ValidDecision | ViolationDecision;
 
@@ -38,8 +38,11 @@ export interface ViolationDecision {
   /** Projects a culprit onto `values`. Default: the model's `restrict`. */
   readonly restrict?: Model['restrict'];
   /**
-   * How to explain the violation: a function that passes the engine's findings to the model's
-   * explainer, a finished sentence (for custom engines), or null to use the model's `explain`.
+   * How to explain the violation:
+   *
+   * - a function that passes the engine's findings to the model's explainer
+   * - a finished sentence, for custom engines
+   * - null, to use the model's `explain`
    */
   readonly explanation: Explain | string | null;
 }
@@ -68,10 +71,15 @@ export interface Engine {
   decide(subject: Subject, initialValue?: Json): Decision | null;
 }
 
-/** Up to this number of culprits are cheap to verify, so they are not projected onto `values`. */
+/**
+ * This many culprits are cheap to verify as they are. With more, their reads are reduced to the
+ * elements in `ViolationDecision.values`.
+ */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 
-/** Projects an engine's culprits onto the values that the violation involves. */
+/**
+ * Reduces the culprits to the set or list elements that show the violation: see `Model.restrict`.
+ */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,

@@ -11,8 +11,9 @@ import { createWitnessEngine } from './witness.ts';
 
 /**
  * All engines except the search, in the order in which they are tried on each object. To add one,
- * create a folder here and add an entry to this list. The witness engines, which try the log's
- * order, come last: the others are at least six times as fast, and also find violations.
+ * create a folder here and add an entry to this list. The witness engines try the order of the
+ * replicated log. They come last because the other engines are at least six times as fast, and also
+ * find violations.
  */
 export const engines: readonly Engine[] = [
   zones,

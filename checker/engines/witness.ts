@@ -6,7 +6,7 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
-/** The budget for inserting crashed operations: this many attempts per operation in the order. */
+/** `insertCrashed` gives up after this many attempts per answered operation, on average. */
 const TRIES_PER_OPERATION = 20;
 
 /** Crashed operations are inserted only for these models, whose `step` is cheap. */
@@ -17,9 +17,9 @@ const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
  * log is not trusted: its order counts only if it passes a replay. Otherwise the engine decides
  * nothing.
  *
- * A read that bypassed the log has the index of the entry that it waited for. So at each log index
- * the write comes first, followed by its reads in call order. A crashed operation has no index, and
- * is inserted where an answer needs it.
+ * A read that is not in the log reports the index of the entry that it waited for. So at each log
+ * index the write comes first, followed by its reads in call order. A crashed operation has no
+ * index, and is inserted where an answer needs it.
  */
 export function createWitnessEngine(model: Model): Engine {
   return {
@@ -50,7 +50,10 @@ function sortByLogIndex(operations: readonly Operation[], model: Model): Operati
   return answered.sort((a, b) => (a.logIndex ?? 0) - (b.logIndex ?? 0) || isRead(a) - isRead(b));
 }
 
-/** Inserts a crashed operation before each operation that needs one; returns null if none helps. */
+/**
+ * Wherever an answer in the order is impossible, inserts a crashed operation that makes it
+ * possible. Returns null if it finds no such operation.
+ */
 function insertCrashed(
   order: readonly Operation[],
   crashed: readonly Operation[],

@@ -106,7 +106,7 @@ function copyProperties(model: Model): Model {
 /** Thrown for a part of a state that is not a JSON value. */
 class NotJson {
   readonly value: unknown;
-  /** The kind of value, such as `a Map`. `instead` suggests a replacement. */
+  /** `what` names the kind of value, such as `a Map`. `instead` suggests a replacement. */
   readonly what: string;
   readonly instead: string;
 
@@ -123,7 +123,7 @@ class NotJson {
  */
 function copyState(state: unknown): Json {
   // Infinity is allowed as the whole state, because a maximum often starts at -Infinity. Inside a
-  // list or object, its key would be the same as that of null.
+  // list or object it is rejected, because `jsonKey` would turn it into null.
   if (state === Number.POSITIVE_INFINITY || state === Number.NEGATIVE_INFINITY) return state;
   return copyValue(state);
 }
@@ -143,7 +143,7 @@ function copyValue(value: unknown): Json {
   return properties;
 }
 
-/** True if the copy still deeply equals the state. Much faster than comparing their keys. */
+/** True if the copy still deeply equals the state. Much faster than comparing with `keyOf`. */
 function isUnchanged(copy: unknown, state: Json): boolean {
   if (typeof state !== 'object' || state === null) return copy === state;
   if (typeof copy !== 'object' || copy === null) return false;

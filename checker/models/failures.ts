@@ -80,8 +80,9 @@ export function interpretFailure(operation: Operation): Finding | null {
 }
 
 /**
- * Returns what the error of a `fail` event reveals about the object. `precondition-failed` reveals
- * nothing here: Maelstrom ignores this error, so a node may send it without comparing anything.
+ * Returns what the error of a `fail` event reveals about the object. The error
+ * `precondition-failed` reveals nothing. Maelstrom's checker ignores it, so a node may send it
+ * without having compared any value.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);

@@ -2,14 +2,14 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** True if the value is known after this operation, regardless of the value before it. */
+/** True if the object's value is known after this operation, whatever it was before. */
 export function fixesValue({ f, outcome }: Operation): boolean {
   return outcome === 'ok' && f !== 'append' && f !== 'add';
 }
 
 /**
- * Returns the operations that can depend on the initial value: all that were called before the
- * first operation that fixes the value returned.
+ * Returns the operations that can depend on the initial value. The value is known once the first
+ * `fixesValue` operation returns, so operations that are called later are left out.
  */
 export function takeUntilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
@@ -18,8 +18,11 @@ export function takeUntilValueIsKnown(operations: readonly Operation[]): readonl
 }
 
 /**
- * Returns representative values for a key before these operations: null, every value that is read
- * or compared, the prefixes that can grow into such a list, and values that match nothing.
+ * Returns candidates for a key's value before these operations:
+ *
+ * - null, and every value that a read returned or a cas compared with
+ * - the prefixes from which appends can build one of these values, if it is a list
+ * - a string and a list that equal none of these values
  */
 export function listStartValues(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {

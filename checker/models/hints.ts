@@ -4,8 +4,11 @@ import type { Operation } from '../history/operation.ts';
 import type { StateOperations } from './state-operations.ts';
 
 /**
- * Optional hints that make a model faster to check, or enable extra features. The built-in models
- * use them, but your model needs none. A wrong hint can cause a wrong verdict.
+ * Optional hints that make a model faster to check, or enable extra features. A custom model needs
+ * none of them. A wrong hint can cause a wrong verdict.
+ *
+ * A built-in model must have `firstWrong` and `states`: the tests of all models require them. It
+ * can omit `states` only if its `testing.ts` lists no state other than the initial one.
  */
 export interface ModelHints<S = Json> {
   // Reading a history
@@ -18,7 +21,8 @@ export interface ModelHints<S = Json> {
 
   /**
    * Splits a compound operation, such as a drain, into sub-operations; null for an ordinary one.
-   * They take effect one by one, in this order, within its interval. The checker assigns their ids.
+   * The sub-operations take effect in the returned order, within the compound operation's interval.
+   * The checker assigns their ids.
    */
   expand?(operation: Operation): readonly Operation[] | null;
 
@@ -33,14 +37,17 @@ export interface ModelHints<S = Json> {
    */
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
 
-  /** Lets `firstWrong` verify an order between two states. Ignored for custom models. */
+  /**
+   * Lets `firstWrong` verify that an order leads from one given state to another. Ignored for
+   * custom models.
+   */
   readonly states?: StateOperations;
 
   // Searching faster
 
   /**
-   * True if `step` depends only on an operation's f, input, output and outcome. Otherwise it may
-   * also use the process and the key, but never the times or the id.
+   * True if `step` depends only on an operation's f, input, output and outcome. Otherwise `step`
+   * may also use the process and the key, but never the times or the id.
    */
   readonly onlyValuesCount?: boolean;
 
@@ -72,7 +79,8 @@ export interface ModelHints<S = Json> {
 
   /**
    * For a register-like object: describes the value that each operation requires and sets. Null if
-   * some operation does not fit this pattern. A cas that failed its comparison does neither.
+   * some operation does not fit this pattern. A cas that failed its comparison neither requires nor
+   * sets a value.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -83,7 +91,7 @@ export interface ModelHints<S = Json> {
    */
   outlook?(operations: readonly Operation[]): Outlook<S> | null;
 
-  // Starting with another value
+  // Choosing the initial value
 
   /** Enables `withInitialValue`. Returns `expected …, got …` for an invalid value, or else null. */
   objectionToInitial?(value: Json): string | null;
@@ -119,7 +127,7 @@ export interface Growth<S = Json> {
   leadsTo(state: S, seen: Operation): boolean;
   /**
    * Whether `leadsTo` still holds after the operation, without computing the next state. Called
-   * only if it holds before the operation, and the operation does not replace the state.
+   * only if `leadsTo` holds before the operation, and the operation does not replace the state.
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
@@ -135,7 +143,10 @@ export interface Holding {
   asksFor(operation: Operation): Json | undefined;
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
-  /** True if an operation may depend on the value although `asksFor` omits it. Default: false. */
+  /**
+   * True if an operation may depend on this value although `asksFor` never returns it. Default:
+   * false.
+   */
   isNeeded?(value: Json): boolean;
 }
 
@@ -155,7 +166,7 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The latest return time among the answers that caused a step to be refused. */
+  /** The latest return time of any operation whose answer made the look-ahead refuse a step. */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;

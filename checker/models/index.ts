@@ -126,7 +126,9 @@ export function modelOfKey(model: Model, key: string | null): Model {
   return withInitialValue(model, values[key] as Json);
 }
 
-/** Returns the built-in model without any initial value. Throws if it lacks the hint `needed`. */
+/**
+ * Returns the built-in model that `model` is a variant of. Throws if it lacks the hint `needed`.
+ */
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;
   if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);

@@ -1,6 +1,7 @@
 /**
  * Serializes a value as JSON with sorted properties; undefined becomes `null`. Each `firstWrong`
- * compares values with this function instead of `jsonKey`, so that it can catch a bug in `jsonKey`.
+ * compares values with this function instead of `jsonKey`, so that a bug in `jsonKey` cannot go
+ * unnoticed.
  */
 export function toJsonText(value: unknown): string {
   // The replacer below is slow, and most values do not need it.

@@ -17,7 +17,8 @@ export function rejectMissingAnswer({ f, outcome, output }: Operation): string |
 
 /**
  * Rejects a read that was invoked with an argument, because the argument probably names the object
- * to read. Two forms are allowed: a copy of the result, and a zero value such as 0 or "".
+ * to read. Two kinds of argument are allowed: a copy of the result, and a zero value such as 0 or
+ * "".
  */
 export function rejectReadArgument({ f, input, output, outcome }: Operation): string | null {
   if (outcome !== 'ok' || isZeroValue(input)) return null;
@@ -66,7 +67,7 @@ export function rejectMissingArgument({ f, input }: Operation): string | null {
   return input === undefined ? `expected the invoke of ${f} to carry a value, got none` : null;
 }
 
-/** Rejects an argument to an operation that takes none. A zero value is allowed. */
+/** Rejects an argument to an operation that takes none. A zero value such as 0 or "" is allowed. */
 export function rejectArgument({ f, input }: Operation): string | null {
   if (isZeroValue(input)) return null;
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
@@ -78,7 +79,7 @@ export function isConfirmation(answer: Json): boolean {
 }
 
 /**
- * Rejects an `ok` whose value is not a copy of the argument, an acknowledgement, or absent.
+ * Rejects the value of an `ok` unless it is absent, a copy of the argument, or an acknowledgement.
  *
  * @param isCounted also accepts 1, for stores that return the number of changed elements
  */

@@ -2,8 +2,9 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Expresses states as operations. `Model.firstWrong` always starts from a new object. With `reach`
- * before an order and `confirm` after it, it can verify an order between any two states.
+ * Expresses states as operations, because `Model.firstWrong` always starts from a new object. To
+ * verify that an order leads from state a to state b, pass it `reach(a)`, then the order, then
+ * `confirm(b)`.
  */
 export interface StateOperations {
   /** Returns operations that bring a new object into the state. */

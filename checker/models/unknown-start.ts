@@ -4,7 +4,9 @@ import { fixesValue } from './growing-states.ts';
 import type { Model, Violation } from './model.ts';
 import { operation } from './state-operations.ts';
 
-/** The default limit of initial values. The search can try more, within its memory budget. */
+/**
+ * The default limit on candidate initial values. The search may allow more if it has the memory.
+ */
 const MAX_INITIAL_VALUES = 1_000;
 
 /**
@@ -24,7 +26,7 @@ export function possibleStarts(
 
 /** Returns a variant of a built-in model whose initial value is unknown. */
 export function withUnknownInitialValue(model: Model): Model {
-  // These two hints assume a single known initial state.
+  // The hints `states` and `simplify` assume a single known initial state.
   const { states: _, simplify: __, ...rest } = model;
   return {
     ...rest,
@@ -58,15 +60,16 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
 }
 
 /**
- * Explains a violation by assuming the initial value most favorable to the violating operation. A
- * proof for that value holds for every other value.
+ * Explains a violation when the initial value is unknown. It assumes the initial value that best
+ * fits the violating operation's answer. If the answer is impossible even then, it is impossible
+ * with any other initial value.
  */
 function explainFromAnyValue(model: Model, violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // For a cas that failed its comparison, any value other than the expected one is favorable.
+  // A cas that failed its comparison fits any value but the expected one, such as `[input]`.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

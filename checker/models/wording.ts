@@ -25,7 +25,7 @@ export interface Wording {
   /**
    * Formats an interval: `(called at 1.201 s, answered at 1.204 s)`.
    *
-   * @param answer is inserted after `answered`
+   * @param answer text to insert after the word `answered`
    */
   when(operation: Operation, answer?: string): string;
 }

@@ -10,12 +10,12 @@ export interface AddsAndReads {
   readonly counts: readonly number[];
 }
 
-/** A read whose result is not the sum of any number of adds. */
+/** A read whose result no number of adds can produce, such as 3 if every add adds 2. */
 interface ImpossibleRead {
   readonly impossible: Operation;
 }
 
-/** Separates adds from reads; null if the amounts differ, or are 0. */
+/** Separates adds from reads; null unless all adds have the same nonzero amount. */
 export function separateReads(
   operations: readonly Operation[],
 ): AddsAndReads | ImpossibleRead | null {

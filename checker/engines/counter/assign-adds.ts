@@ -1,7 +1,10 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
-/** The windows `first` to `last` (see `Windows`) have too few adds to fill them, or too many. */
+/**
+ * Each window (see `Windows`) needs exactly one add. For the windows `first` to `last`, too few
+ * adds are available, or too many adds must take effect in them.
+ */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
   readonly first: number;
@@ -10,9 +13,10 @@ export interface WrongCount {
 
 /**
  * Chooses which add takes effect n-th, for each n. An add can be the n-th if its interval overlaps
- * window n. The windows' bounds increase with n, so each add fits a range of consecutive windows.
- * Greedily taking the add that returns first therefore finds a matching if one exists (Glover
- * 1967). Leftover adds take effect after the last read, or never if they crashed.
+ * window n (see `Windows`). The windows' bounds increase with n, so each add fits a range of
+ * consecutive windows. So a greedy choice finds a matching if one exists: each window takes the
+ * fitting add that returns first (Glover 1967). Leftover adds take effect after the last read, or
+ * never if they crashed.
  *
  * @returns indexes into `adds`, in the order in which the adds take effect
  */
@@ -43,7 +47,10 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
   return assigned;
 }
 
-/** Finds the windows up to `last` that are filled by adds which fit no later window. */
+/**
+ * Finds the range of windows that has too many adds. It ends at `last`, and extends backwards while
+ * each window's add fits no window after `last`.
+ */
 function findOverfullRange(
   assigned: readonly number[],
   lastFit: (add: number) => number,

@@ -25,7 +25,7 @@ export const counterEngine: Engine = {
     const maxCount = counts.at(-1) ?? 0;
     const last = reads.at(-1);
     if (last !== undefined && maxCount > adds.length) {
-      // Check this before allocating one window per add: a wrong result can be as large as 2^53.
+      // Check this before `buildWindows` allocates `maxCount` entries, which can be up to 2^53.
       return violation(withPossibleAdds([last], adds));
     }
     const windows = buildWindows(operations, maxCount);
@@ -74,7 +74,7 @@ function findBoundingReads(
   return indexes.flatMap((index) => reads[index ?? -1] ?? []);
 }
 
-/** Returns the reads plus every add that they may have seen. Omitting one would change the sums. */
+/** Returns the reads plus every add that they may have seen. Each add affects the sums. */
 function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
   const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);
   return [...reads, ...adds.filter(({ callAt }) => callAt <= end)];

@@ -10,8 +10,9 @@ const MAX_PAIR_ATTEMPTS = 8;
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Adds
- * of the same amount are therefore used in call order.
+ * The adds with an unknown outcome. Each may take effect at any time after its call, or never.
+ * Among adds of the same amount, an earlier one can always replace a later one, so they are used in
+ * call order.
  */
 export class CrashedAdds {
   readonly #byAmount = new Map<number, Operation[]>();
@@ -27,7 +28,7 @@ export class CrashedAdds {
     this.#amounts = [...this.#byAmount.keys()].sort((a, b) => b - a);
   }
 
-  /** Finds unused adds with this sum that were called by `calledBy`. May miss a solution. */
+  /** Finds unused adds with this sum, called no later than `calledBy`. May miss a solution. */
   find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);
     if (single !== null) return [single];

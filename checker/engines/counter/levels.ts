@@ -9,14 +9,21 @@ export interface Level {
   /** The reads that returned this value, in call order. */
   readonly reads: readonly Operation[];
   /**
-   * The counter cannot leave this level before `from`: the last call of a read up to this level.
+   * The earliest time at which the counter can leave this level: the last call among the reads that
+   * returned this value or a smaller one.
    */
   readonly from: number;
-  /** The counter must reach this level by `to`: the first return of a read from this level on. */
+  /**
+   * The time by which the counter must reach this level: the first return among the reads that
+   * returned this value or a larger one.
+   */
   readonly to: number;
-  /** The answered adds that were called after the previous level's `to`, and by this level's. */
+  /** The answered adds that were called between the previous level's `to` and this level's `to`. */
   readonly called: readonly Operation[];
-  /** The value minus the adds that returned before `from`. Pending or crashed adds supply it. */
+  /**
+   * The part of `value` that pending or crashed adds must supply: `value` minus the sum of the adds
+   * that returned before `from`.
+   */
   readonly room: number;
   /** The minimum `room` of this level and all later levels. */
   readonly minRoom: number;

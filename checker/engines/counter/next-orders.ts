@@ -6,11 +6,11 @@ import { getAmount, type Level, sumAmounts } from './levels.ts';
 const MAX_EXTENSIONS = 16;
 const MAX_SUBSET_ATTEMPTS = 800;
 
-/** A linearization of the operations up to some level. */
+/** A partial linearization: it ends with the reads of one counter value (see `Level`). */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
-  /** Linearized answered adds that were still pending at the level's `from`. */
+  /** Answered adds that are linearized early: they had not returned by the last `Level.from`. */
   readonly ahead: readonly Operation[];
   /** The crashed adds that are linearized. The next two fields are their sum and their number. */
   readonly used: UsedAddCounts;
@@ -21,13 +21,15 @@ export interface PrefixOrder {
   readonly path: Path | null;
 }
 
-/** A linked list, last level first, of the adds that lead from each level to the next. */
+/** The adds that raise the counter to a level. `before` links to those of the previous level. */
 export interface Path {
   readonly adds: readonly Operation[];
   readonly before: Path | null;
 }
 
-/** Returns several ways to extend an order to the level `levels[number]`. */
+/**
+ * Returns several ways to append adds to the order so that the counter reaches `levels[number]`.
+ */
 export function extendOrder(
   order: PrefixOrder,
   levels: readonly Level[],
@@ -36,7 +38,8 @@ export function extendOrder(
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // Dead end: the order is already past this level's deadline, or past the return of an open add.
+  // Dead end: the order's last operation takes effect after this level had to be reached, or after
+  // the return of an add that is not linearized yet.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
@@ -80,8 +83,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Among adds of equal amount, the first to return is the best choice, so skip the others.
-      // This does not hold if its call is so late that it would delay the order.
+      // Among adds of equal amount, the first to return is the best choice, so skip the others. But
+      // if that add was called after `earliest`, it delays the order, so try the others as well.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
@@ -94,7 +97,10 @@ export function extendOrder(
   return found;
 }
 
-/** True unless the adds linearized so far, plus those that must follow, overshoot a later level. */
+/**
+ * False if the order would overshoot a level from `first` on. That happens if its crashed adds
+ * (`usedSum`) and its still pending adds (from `ahead`) sum to more than the level's `room`.
+ */
 function hasRoom(
   ahead: readonly Operation[],
   usedSum: number,

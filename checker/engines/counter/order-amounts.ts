@@ -5,20 +5,20 @@ import { CrashedAdds } from './crashed-adds.ts';
 import { buildLevels, type Level } from './levels.ts';
 import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
 
-/** The beam width: how many orders are kept per level, initially and at most. */
+/** The beam width: how many partial orders are kept per `Level`, initially and at most. */
 const BEAM_WIDTH = { first: 2, max: 128 };
 /** The minimum and maximum number of levels to backtrack at a dead end. */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
-/** The total budget of orders to extend: `perLevel` times the number of levels, plus `more`. */
+/** The beam search gives up after extending `perLevel * levels.length + more` partial orders. */
 const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 
 /**
  * Looks for a linearization of a counter whose adds have different amounts, all of the same sign.
  *
- * Such a counter passes through the values that were read in order, and a subset of the adds must
- * make up each difference. There are many subsets, and most of them work. So this is a beam search
- * that keeps the orders with the fewest crashed adds. At a dead end it backtracks and widens the
- * beam.
+ * Such a counter is monotonic, so it passes through the values that were read in sorted order. A
+ * subset of the adds must make up the difference between each value and the next. There are many
+ * subsets, and most of them work. So this is a beam search that keeps the orders with the fewest
+ * crashed adds. At a dead end it backtracks and widens the beam.
  *
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
@@ -44,7 +44,10 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
 
 function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
-  /** For each level, the orders that lead to it. Levels beyond backtracking range are cleared. */
+  /**
+   * Entry n has the orders that cover the first n levels. Entries too old for backtracking are
+   * emptied.
+   */
   const orders: (readonly PrefixOrder[])[] = [
     [{ ...start, at: Number.NEGATIVE_INFINITY, path: null }],
   ];
@@ -76,7 +79,10 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
   return orders[levels.length]?.[0] ?? null;
 }
 
-/** Keeps up to `width` orders with the fewest crashed adds, and up to `width` with one more. */
+/**
+ * Keeps up to `width` orders that use the fewest crashed adds, and up to `width` orders that use
+ * one crashed add more.
+ */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(
     (count, { usedCount }) => Math.min(count, usedCount),
@@ -86,7 +92,7 @@ function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[
   for (const count of [min, min + 1]) {
     const different = new Map<string, PrefixOrder>();
     const some = orders.filter(({ usedCount }) => usedCount === count);
-    // Prefer orders with many open adds, which leave more choices for later levels.
+    // Prefer orders with many adds left to linearize: they leave more choices for later levels.
     for (const one of some.sort((a, b) => b.open.length - a.open.length)) {
       if (different.size === width) break;
       const name = one.open.map(({ id }) => id).join(' ');

@@ -4,7 +4,8 @@ import type { AddsAndReads } from './adds-and-reads.ts';
 /**
  * Window n is the time span in which the counter's n-th add can take effect. It opens at the last
  * call of a read that saw fewer than n adds, and closes at the first return of a read that saw n or
- * more. All arrays are indexed by n, from 1 to one more than any read saw.
+ * more. All arrays are indexed by n, which runs from 1 to the largest number of adds that a read
+ * saw, plus 1.
  */
 export interface Windows {
   readonly from: Float64Array;

@@ -22,7 +22,8 @@ export function separateReads(operations: readonly Operation[]): AppendsAndReads
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // A `kv` key without appends is null, not `[]`, so a get of `[]` does not fit this engine.
+      // Before its first append, a `kv` key is null, not `[]`. This engine treats both as the empty
+      // list, so it cannot judge a get that returned `[]`.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

@@ -68,7 +68,8 @@ export function listConflictValues(
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
-  // A read is represented by the first element that it lacks, whose append must follow the read.
+  // For an append, take its element. For a read, take the first element that the read lacks: that
+  // element's append must come after the read.
   return [conflict.first, conflict.second].map((operation) => {
     const isAppend = operation.f === 'append';
     return jsonKey((isAppend ? operation.input : longest[getReadList(operation).length]) ?? null);
@@ -89,8 +90,9 @@ export function findInversion(
 }
 
 /**
- * Among the operations before `position` that were called after `second` returned, finds the first
- * to return. Reads are preferred, because blaming an append takes an extra read as evidence.
+ * Finds an operation that comes before `second` in the order, but was called after `second`
+ * returned. It prefers reads, because blaming an append takes an extra read as evidence. Of several
+ * candidates, it takes the first to return.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

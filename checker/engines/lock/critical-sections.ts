@@ -11,8 +11,8 @@ type CriticalSections =
   | {
       readonly sections: readonly CriticalSection[];
       /**
-       * The earliest crashed acquire that no section uses. If it took effect, the lock stays held
-       * forever.
+       * The earliest crashed acquire that belongs to no critical section. If it took effect, the
+       * lock stays held forever.
        */
       readonly spare: Operation | null;
     }
@@ -21,8 +21,9 @@ type CriticalSections =
 
 /**
  * Pairs the n-th acquire of each process with its n-th release. This loses no linearization,
- * because a process's acquires are identical and sequential. A crashed operation is included if an
- * answered one needs it, or if it is harmless. Refused operations are ignored.
+ * because a process's acquires are identical and sequential. A crashed acquire is included if an
+ * answered release needs it, and a crashed release if its process holds the lock. Refused
+ * operations are ignored.
  *
  * @returns null if a process continued after a crashed operation
  */
@@ -66,8 +67,8 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * The lock was certainly held from a section's first return to its last call. The two times can be
- * equal.
+ * The span in which a critical section certainly held the lock: normally from the return of its
+ * acquire to the call of its release. The span can have zero length.
  */
 export interface SectionTimes {
   readonly section: CriticalSection;
@@ -87,7 +88,7 @@ type SectionOrder =
  * negative, because a process runs one operation at a time. Zero-length sections at the same
  * instant can come in any order.
  *
- * Source: Gibbons and Korach, "Testing shared memories", 1997, for the clusters of a register.
+ * Gibbons and Korach use the same test for registers: "Testing shared memories", 1997.
  */
 export function orderSections(sections: readonly CriticalSection[]): SectionOrder {
   const order = sections.map(getSectionTimes);

@@ -8,7 +8,8 @@ import type { Hold, RefusedOperations, UnexplainedRefusals } from './hold.ts';
 
 /**
  * Finds a short run of one process's operations in which acquires and releases cannot alternate.
- * The run contains the first double acquire or surplus release, and the operations that touch it.
+ * The run contains the first double acquire or surplus release, and the neighboring operations that
+ * could swap with it (see `touchesPrevious`).
  *
  * @returns null if the run alone does not prove the violation
  */
@@ -27,7 +28,10 @@ export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | 
   return null;
 }
 
-/** Returns the section's operations, extended within its process to the nearest cut points. */
+/**
+ * Returns the section's acquire and release, plus the neighboring operations of the same process
+ * that could be paired with them instead (see `findCutPoints`).
+ */
 export function expandToCutPoints(
   operations: readonly Operation[],
   section: CriticalSection,
@@ -50,8 +54,9 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 
 /**
  * Returns the indexes at which a process's operations can be split into independent parts. At such
- * an index the process holds nothing, and the operation touches neither neighbor. Operations that
- * touch can take effect in either order, so a release could belong to either of two acquires.
+ * an index the process does not hold the lock, and the operation's interval touches neither
+ * neighbor's. Two operations touch if one is called the instant the other returns. They can then
+ * take effect in either order, so a release could belong to either of two acquires.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -62,15 +67,16 @@ function findCutPoints(own: readonly Operation[]): number[] {
   });
 }
 
-/** True if the operation touches the previous one: it was called the instant that one returned. */
+/** True if the operation was called the instant the previous one returned, so the two can swap. */
 function touchesPrevious(own: readonly Operation[], index: number): boolean {
   const [before, operation] = [own[index - 1], own[index]];
   return before !== undefined && operation !== undefined && before.returnAt >= operation.callAt;
 }
 
 /**
- * Collects the culprits for unexplained refusals: the refused operations themselves, the next
- * critical section, and the earlier sections that ended too soon to explain them.
+ * Collects the culprits for acquires or releases that were refused without reason. The culprits are
+ * the refused operations, the next critical section, and the earlier sections that ended too soon
+ * to justify a refusal.
  */
 export function collectRefusalCulprits(
   operations: readonly Operation[],
@@ -84,13 +90,13 @@ export function collectRefusalCulprits(
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
   /**
-   * The walk back through earlier sections includes those whose last call is at or after `since`.
+   * The loop below walks backwards, and blames each section whose `lastCall` is at least `since`.
    */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // An earlier section matters only if its release touches the next acquire of its process.
+      // An older section matters only if its release can swap with its process's next acquire.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -99,7 +105,7 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // The release was forced to take effect as early as possible. Include what forced it.
+    // The release had to take effect at its call. Blame the operations that forced this.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -113,9 +119,9 @@ export function collectRefusalCulprits(
 }
 
 /**
- * Returns the time at which the refusal is proven wrong, which is normally its return. If an
- * acquire is pending then, that acquire might explain the refusal, so the proof also needs the
- * return of the next section's acquire.
+ * Returns the time at which the refusal is proven wrong, which is normally its return. But an
+ * acquire that is still pending at that time might justify the refusal. The proof then has to wait
+ * until the acquire of the section `next` returns.
  */
 function findProofTime(
   operations: readonly Operation[],

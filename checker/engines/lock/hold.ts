@@ -34,9 +34,10 @@ export interface UnexplainedRefusals {
  * Chooses when each acquire and release takes effect, so that every refused acquire finds the lock
  * held, and every refused release finds that its process is not the holder.
  *
- * Each operation takes effect as late as possible, which is the earliest of these times:
+ * Each operation takes effect as late as possible, that is, at the first of its deadlines:
  *
- * - for an acquire: its return, or the return of a refused acquire that is still unexplained
+ * - for an acquire: its return, or the return of a refused acquire that no earlier section
+ *   justifies
  * - for a release: its return, the latest start of the next section, or the return of a refused
  *   release by the same process
  *
@@ -64,8 +65,8 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // If `waiting` had not forced an early acquire, the refused release could have come before
-      // it.
+      // Blame the refused acquire `waiting` too if it forced the section to begin early. Without
+      // it, the refused release could have come before the section.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -85,9 +86,10 @@ export function findHolds(
 }
 
 /**
- * Picks the section for position `at`. Zero-length sections at the same instant are sorted by
- * release, so that the last one holds the lock longest. But if the lock must be held by `holdBy`,
- * before that instant, the first section that can begin in time is moved to the front.
+ * Picks the critical section for position `at` of the order. Only zero-length sections at the same
+ * instant leave a choice. They are sorted by the return of their release, so that the last one can
+ * hold the lock longest. But a refused acquire may need the lock held before that instant, by the
+ * time `holdBy`. Then the first section that can begin by `holdBy` moves to the front.
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;

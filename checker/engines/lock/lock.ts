@@ -20,7 +20,8 @@ function decide({ operations }: Subject): Decision | null {
     ({ acquire, release }) => release !== null && release.returnAt < acquire.callAt,
   );
   if (early !== undefined) {
-    // Blame all operations of the process: it takes all of them to pair releases with acquires.
+    // A release returned before its acquire was called. Blame all operations of the process,
+    // because the pairing of releases with acquires depends on all of them.
     const { process } = early.acquire;
     const own = operations.filter((one) => one.process === process && one.outcome !== 'mismatch');
     return violation(own);

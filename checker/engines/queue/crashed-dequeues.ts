@@ -6,7 +6,10 @@ import type { Item, Items } from './items.ts';
 interface LostItem {
   readonly item: Item;
   readonly goneBy: number;
-  /** The proof that it was gone: a later item that was dequeued, or an empty dequeue. */
+  /**
+   * The proof that the item was gone: a later item was dequeued, or a dequeue found the queue
+   * empty.
+   */
   readonly reason: Item | Operation;
 }
 
@@ -18,8 +21,8 @@ export interface TooManyLost {
 }
 
 /**
- * Assigns each lost item to a crashed dequeue that may have taken it. The item with the earliest
- * deadline gets the dequeue that was called first.
+ * Assigns each `LostItem` to a crashed dequeue that may have taken it. The item that must have left
+ * the queue first gets the dequeue that was called first, and so on.
  *
  * @returns all items, with `dequeue` filled in for the lost items
  */
@@ -70,7 +73,10 @@ function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): 
   return lost.sort((a, b) => a.goneBy - b.goneBy);
 }
 
-/** Builds a lookup: given a time, it returns the first interval to end of all that begin later. */
+/**
+ * Builds a lookup by time. Of the intervals that begin after that time, it returns the one that
+ * ends first.
+ */
 function indexFirstToEnd<T>(
   list: readonly T[],
   begin: (one: T) => number,

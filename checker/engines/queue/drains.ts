@@ -3,8 +3,8 @@ import { partIndex } from '../../history/sub-operations.ts';
 import type { Item } from './items.ts';
 
 /**
- * Groups items by the id of the drain that took them, in the order of its result. Items of repeated
- * values are omitted, because their operations are not known for certain.
+ * Groups items by the id of the drain that took them, in the order of its result. An item whose
+ * value was enqueued more than once is omitted, because it is unknown which dequeue took it.
  */
 export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readonly Item[]> {
   const drains = new Map<number, Item[]>();
@@ -35,8 +35,8 @@ export function findReversed(items: readonly Item[]): { first: Item; second: Ite
 }
 
 /**
- * Raises each drained item's `dequeueFrom`, so that no item leaves before its drain's earlier
- * items.
+ * A drain takes its items one after another. This raises each item's `dequeueFrom` to at least that
+ * of the previous item in the same drain.
  */
 export function delayDrained(items: readonly Item[]): readonly Item[] {
   const delayed = new Map<Item, Item>();

@@ -6,10 +6,12 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * Finds, for each empty dequeue, the first moment in its interval at which the queue can be empty.
- * An item is certainly in the queue between its `enqueueTo` and its `dequeueFrom`. The moments do
- * not constrain the order of the items: whatever must be dequeued before such a moment already
- * precedes whatever is enqueued after it.
+ * For each dequeue that found the queue empty, finds the first moment in its interval at which the
+ * queue can be empty. An item is certainly in the queue between its `enqueueTo` and its
+ * `dequeueFrom`.
+ *
+ * These moments add no constraint on the order of the items. An item that must be dequeued before
+ * such a moment already precedes every item that must be enqueued after it.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */

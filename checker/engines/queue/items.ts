@@ -8,8 +8,8 @@ import { countLeading } from '../count-leading.ts';
 /** An enqueue paired with its dequeue. */
 export interface Item extends QueueItem {
   /**
-   * Null if the item's value is enqueued only once. Otherwise all operations on that value;
-   * `pairRepeated` guesses which two of them belong to this item.
+   * Null if the item's value is enqueued only once. Otherwise it lists all enqueues and dequeues of
+   * that value, and `pairRepeated` guesses which pair belongs to this item.
    */
   readonly repeated: RepeatedValue | null;
 }
@@ -79,7 +79,8 @@ function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {
 }
 
 /**
- * Records an answered dequeue in the draft of its value. Returns a conflict if it is impossible.
+ * Attaches an answered dequeue to the `Draft` of the value that it returned. Returns a conflict if
+ * the dequeue is impossible.
  */
 function addDequeue(
   drafts: ReadonlyMap<JsonKey, Draft>,
@@ -114,10 +115,10 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Creates the items of a value that is enqueued more than once. We do not know which enqueue (or
- * dequeue) takes effect n-th, but it does so between the n-th call and the n-th return. A conflict
- * between these bounds is therefore a real violation. The absence of a conflict proves nothing,
- * because two items may need the same operation.
+ * Creates the items of a value that is enqueued more than once. It is unknown which of its enqueues
+ * takes effect n-th. But that happens between the n-th call and the n-th return of these enqueues,
+ * and likewise for its dequeues. A conflict between these bounds is therefore a real violation. The
+ * absence of a conflict proves nothing, because two items may need the same operation.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -162,9 +163,9 @@ function sortReturns(operations: readonly Operation[]): number[] {
 }
 
 /**
- * Guesses an enqueue for each dequeue of a repeated value, such that the pair keeps FIFO order with
- * all items of unique values. Pairing the n-th enqueue with the n-th dequeue is not enough, because
- * crashed dequeues may have removed items.
+ * For each value that was enqueued more than once, guesses which enqueue belongs to which dequeue.
+ * Each pair must be in FIFO order with all items whose value is unique. Pairing the n-th enqueue
+ * with the n-th dequeue is not enough, because crashed dequeues may have removed items.
  *
  * @returns the items, no two of which share an operation; null if a dequeue has no matching enqueue
  */

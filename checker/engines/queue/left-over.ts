@@ -6,7 +6,7 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 /** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /** A smallest set of values that proves it: they have more enqueues than possible dequeues. */
+  /** A smallest set of values that were enqueued more often than they can have been dequeued. */
   readonly values: readonly Json[];
 }
 
@@ -18,9 +18,9 @@ interface ValueCount {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although an item must have been left. Every
- * enqueue that precedes it needs a dequeue that was called before it returned: either a dequeue
- * that returned the same value, or a crashed dequeue.
+ * Finds the first dequeue that found the queue empty although an item must have been left. Each
+ * item enqueued earlier needs another dequeue to take it: one that returned its value, or a crashed
+ * one. That dequeue must have been called before the empty answer arrived.
  *
  * @param operations in call order
  */
@@ -50,8 +50,7 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
         count.taken += 1;
       }
     }
-    // `empties` is sorted by return, not by call, so this cursor may have to move in both
-    // directions.
+    // `empties` is sorted by return, not by call, so the cursor `returned` can move both ways.
     while ((enqueues[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < dequeue.callAt) {
       const { count } = enqueues[returned] as (typeof enqueues)[number];
       if (count.enqueued >= count.taken) left += 1;

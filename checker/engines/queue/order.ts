@@ -7,7 +7,7 @@ import { sortItems } from './overtaking.ts';
  * Builds the linearization of a queue in which no item overtakes another. Between two moments at
  * which the queue is empty, items are enqueued and dequeued as early as possible.
  *
- * @param items no two of them may share an operation
+ * @param items each operation must belong to at most one item
  * @param moments the time at which each empty dequeue takes effect
  */
 export function orderOperations(
@@ -33,7 +33,8 @@ export function orderOperations(
 }
 
 /**
- * The items that pass through before the queue is next empty, and the dequeues that see it empty.
+ * The period between two moments at which the queue is empty. It has the items that pass through in
+ * this period, and the dequeues that find the queue empty at its end.
  */
 interface Phase {
   readonly items: Item[];

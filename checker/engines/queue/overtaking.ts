@@ -7,7 +7,8 @@ import type { Item } from './items.ts';
  * If there is none, the items can be ordered, because the union of "enqueued before" (E) and
  * "dequeued before" (D) is acyclic. Proof: take a shortest cycle. Both relations are transitive, so
  * its steps alternate: `a E b D c E d`. E is an interval order, so `a E b` and `c E d` imply
- * `a E d` or `c E b`. The first gives a shorter cycle, and the second is a violation with `b D c`.
+ * `a E d` or `c E b`. But `a E d` gives a shorter cycle, and `c E b` together with `b D c` is a
+ * FIFO violation.
  *
  * The order within a drain is part of D. It adds no cycles, because a drain's dequeues all end at
  * the same time, and `delayDrained` makes them begin in order.
@@ -34,7 +35,7 @@ export function findOvertaking(items: readonly Item[]): { first: Item; second: I
 /**
  * Sorts the items so that their enqueues can take effect in this order, and their dequeues as well.
  *
- * @param items none of them may overtake another
+ * @param items must have no FIFO violation: see `findOvertaking`
  */
 export function sortItems(items: readonly Item[]): Item[] {
   const enqueues = new IntervalOrder(

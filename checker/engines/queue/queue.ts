@@ -17,15 +17,15 @@ import { findOvertaking } from './overtaking.ts';
  * - a value overtakes another, possibly within a drain
  * - a dequeue finds the queue empty while an item is certainly in it
  *
- * For a repeated value, the n-th enqueue and the n-th dequeue must pass the same tests, but passing
- * does not prove that an order exists.
+ * If a value is enqueued more than once, its n-th enqueue and n-th dequeue are tested as one item.
+ * A failed test is still a violation, but passing all tests does not prove that an order exists.
  *
  * The engine guesses which item a crashed dequeue took, and how the operations on a repeated value
  * pair up. If the guesses lead to no order, it leaves the history to the search.
  *
  * The three patterns are from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
- * proofs", CONCUR 2013. The function for each pattern argues why it is complete, and the engine is
- * fuzzed against brute force.
+ * proofs", CONCUR 2013. The comment of each pattern's function explains why it misses no case, and
+ * the engine is fuzzed against brute force.
  */
 export const queueEngine: Engine = {
   name: 'fifo-queue',
@@ -41,10 +41,11 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // In a prefix of the history, a pending dequeue can already have an output. It can then take
-    // only that value, a constraint that this engine does not support.
+    // When only a prefix of the history is checked, a dequeue that returns later counts as crashed
+    // but keeps its output. It can take only that value, which this engine cannot express.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
-    // If dequeues crashed, only unique items with an answered dequeue have reliable times.
+    // A crashed dequeue may have taken any other item, so test only the items that have a unique
+    // value and an answered dequeue.
     const certain =
       crashedDequeues.length === 0
         ? items
@@ -125,7 +126,7 @@ function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operatio
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
-/** Whether the item's value is enqueued only once. Otherwise its operations are only guessed. */
+/** Whether the item's value is enqueued only once. If not, its enqueue and dequeue are a guess. */
 function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }

@@ -18,7 +18,7 @@ export interface Blocks {
 }
 
 /**
- * Finds all blocks, or two operations in one block whose order contradicts real time.
+ * Finds all `Blocks`, or two operations in one block whose order contradicts real time.
  *
  * @returns 'cas cycle' if some cas belongs to no block
  */
@@ -53,7 +53,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation: 1 + the `start` of the path that visited it, or 0 if it is unvisited. */
+  /** For each operation: `start + 1` of the loop iteration that visited it, or 0 if none has. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];

@@ -14,7 +14,10 @@ export const MISMATCH = 2;
 /** The id of the register's initial value, which is usually `null`. */
 export const INITIAL_VALUE = 0;
 
-/** `ValueIds` stores integers below `ARRAY_FACTOR * expected` in an array instead of a `Map`. */
+/**
+ * `ValueIds` looks up small integers in an array. Its length is this many times the expected number
+ * of distinct integers.
+ */
 const ARRAY_FACTOR = 3;
 
 /**
@@ -33,7 +36,8 @@ export interface Columns {
   readonly valueWritten: Int32Array;
   /**
    * The number of operations that were called at or before this operation's return. It replaces
-   * timestamps: a precedes b if and only if `calledAtReturn[a] <= b`.
+   * timestamps: the operation at index a precedes the one at index b if and only if
+   * `calledAtReturn[a] <= b`.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;
@@ -109,8 +113,8 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
 }
 
 /**
- * Returns the number of buckets per unit of time. If that is not finite, for example because all
- * calls have the same time, it returns 0, which puts everything into one bucket.
+ * Returns the number of buckets per unit of time. Returns 0 if that number is not finite, for
+ * example because all calls have the same time. All calls then share one bucket.
  */
 function computeBucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);

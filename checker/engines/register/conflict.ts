@@ -1,21 +1,24 @@
-/** Two operations of a block that force it to come both before and after another block. */
+/**
+ * Two operations of one block (see `Blocks`). `early` forces the block to come before another
+ * block, and `late` forces it to come after that block.
+ */
 export interface BlockEnds {
   /** The version that the block's first write created. It identifies the block. */
   readonly first: number;
-  /** An operation that precedes the other block's `late`. NONE stands for the initial value. */
+  /** Returned before the other block's `late` was called. NONE stands for the initial value. */
   readonly early: number;
-  /** An operation that the other block's `early` precedes. */
+  /** Was called after the other block's `early` returned. */
   readonly late: number;
 }
 
-/** Two blocks that must each come before the other. */
+/** Two blocks (see `Blocks`) that must each come before the other. */
 export interface ConflictingBlocks {
   readonly kind: 'conflicting blocks';
   readonly one: BlockEnds;
   readonly other: BlockEnds;
 }
 
-/** Two operations of one block whose order contradicts real time. */
+/** Two operations of one block (see `Blocks`) whose order contradicts real time. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
   /** The block requires this operation to come first, but it was called after `second` returned. */

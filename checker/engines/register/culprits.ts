@@ -3,8 +3,8 @@ import type { BlockEnds, Conflict, ConflictingBlocks } from './conflict.ts';
 import type { Register } from './register.ts';
 
 /**
- * Extends a conflict to a self-contained set of operations. It adds the writer of every value that
- * they read and, for every crashed operation, a reader that proves that it took effect.
+ * Extends a conflict to a self-contained set of operations. For every value that is read, it adds
+ * the writer. For every crashed write, it adds a reader that proves the write took effect.
  *
  * @returns the operations' indexes, in ascending order
  */
@@ -42,8 +42,8 @@ function listOperations(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Finds a variant of the conflict with the fewest culprits, which involves at least one of the same
- * blocks. The simplest variant is a stale read: write a, then write b, then read a.
+ * Looks for a conflict with fewer culprits that involves at least one of the same two blocks. The
+ * simplest conflict is a stale read: write a, then write b, then read a.
  */
 export function simplifyConflict(
   register: Register,
@@ -78,9 +78,9 @@ function* listCandidates(
 }
 
 /**
- * Lists other choices of `early` and `late` for the block. It uses only operations that are
- * culprits anyway: the two ends, the block's first write, and the writer of the value that `late`
- * read.
+ * Lists alternative `BlockEnds` for the same block. It chooses only among operations that are
+ * culprits anyway: `early`, `late`, the block's first write, and the writer of the value that
+ * `late` read.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,
@@ -95,7 +95,9 @@ function listAlternativeEnds(
   return earlies.flatMap((start) => lates.map((end) => ({ first, early: start, late: end })));
 }
 
-/** Finds the first plain write of another block that follows `early` and precedes `late`. */
+/**
+ * Finds the first write (not a cas) of another block that ran between `ends.early` and `ends.late`.
+ */
 function findWriteBetween(
   { columns, required, writers }: Register,
   ends: BlockEnds,

@@ -7,8 +7,8 @@ import type { Register } from './register.ts';
  * does not hold the expected value.
  *
  * @param order a linearization of the other operations
- * @returns null if a cas fits no gap, or expected a value that has several writers. This proves
- *   nothing: another order, or an extra crashed write, may still explain the history
+ * @returns null if a cas fits no gap, or expected a value that has several writers. Null does not
+ *   prove a violation: another order, or an extra crashed write, may still explain the history
  */
 export function insertMismatches(register: Register, order: Int32Array): Int32Array | null {
   const { columns, writers } = register;
@@ -24,7 +24,10 @@ export function insertMismatches(register: Register, order: Int32Array): Int32Ar
   return gaps && merge(order, mismatches, gaps);
 }
 
-/** Finds a gap for each failed cas. Gap n comes after the first n operations of the order. */
+/**
+ * Finds where to insert each failed cas. Gap n is the position after the order's first n
+ * operations.
+ */
 function findGaps(
   { columns, writers }: Register,
   order: Int32Array,
@@ -38,7 +41,9 @@ function findGaps(
     (a, b) => getCalledAtReturn(columns, mismatches, a) - getCalledAtReturn(columns, mismatches, b),
   );
   let returned = 0;
-  /** The highest gap assigned to a failed cas that precedes the current cas. */
+  /**
+   * The first gap that the current cas may use: it must follow every failed cas that precedes it.
+   */
   let lowest = 0;
   for (const [one, at] of mismatches.entries()) {
     for (; returned < byReturn.length; returned++) {
@@ -108,7 +113,7 @@ class GapLimits {
     }
   }
 
-  /** Returns the first gap that comes after all operations that precede operation `at`. */
+  /** Returns the first gap after all operations that returned before operation `at` was called. */
   first(at: number): number {
     return findFirstMatch(
       this.#returnAfter.length,
@@ -116,7 +121,7 @@ class GapLimits {
     );
   }
 
-  /** Returns the last gap that comes before all operations that operation `at` precedes. */
+  /** Returns the last gap before all operations that were called after operation `at` returned. */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;
     const isTooLate = (gap: number) => (this.#callBefore[gap] as number) >= returned;

@@ -5,16 +5,17 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks by real time. Block X must come before block Y if X's first return is before
- * Y's last call.
+ * Orders the blocks (see `Blocks`) by real time. Block X must come before block Y if X's first
+ * return is before Y's last call.
  *
  * A block's zone is the span between its first return and its last call (Gibbons and Korach 1997).
  * The zone is forward if the return comes first: the register then certainly held the block's
  * values throughout. Otherwise it is backward. The blocks can be ordered unless two forward zones
  * overlap, or a backward zone lies inside a forward zone.
  *
- * Zones begin and end at indexes in call order. Two zones of the same kind begin at the same index
- * only if they conflict, so one pass over the indexes sorts them.
+ * Time is measured in calls, so each zone begins at the index of a call. Two zones of the same kind
+ * can begin at the same index only if they conflict. So each zone is stored in an array at that
+ * index, and one pass over the arrays visits the zones in order.
  *
  * @returns the first version of each block, in linearization order, or two conflicting blocks
  */
@@ -67,7 +68,7 @@ export function orderBlocks(
 }
 
 /**
- * Lists the required operations block by block.
+ * Lists the operations that certainly took effect, block by block.
  *
  * @param firstVersions the first version of each block, in the order of the blocks
  */

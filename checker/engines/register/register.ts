@@ -19,11 +19,13 @@ export interface Writers {
   readonly writerByVersion: Int32Array;
   /** For each operation, the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
-  /** For each value, 1 if it has several sources. Being the initial value counts as one source. */
+  /**
+   * For each value, 1 if it was written more than once, or is the initial value and was written.
+   */
   readonly isRepeated: Uint8Array;
 }
 
-/** The operations that certainly took effect, which are called required. */
+/** An operation is required if it certainly took effect. */
 interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
@@ -81,7 +83,8 @@ export function findRequired(columns: Columns, writers: Writers): RequiredOperat
   for (let at = 0; at < answers.length; at++) {
     if (answers[at] !== OK) continue;
     isRequired[at] = 1;
-    // If the writer is a crashed cas, the writer of the value that it read is required as well.
+    // Mark the writer of the value that this operation read. If that writer is a crashed cas, it
+    // read a value too, so follow the chain.
     for (let reader = at; reader !== NONE; ) {
       const value = valueRead[reader] as number;
       if (value === NONE || isRead[value] === 1) break;

@@ -86,8 +86,8 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
     if (decision !== null) violations.push(decision);
   }
   if (violations.length < values.length) return null;
-  // Culprits found for one initial value may be linearizable from another, so check them against
-  // all.
+  // Culprits that were found with one initial value may be linearizable with another. Accept them
+  // only if they have no order with any initial value.
   const holdsForAll = (decision: Decision) => {
     const ids = new Set(decision.verdict === 'violation' ? decision.culprits : []);
     const culprits = subject.operations.filter(({ id }) => ids.has(id));
@@ -97,9 +97,9 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
 }
 
 /**
- * True if, among the first operations, a value that is read has two writers. This engine cannot
- * decide such a history. The test covers only integers from 0 to 31 and allocates nothing, so that
- * short histories with few values reach the search quickly.
+ * True if the first few operations write some value twice and also read it. This engine cannot
+ * decide such a history. The test is a cheap early exit, so that short histories with few values
+ * reach the search quickly. It covers only the integers from 0 to 31.
  */
 function hasAmbiguousReads(operations: Rows): boolean {
   const count = Math.min(operations.length, MAX_EXAMINED_OPERATIONS);

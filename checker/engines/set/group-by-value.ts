@@ -5,7 +5,9 @@ import type { Operation } from '../../history/operation.ts';
 export interface ValueOperations {
   readonly add: Operation | null;
   readonly remove: Operation | null;
-  /** The `contains` operations that returned true. `missed` has those that returned false. */
+  /**
+   * `found` has the `contains` operations that returned true, `missed` those that returned false.
+   */
   readonly found: readonly Operation[];
   readonly missed: readonly Operation[];
 }

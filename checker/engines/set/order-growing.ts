@@ -11,7 +11,7 @@ import { getReadValues, type SortedReads } from './reads.ts';
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
-  /** The index of the first sorted read that saw the value; `reads.length` if none did. */
+  /** The index in `SortedReads.reads` of the first read with the value; `reads.length` if none. */
   readonly readIndex: number;
   readonly from: Operation;
   readonly to: Operation;
@@ -21,9 +21,9 @@ interface Window {
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Linearizes a grow-only set. Values that the same read saw first form a group, whose adds take
- * effect between the previous read and that read. Each add takes effect as early as its window and
- * the earlier groups allow.
+ * Linearizes a grow-only set. The reads are sorted by size, and the values that are new in a read
+ * form a group. A group's adds take effect between the previous read and that read. Each add takes
+ * effect as early as its `Window` and the earlier groups allow.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,
@@ -104,7 +104,10 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
   };
 }
 
-/** The reads that bound the add of a value, indexed by the first sorted read that saw the value. */
+/**
+ * The reads that limit when an add can take effect. If a value first appears in the sorted read i,
+ * its add comes after the call of `lastBefore[i]` and before the return of `firstFrom[i]`.
+ */
 interface Bounds {
   /** Entry i is the read that was called last among the reads before index i. */
   readonly lastBefore: readonly (Operation | null)[];

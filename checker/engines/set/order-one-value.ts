@@ -61,7 +61,8 @@ function addThenRemove(
   if (add.callAt > latestAdd || earliestRemove > latestRemove || add.callAt > latestRemove) {
     return null;
   }
-  // If possible, add and remove the value at the same instant, so that every miss is valid.
+  // If possible, add and remove the value at the same instant. Then a `contains` that returned
+  // false is valid at any time.
   const isInstant = earliestRemove <= latestAdd;
   const addAt = isInstant ? Math.max(earliestRemove, add.callAt) : latestAdd;
   if (isInstant && addAt > latestRemove) return null;

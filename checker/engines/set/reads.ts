@@ -3,7 +3,7 @@ import { isList, type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Duplicate, IncomparableReads } from '../../models/set/explain.ts';
 
-/** The indexes of the first and the last sorted read that saw a value. */
+/** The first and the last read that saw a value, as indexes into `SortedReads.reads`. */
 export interface ReadRange {
   readonly first: number;
   last: number;
@@ -16,7 +16,7 @@ export interface SortedReads {
   readonly seen: ReadonlyMap<JsonKey, ReadRange>;
   /** The first read that returned a value more than once, and that value. */
   readonly duplicate: Duplicate | null;
-  /** Two reads of which neither contains the other, which is impossible in a grow-only set. */
+  /** Two reads that each lack a value that the other saw. A grow-only set does not allow this. */
   readonly incomparable: IncomparableReads | null;
 }
 
@@ -47,7 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // So far the reads form a chain, so this read must contain as many known values as the last.
+    // Each read so far was a superset of the one before, so the previous read has all known values.
+    // This read is a superset too if it has as many known values as the previous read has.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

@@ -61,9 +61,9 @@ function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof 
 }
 
 /**
- * Returns the possible initial values: the result of the first read to return, minus all adds that
- * precede this read, minus any subset of the adds that overlap it. Null if there are more than
- * `max`.
+ * Returns the possible initial values; null if there are more than `max`. They are derived from the
+ * first read to return: its result, minus all adds that precede it, minus any subset of the adds
+ * that overlap it.
  */
 function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');

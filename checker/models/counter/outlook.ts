@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** The maximum number of subset sums to track. Beyond it, the step is assumed to be possible. */
+/** The maximum number of subset sums to track. With more sums, the look-ahead allows the add. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
@@ -34,7 +34,10 @@ class CounterOutlook implements Outlook {
   readonly #reads: readonly number[];
   readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
-  /** All reads below rank `#firstRead` and all adds below index `#firstAdd` are linearized. */
+  /**
+   * Cursors: all of `#reads` before `#firstRead`, and all adds before index `#firstAdd`, are
+   * already linearized.
+   */
   #firstRead = 0;
   #firstAdd = 0;
 
@@ -69,7 +72,8 @@ class CounterOutlook implements Outlook {
   }
 
   /**
-   * True if a subset of the remaining adds, called before the read returned, may sum to `missing`.
+   * True if some of the remaining adds may sum to `missing`. Only adds that were called before the
+   * read returned count, and the add at index `without` is excluded.
    */
   #canAddUpTo(missing: number, { returnAt }: Operation, without: number): boolean {
     const sums = [0];

@@ -7,7 +7,7 @@ export type SumRange = readonly [min: number, max: number];
 /**
  * Computes the range of values that each read can return, for a counter that starts at 0. The
  * minimum counts the positive adds that precede the read and the negative adds that were called
- * before it returned. The maximum is symmetric.
+ * before it returned. For the maximum, swap positive and negative.
  *
  * @param operations in call order, without failed operations
  * @returns the range of each read, by its id
@@ -70,7 +70,10 @@ function greatestCommonDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }
 
-/** The look-ahead for a counter with one read: refuses every step if that read is out of range. */
+/**
+ * The look-ahead for a counter with one read: refuses every step if the read's result is outside
+ * the range of possible sums.
+ */
 export class SingleReadOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #operations: readonly Operation[];

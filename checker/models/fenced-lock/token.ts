@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
-/** Properties that may hold the token. In EDN a key is usually a keyword, which keeps its colon. */
+/** Properties that may hold the token. Keys from EDN files are keywords and keep their colon. */
 const TOKEN_PROPERTIES = ['fence', 'token', ':fence', ':token'];
 
 /** Returns the fencing token in an acquire's answer; null if there is none. */

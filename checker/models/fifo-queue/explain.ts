@@ -16,8 +16,8 @@ const MAX_NAMED_ITEMS = 5;
 
 /**
  * One item that passed through the queue. The four times bound when its enqueue and its dequeue
- * take effect. They can be tighter than the operations' intervals, because the enqueue must come
- * first.
+ * take effect. These bounds can be tighter than the operations' intervals, because an item is
+ * enqueued before it is dequeued.
  */
 export interface QueueItem {
   readonly enqueue: Operation;
@@ -40,8 +40,8 @@ export interface ImpossibleDequeue {
 }
 
 /**
- * `first` was enqueued before `second`, but dequeued after it: by a later dequeue (`overtaken`), or
- * later in the same drain.
+ * `first` was enqueued before `second`, but dequeued after it. The kind is `reversed in drain` if
+ * one drain returned both items, and `overtaken` otherwise.
  */
 interface WrongOrder {
   readonly kind: 'overtaken' | 'reversed in drain';
@@ -56,7 +56,9 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * If the dequeue is the end of a drain: a drained item that was enqueued after the drain began.
+   * Set only if `dequeue` is the last step of a drain: an item that the drain took, and that was
+   * enqueued after the drain began. The drain can have found the queue empty only after that
+   * enqueue.
    */
   readonly after: Item | null;
 }

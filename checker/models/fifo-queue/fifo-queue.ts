@@ -66,8 +66,8 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A crashed dequeue has no output and takes any value. But in a prefix of the history, a pending
-  // dequeue can have an output, which arrived after the prefix ends.
+  // A crashed dequeue has no output and takes any value. When only a prefix of the history is
+  // checked, a dequeue that returns later counts as crashed but keeps its output, which must match.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -110,8 +110,8 @@ function validateDrain(operation: Operation): string | null {
 }
 
 /**
- * Drops crashed enqueues of values that no dequeue returned. An order stays valid without such an
- * enqueue, provided that the crashed dequeue that took its value is removed too.
+ * Drops crashed enqueues of values that no dequeue returned. Removing such an enqueue keeps an
+ * order valid. If a crashed dequeue took its value, that dequeue leaves the order too.
  *
  * Crashed dequeues are always kept, even if answered dequeues account for every value. The checker
  * also examines prefixes of the history, and a prefix may need a crashed dequeue to take a value.

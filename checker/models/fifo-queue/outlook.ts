@@ -9,11 +9,16 @@ const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
-  /** The indexes of this value's deadlines. The n-th enqueue of the value meets the n-th one. */
+  /**
+   * The deadlines (see `QueueOutlook`) of the dequeues that returned this value, as indexes into
+   * `Deadlines`. The value's n-th enqueue meets its n-th deadline.
+   */
   readonly deadlines: number[];
   /** How many times the value has been enqueued so far. */
   enqueued: number;
-  /** The number of answered dequeues of this value that were called by the first unmet deadline. */
+  /**
+   * How many dequeues that returned this value were called no later than the first unmet deadline.
+   */
   takers: number;
   /**
    * How many copies of the value crashed dequeues may take: the number of its enqueues minus the
@@ -35,9 +40,12 @@ export function createQueueOutlook(operations: readonly Operation[]): Outlook {
  * Refuses an enqueue if its item could not be dequeued in time.
  *
  * The return of every answered dequeue is a deadline: by then its value must have been enqueued, or
- * the queue must have been empty. Consider the first deadline that is not met yet. The queue is
- * FIFO, so every item enqueued so far must be dequeued before that deadline. Only dequeues called
- * by then can do so: answered dequeues of the same value, and crashed dequeues.
+ * the queue must have been empty if it returned null. A deadline is met once that has happened in
+ * the order built so far.
+ *
+ * The queue is FIFO, so every item enqueued so far must leave the queue before the first unmet
+ * deadline. Each item thus needs a dequeue that was called by then: either one that returned its
+ * value, or a crashed one.
  */
 class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
@@ -49,12 +57,16 @@ class QueueOutlook implements Outlook {
   readonly #deadlineByIndex = new Map<number, number>();
   /** The indexes of the dequeues that may take a value, in call order. */
   readonly #takers: readonly number[];
-  /** How many `#takers` were called by the first unmet deadline, and how many of them crashed. */
+  /**
+   * `#called` counts the `#takers` that were called no later than the first unmet deadline.
+   * `#crashed` counts the crashed ones among them.
+   */
   #called = 0;
   #crashed = 0;
   /**
    * The number of enqueued items that only crashed dequeues can take in time. It is the sum of
-   * `max(0, enqueued - takers)` over all values, so backtracking restores it exactly.
+   * `max(0, enqueued - takers)` over all values. It depends only on these counters, so backtracking
+   * restores it exactly.
    */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
@@ -131,7 +143,7 @@ class QueueOutlook implements Outlook {
     this.#countCalled();
   }
 
-  /** Counts the dequeues that were called by the first unmet deadline. */
+  /** Updates the counts of the dequeues that were called no later than the first unmet deadline. */
   #countCalled(): void {
     const { first } = this.#deadlines;
     while (this.#called < this.#takers.length && this.#getCallTime(this.#called) <= first) {

@@ -13,17 +13,22 @@ export const UNREAD_APPEND = 'append unread';
 
 /** An append whose value appears in a list that a read or cas observed. */
 interface ObservedAppend {
-  /** The short name of the list before the append (see `rewriteAppendsAsCas`), or null. */
+  /**
+   * The key's value before the append, shortened as in `rewriteAppendsAsCas`; null if it had none.
+   */
   readonly before: Json;
-  /** The return time of the first operation that observed the value. `id` identifies it. */
+  /**
+   * `at` and `id` are the return time and the id of the first operation that observed the value.
+   */
   readonly at: number;
   readonly id: number;
 }
 
 /**
  * Rewrites the history of a key with unique appends as a register history, which has far fewer
- * states. Each list can then be built in only one way, so its last element serves as a short name.
- * An observed append becomes a cas: if a read returned `[1, 2, 3]`, `append(3)` is `cas([2], [3])`.
+ * states. With unique appends, each list can be built in only one way, so its last element serves
+ * as a short name. An observed append becomes a cas: if a read returned `[1, 2, 3]`, `append(3)` is
+ * `cas([2], [3])`.
  *
  * @param initial the value before the first operation
  * @returns null if nothing was appended, or a list can have been built in several ways
@@ -43,7 +48,7 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // If two answers contradict each other, return a name that no real list can have.
+    // If this list contradicts another answer, return `[last, last]`, which no operation writes.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -143,7 +148,10 @@ function findObservedAppends(
   return seen;
 }
 
-/** True if the operation refers to `[]`, or to a list with an append that was never observed. */
+/**
+ * True if the operation reads or compares with a list that the rewrite cannot represent: `[]`, or a
+ * list with an appended element that no `ok` operation observed.
+ */
 function mayCompare(
   operation: Operation,
   appended: ReadonlySet<JsonKey>,
@@ -161,7 +169,11 @@ function getObservedValue(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
 
-/** Pairs each appended element of a list with the short name of the list before that element. */
+/**
+ * Pairs each appended element of a list with the list before that element, shortened as in
+ * `rewriteAppendsAsCas`. If all were appended, `[1, 2, 3]` gives `[1, null]`, `[2, [1]]` and
+ * `[3, [2]]`.
+ */
 function listAppends(
   list: Json | undefined,
   appended: ReadonlySet<JsonKey>,
@@ -180,7 +192,7 @@ function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
 
-/** Drops crashed writes that nothing observed. Keeps everything if there are plain appends. */
+/** Drops crashed writes that nothing observed. Drops nothing if any operation is an `append`. */
 export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
   if (operations.some(({ f }) => f === 'append')) return operations;
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);

@@ -7,12 +7,12 @@ import { explainRegister } from '../register/explain.ts';
 import { registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 
-/** Explains a violation on a key as on a register or a list; null if it finds no simple proof. */
+/** Explains a violation with the register's or the list's explainer; null if neither applies. */
 export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   if (!hasAppend(operations)) return explainRegister(violation);
   const { f, output = null } = violatingOperation;
-  // An append always produces a list, so appends are irrelevant to a get of any other value.
+  // An append always produces a list, so appends are irrelevant to a get of a non-list value.
   if (f === 'get' && output !== null && !isList(output)) {
     const others = operations.filter((one) => one.f !== 'append');
     const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));

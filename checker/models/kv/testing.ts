@@ -9,7 +9,7 @@ import {
   refuse,
 } from '../../testing/histories/spec.ts';
 
-/** Also for registers, whose operations have other names. */
+/** The brute-force specification of `kv`. It also accepts a register's `read` and `write`. */
 export function keyValue(state: string, { f, input }: Request): Answer {
   const held: unknown = JSON.parse(state);
   if (f === 'get' || f === 'read') {

@@ -30,8 +30,8 @@ export function interpretLock(operation: Operation): Meaning {
 
 /**
  * Validates a lock operation. The answer may be any value except `false`, such as a token. An
- * argument is rejected, because it might name a lock. The exception is an argument whose answer is
- * an object: `"a1"` answered with `{"uid":"a1","fence":3}`.
+ * argument is rejected, because it might name a lock. An argument is allowed only if the answer is
+ * an object, as in `"a1"` answered with `{"uid":"a1","fence":3}`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

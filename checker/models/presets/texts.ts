@@ -6,12 +6,13 @@ import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
 /** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
-/** The prefix that distinguishes the key of a list state from the key of a string state. */
+/** `toTextKey` puts this before the key of a list, so that it cannot equal the key of a string. */
 const LIST_KEY_PREFIX = '\0';
 
 /**
  * Rewrites the history of a string-valued key as a register history, which has far fewer states.
- * Each answer is split into its put and appended strings; `rewriteAppendsAsCas` does the rest.
+ * The result of each get is split into the strings that were put and appended. That turns it into a
+ * list, which `rewriteAppendsAsCas` can handle.
  *
  * @param initial the string before the first operation
  * @returns null if an answer can be split in several ways
@@ -51,8 +52,8 @@ export function rewriteTextsAsRegister(
 }
 
 /**
- * Converts a put string to a list of one part, `[[text]]`, or to null if it is empty. The inner
- * brackets distinguish it from an appended part, which is a bare string.
+ * Converts the string of a put to `[[text]]`, or to null if it is empty. In a split result such as
+ * `[["a"], "b"]`, the inner brackets mark "a" as put, while "b" was appended.
  */
 function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
@@ -89,8 +90,8 @@ class TextSplitter {
   }
 
   /**
-   * Returns the parts of a string, or `several` if the split is ambiguous. A string that cannot be
-   * split gets a value that no operation writes.
+   * Returns the parts of a string, or `several` if the split is ambiguous. If no split exists, it
+   * returns a value that no operation writes, so the get is impossible.
    */
   split(text: string): Json | 'several' {
     const known = this.#known.get(text);

@@ -68,9 +68,10 @@ function explainUnwritten(violation: Violation, value: Json, later: Operation | 
 }
 
 /**
- * Explains a stale value. The proof is an operation that precedes the violating one and left
- * another value. It either began after all writes of the stale value returned, or is a cas that
- * consumed the only such write.
+ * Explains an operation that observed a stale value. The proof is an earlier operation after which
+ * the register held a different value. That operation must have come after every write of the stale
+ * value. This is certain in two cases: it was called after all these writes returned, or it is a
+ * cas from the stale value, which was written only once.
  *
  * @param sources the operations that may have set the value before the violating operation returned
  */
@@ -106,7 +107,7 @@ function explainReplaced(
   return `${describeAnswer(violatingOperation, say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing ${again}${until}`;
 }
 
-/** Explains a value that successful cas operations replaced more often than it was written. */
+/** Explains a violation in which more cas from a value succeeded than that value was written. */
 function explainExcessCas(
   { operations, clock, violatingOperation, initialValue = null }: Violation,
   value: Json,

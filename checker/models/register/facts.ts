@@ -8,7 +8,9 @@ export function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
 }
 
-/** True for reads, for failed cas, and for a cas from a value to the same value. */
+/**
+ * True for reads, for a cas whose comparison failed, and for a cas from a value to the same value.
+ */
 export function neverChangesRegister({ f, input, outcome }: Operation): boolean {
   if (isRead(f) || outcome === 'mismatch') return true;
   return f === 'cas' && isList(input) && sameJson(input[0] ?? null, input[1] ?? null);

@@ -8,7 +8,7 @@ import { isRead } from './facts.ts';
  * without such a write, because no operation looks at the register before the next change.
  *
  * A cas that failed with `mismatch` may have failed because of any crashed write. So a crashed
- * operation is kept if such a cas returned after its call.
+ * write is kept if it was called before such a cas returned.
  *
  * @param isNeeded returns true for a value that an operation depends on without reading it
  */
@@ -34,7 +34,10 @@ interface CrashedWrites {
   observers: number;
 }
 
-/** Groups crashed operations by the value they set, except any that a failed cas may have seen. */
+/**
+ * Groups crashed operations by the value they set. Leaves out those that must be kept: a cas may
+ * have failed because of them, or `isNeeded` is true for their value.
+ */
 function groupCrashedByValue(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean,

@@ -74,7 +74,8 @@ function stepRevisionKv(
 
 /**
  * Drops unanswered gets, and crashed puts of values that no get returned. If the history has a
- * conditional put, all puts are kept, because it may depend on their revisions.
+ * conditional put, all puts are kept, because the condition may match the revision of any crashed
+ * put.
  */
 function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
@@ -105,9 +106,9 @@ function validateRevisionOperation(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of the model, to verify orders. It tracks the value as JSON text, the
- * range of its possible revisions, and a lower bound of the latest revision, which survives
- * deletes.
+ * A second implementation of the model, to verify orders. `held` is the value as JSON text, and
+ * `min` to `max` is the range of its possible revisions. `last` is a lower bound of the key's
+ * latest revision; a delete does not reset it.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

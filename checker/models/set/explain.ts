@@ -31,7 +31,7 @@ export interface Duplicate {
   readonly value: Json;
 }
 
-/** The operations on a single value, which was added only once, are not linearizable. */
+/** A value was added only once, and the operations on that value alone are not linearizable. */
 interface OneValue {
   readonly kind: 'one value';
   readonly value: Json;
@@ -55,7 +55,7 @@ export interface WrongOrder {
   readonly second: Operation;
   readonly firstAdd: Operation;
   readonly secondAdd: Operation;
-  /** A read that saw the first value without the second; null if both values are the same. */
+  /** A read that saw the value of `firstAdd` but not of `secondAdd`; null if they are one add. */
   readonly between: Operation | null;
 }
 

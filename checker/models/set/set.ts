@@ -86,7 +86,7 @@ function encodeElement(value: Json): string {
   return typeof key === 'string' ? key : `=${key}`;
 }
 
-/** Decodes the elements of a state, which look like `"abc`, `=5` and `[1,2]`. */
+/** Undoes `encodeElement` for a whole state: `"abc` is a string, `=5` a number, `[1,2]` a list. */
 function decodeElements(state: Json): Json[] {
   return (isList(state) ? state : []).map((element) => {
     const text = String(element);
