@@ -21,8 +21,14 @@ const DEFAULT: DrawOptions = {
   electionTimeoutMs: 150,
 };
 
+/** Many tests look at the same scenarios. */
+const scenarios = new WeakMap<object, ReturnType<typeof drawScenario>[]>();
+
 function draw(seed: number, options: Partial<DrawOptions> = {}) {
-  return drawScenario(new Random(seed), { ...DEFAULT, ...options });
+  const bySeed = scenarios.get(options) ?? [];
+  scenarios.set(options, bySeed);
+  bySeed[seed] ??= drawScenario(new Random(seed), { ...DEFAULT, ...options });
+  return bySeed[seed];
 }
 
 function forEachSeed(options: Partial<DrawOptions>, check: (faults: readonly Fault[]) => void) {
