@@ -10,16 +10,17 @@ import { REFUSED } from './models/model.ts';
 export type MustContain = (rows: Rows, position: number) => boolean;
 
 /**
- * Verifies an order of operations. It shares no code with the search and the engines that find
- * orders. The order is correct if:
+ * Verifies an order of operations. This function is an independent check: it shares no code with
+ * the search or the engines. The order is correct if:
  *
- * - it contains every operation that it must, none twice, and none that failed
+ * - it contains every operation that `mustContain` selects
+ * - it contains no operation twice, and no failed operation
  * - it respects real time, and the order of sub-operations
  * - every answer is right
  *
  * @param operations all operations on the object
  * @param order ids of operations
- * @param mustContain selects the operations that the order must contain. Default: all answered
+ * @param mustContain by default, selects all answered operations
  * @returns what is wrong, or null
  */
 export function replay(
@@ -57,7 +58,7 @@ export function hasAnswer({ outcome }: Operation): boolean {
   return outcome === 'ok' || outcome === 'mismatch';
 }
 
-/** Like `hasAnswer`, without making an object of the operation. */
+/** Like `hasAnswer`, but reads the table directly, so that no `Operation` is allocated. */
 export function isAnswered({ outcomes }: Rows, position: number): boolean {
   const outcome = outcomes[position];
   return outcome === OK || outcome === MISMATCH;

@@ -4,20 +4,20 @@
 export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
 
 /**
- * Why an object has no linearization. Ids are indices of `invoke` events.
+ * Why an object has no linearization. An operation's id is the index of its `invoke` event.
  *
- * If an engine found the violation, `linearizedPrefix` and `violatingOperation` are about the
- * operations that it refuted, not about the whole history.
+ * A fast engine reports a violation as a subset of the operations. In that case `linearizedPrefix`
+ * and `violatingOperation` describe only that subset, not the whole history.
  */
 export interface Counterexample {
   /** The object; null if the events have no keys. */
   readonly key: string | null;
   /**
-   * One or more sentences. The text is generated when it is first read or copied. Until then, the
-   * counterexample keeps the object's operations in memory.
+   * Describes the violation in one or more sentences. The text is generated when this property is
+   * first read or copied. Until then, the counterexample keeps the object's operations in memory.
    */
   readonly explanation: string;
-  /** A linearization (as ids) of the history before the violating operation returned. */
+  /** A linearization (as ids) of the history up to just before `violatingOperation` returns. */
   readonly linearizedPrefix: readonly number[];
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: number;
@@ -27,14 +27,14 @@ export interface Counterexample {
    */
   readonly earliest?: boolean;
   /**
-   * Ids of a few operations, in the order of their calls, that are a violation by themselves: no
-   * order explains their answers, whichever of the other operations took effect.
+   * The ids of a few operations that contradict each other, in call order. No order explains their
+   * answers, no matter which of the other operations took effect.
    */
   readonly culprits: readonly number[];
   /**
-   * True if every culprit is known to be necessary. Removing any one read, or all operations on any
-   * one value, would make the culprits linearizable up to the violating operation's return. False
-   * if the time ran out.
+   * True if the culprits are known to be minimal. That means the violation at `violatingOperation`
+   * disappears if any one read is removed, or if all operations on any one value are removed. False
+   * if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
@@ -56,8 +56,8 @@ export interface PartitionResult {
   /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
   /**
-   * The number of answers in the longest prefix of the history that was linearized. For a violation
-   * that an engine found, only its culprits count.
+   * The number of answers in the longest prefix of the history that was linearized. If a fast
+   * engine found a violation, this counts only among the operations that the engine blamed.
    */
   readonly explained: number;
   /** The number of operations with an answer. */
@@ -69,18 +69,21 @@ export interface CheckResult {
   readonly verdict: CheckVerdict;
   /** The model's name. */
   readonly model: string;
-  /** What decided the objects, for example `zones`, or with counts `zones 30, search 2`. */
+  /**
+   * Names the methods that decided the objects, such as `zones`. If there were several, each has
+   * its number of objects: `zones 30, search 2`.
+   */
   readonly engine: string;
   /** The number of objects. Each is checked alone. */
   readonly partitions: number;
   /** The number of operations, without failed ones. */
   readonly operations: number;
   /**
-   * For `inconclusive`: which limit was reached and how far the search got, or that no operation
-   * was answered. An empty history is never `valid`.
+   * Says why the verdict is `inconclusive`. Either a limit was reached, and the text says how far
+   * the search got. Or no operation was answered: an empty history is never `valid`.
    */
   readonly exhausted: string | null;
-  /** The earliest violation. `results` has those of all objects. */
+  /** The earliest violation of any object. `results` has each object's own counterexample. */
   readonly counterexample: Counterexample | null;
   /** The result of every object, in the order of their first operations. */
   readonly results: readonly PartitionResult[];

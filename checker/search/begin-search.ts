@@ -3,10 +3,13 @@ import type { Memory } from '../memory.ts';
 import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
-/** Below this many operations, simplifying costs more than it saves, unless the search is hard. */
+/**
+ * With fewer operations than this, simplifying usually costs more time than it saves. It is then
+ * done only if the caller expects a hard search, and so sets `hardAfter`.
+ */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 
-/** Creates a search, after the model has simplified the operations or dropped irrelevant ones. */
+/** Creates a search. First lets the model simplify the operations or drop irrelevant ones. */
 export function beginSearch(
   operations: readonly Operation[],
   model: Model,

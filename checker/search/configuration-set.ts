@@ -4,7 +4,10 @@ const WORD_BYTES = 4;
 const FIRST_CAPACITY = 16;
 const NO_ROWS: Int32Array = new Int32Array(0);
 
-/** The size of one spare table that searches reuse, because allocation dominates a short search. */
+/**
+ * The size of `spare`, in 32-bit words. Searches reuse that hash table, because a short search
+ * would otherwise spend most of its time allocating one.
+ */
 const SPARE_WORDS = 2048;
 /** The spare table, or null while a search uses it. */
 let spare: Int32Array | null = new Int32Array(SPARE_WORDS);
@@ -17,7 +20,11 @@ function allocate(words: number): Int32Array {
   return rows;
 }
 
-/** Keeps the table for reuse if it has the spare's size. Zeroes its first `words` words. */
+/**
+ * Saves a table as `spare` for the next search, if there is no spare yet and the size is right.
+ *
+ * @param words how many words were used, and so must be reset to zero
+ */
 function release(rows: Int32Array, words: number): void {
   if (spare !== null || rows.length !== SPARE_WORDS) return;
   rows.fill(0, 0, words);
@@ -99,7 +106,7 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** True if the row's linearized crashed operations are a subset of those in `mask`. */
+  /** True if every crashed operation linearized in the row at `at` is also set in `mask`. */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;
@@ -114,7 +121,9 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** Doubles the table. There must be memory for both tables at once. */
+  /**
+   * Doubles the hash table. Returns false if the old and the new table do not both fit in memory.
+   */
   #grow(): boolean {
     const before = this.#capacity;
     const capacity = Math.max(this.#firstCapacity, before * 2);

@@ -1,14 +1,15 @@
 import { NONE, type Timeline } from './timeline.ts';
 
-/** Is notified of each step of a search. */
+/** A listener that is notified of each step of a search. */
 interface StepObserver {
   /** Called when an operation is linearized (1), and when that is undone (-1). */
   count(position: number, change: 1 | -1): void;
 }
 
 /**
- * The search's current configuration, without the state: the next return, and which pending
- * operations are linearized. It is mutated in place, and `undoTo` backtracks.
+ * The search's current configuration: which return comes next, and which pending operations are
+ * linearized. The object's state is stored elsewhere. The search mutates this instance in place,
+ * and backtracks with `undoTo`.
  */
 export class Configuration {
   /** The index of the next return in `Timeline.returnOrder`. */
@@ -28,7 +29,7 @@ export class Configuration {
    * is not waiting for an earlier sub-operation.
    */
   readonly #open: number[];
-  /** How many operations of each crashed class are linearized. */
+  /** For each class of identical crashed operations, how many of them are linearized. */
   readonly #used: number[];
 
   constructor(timeline: Timeline) {
@@ -63,8 +64,8 @@ export class Configuration {
   }
 
   /**
-   * Returns the first slot from `from` on whose operation can be linearized next, or the number of
-   * slots if there is none.
+   * Returns the first open slot at or after `from`. A slot is open if its operation can be
+   * linearized next. Returns the total number of slots if none is open.
    */
   nextOpen(from: number): number {
     const { slots, slotWords } = this.#timeline;
@@ -109,7 +110,10 @@ export class Configuration {
     this.trail.push(position);
   }
 
-  /** Moves past the next return and frees its slot. Its operation must be linearized already. */
+  /**
+   * Moves past the next return. The returning operation must be linearized already, and its slot
+   * becomes free.
+   */
   passReturn(): void {
     const { calledBefore } = this.#timeline;
     const slot = this.#slot(this.required);
@@ -152,7 +156,11 @@ export class Configuration {
     }
   }
 
-  /** @param pending the new content of the operation's slot: its position, or NONE to clear it */
+  /**
+   * Records the call of an operation, or undoes that.
+   *
+   * @param pending `position` to record the call, NONE to undo it
+   */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
     // A later sub-operation becomes available only when its predecessor is linearized.

@@ -13,7 +13,8 @@ export class CrashedClasses {
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * For each class, the state that it leads to, or VARIOUS if that depends on the previous state.
+   * For each class, the state after one of its operations. The entry is VARIOUS if the result
+   * depends on the state before the operation.
    */
   readonly #results: number[];
   /** The classes whose effect depends on the state. */
@@ -34,7 +35,8 @@ export class CrashedClasses {
 
   /**
    * Returns the classes of crashed operations that are worth running right before an operation of
-   * this kind. Such a class makes the operation's answer legal, or changes the resulting state.
+   * this kind. A class qualifies if the operation is refused without it, or if the order of the two
+   * affects the resulting state.
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -62,14 +64,20 @@ export class CrashedClasses {
     return this.#dependent.length > 0;
   }
 
-  /** Returns the classes whose result may differ between the two states. */
+  /**
+   * Returns the classes of crashed operations whose result may depend on whether they run in state
+   * `before` or in state `after`.
+   */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
     this.#compare(after);
     return this.#dependent;
   }
 
-  /** Applies each class to `state`. If the result differs from before, the class is dependent. */
+  /**
+   * Runs one crashed operation of each class in `state`. Adds a class to `#dependent` if it gave a
+   * different result in a state that was tried earlier.
+   */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;
     this.#compared.add(state);

@@ -2,7 +2,7 @@ import type { Configuration } from './configuration.ts';
 import type { Insertions } from './insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** The first candidate: the operation whose return comes next. */
+/** A value of `Frame.#next`. It means: try the operation that returns next. */
 const REQUIRED = -1;
 
 /** A stack frame of the search: a configuration, and which candidates have been tried from it. */
@@ -10,11 +10,17 @@ export class Frame {
   readonly state: number;
   /** The length of the trail (the search's undo log) at this configuration. */
   readonly trail: number;
-  /** The position of an upcoming read that the state must be a prefix of, or NONE. */
+  /**
+   * For lists and strings: the position of an upcoming read, or NONE. The state must be a prefix of
+   * that read's result.
+   */
   readonly answer: number;
   /** Enumerates the crashed operations worth trying here. Used only after pruning has started. */
   insertions: Insertions | null = null;
-  /** The next candidate: first REQUIRED, then each pending operation, then the crashed ones. */
+  /**
+   * A cursor over the operations to try. It starts at the one that returns next (REQUIRED), then
+   * visits the other pending operations, and finally the crashed ones.
+   */
   #next = REQUIRED;
 
   constructor(state: number, trail: number, answer: number) {
@@ -24,9 +30,9 @@ export class Frame {
   }
 
   /**
-   * The next operation to try, or NONE.
+   * Returns the position of the next operation to try, or NONE.
    *
-   * @param withCrashed whether crashed operations are tried like the others
+   * @param withCrashed false to skip crashed operations
    */
   nextCandidate(
     current: Configuration,

@@ -2,11 +2,14 @@ import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
 import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
-/** The best partial order so far: the one that explains the most returns, then the longest. */
+/**
+ * The best partial order so far: the one that explains the most returns. On a tie, the order with
+ * more operations wins.
+ */
 export class FurthestOrder {
   /** The number of returns that the order passed. */
   event = 0;
-  /** The index of the order's initial state among the search's possible initial states. */
+  /** The search may try several initial states. This order begins in the one with this index. */
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
@@ -22,7 +25,7 @@ export class FurthestOrder {
     return listTrailIds(this.#trail, this.#timeline);
   }
 
-  /** The first operation, by return, that the order does not explain; undefined if none. */
+  /** The operation at whose return this order got stuck; undefined if it passed all returns. */
   get violatingOperation(): Operation | undefined {
     const { operations, returnOrder } = this.#timeline;
     return operations[returnOrder[this.event] ?? NONE];

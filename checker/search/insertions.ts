@@ -2,17 +2,19 @@ import type { Configuration } from './configuration.ts';
 import type { CrashedClasses } from './crashed-classes.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** The generator yields a pause after this many steps, so that the search can check its budget. */
+/** The enumeration pauses after this many steps, so that the search can check its budget. */
 const STEPS_PER_PAUSE = 500;
 
 /**
- * Enumerates the crashed operations worth trying in a configuration. An insertion is a chain of
- * crashed operations, followed by an answered operation that needs all of them. If that operation
- * is read-only, the insertion omits it, because the search linearizes it automatically.
+ * Enumerates the crashed operations worth trying in a configuration.
  *
  * A crashed operation never returns, so it can be postponed until an answered operation needs it.
- * "Needs" means that the answered operation is refused without it, or that swapping the two changes
- * the state. So the search never inserts a crashed operation alone.
+ * An operation A needs a crashed operation C if the model refuses A without C, or if swapping C and
+ * A changes the resulting state.
+ *
+ * Each result is an "insertion": a chain of crashed operations, followed by an answered operation
+ * that needs all of them. A read-only operation at the end is omitted, because the search
+ * linearizes it automatically.
  */
 export class Insertions {
   /** True if chains of several crashed operations may exist but were skipped. */
@@ -24,8 +26,8 @@ export class Insertions {
   readonly #pure: number[] = [];
   readonly #other: number[] = [];
   /**
-   * The current chain of crashed operations. `#taken` has the class (group of identical operations)
-   * of each, and `#along` has the states that the chain passes through.
+   * The chain of crashed operations that is being built. `#taken[i]` is the class (group of
+   * identical operations) of `#chain[i]`, and `#along[i]` is the state before it.
    */
   readonly #chain: number[] = [];
   readonly #taken: number[] = [];
@@ -47,11 +49,13 @@ export class Insertions {
   }
 
   /**
-   * Returns the next insertion, shortest chains first. The search must be in the same configuration
-   * at every call.
+   * Returns the next crashed operations to try, plus the answered operation that needs them (unless
+   * it is read-only). Shorter chains come first. The search must be in the same configuration at
+   * every call.
    *
-   * @param several true to allow chains of several crashed operations; the same in every call
-   * @returns null for a pause, undefined if there are no more
+   * @param several true to allow chains of several crashed operations; must not change between
+   *   calls
+   * @returns null if the search should check its budget and call again; undefined at the end
    */
   next(several: boolean): readonly number[] | null | undefined {
     this.#all ??= this.#insertions(several);
@@ -115,7 +119,9 @@ export class Insertions {
     }
   }
 
-  /** Yields the chain followed by each pending operation that needs the whole chain. */
+  /**
+   * For each pending operation that needs the whole chain, yields the chain plus that operation.
+   */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -125,8 +131,10 @@ export class Insertions {
   }
 
   /**
-   * True if this operation need not be tried at the end of the chain. Either it makes the previous
-   * operation useless, or the two commute and the swapped order is tried instead.
+   * True if there is no need to append this crashed operation to the chain. There are two cases:
+   *
+   * - It leads to the same state with or without the chain's last operation.
+   * - It commutes with the chain's last operation, and the swapped order is tried instead.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);

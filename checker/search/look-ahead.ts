@@ -5,9 +5,9 @@ import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /**
- * Prunes the search for states that grow by appending, such as lists. The current state must be a
- * prefix of what the next read returns, or the order is a dead end. The exception is when another
- * operation can overwrite the state before that read.
+ * Prunes the search when the object grows by appending, as a list does. An order is a dead end
+ * unless the current state is a prefix of the next read's result. This rule does not apply if
+ * another operation can overwrite the state before that read.
  */
 export class LookAhead {
   readonly #growth: Growth;
@@ -15,11 +15,11 @@ export class LookAhead {
   readonly #states: States;
   readonly #isPure: readonly boolean[];
   readonly #replaces: readonly boolean[];
-  /** How many operations before each position can replace the state. */
+  /** For each position, how many of the operations before it can overwrite the state. */
   readonly #replacingBefore: Int32Array;
   /** The latest return time of any answer that was used to prune an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** A cache for `canReach`: for each state, the last read whose answer began with that state. */
+  /** A cache for `canReach`. For each state, the last read for which `canReach` was true. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
@@ -36,7 +36,10 @@ export class LookAhead {
     }
   }
 
-  /** Returns the position of the next read that the state must be a prefix of, or NONE. */
+  /**
+   * Returns the position of the next read, whose result must begin with the current state. Returns
+   * NONE if there is no such read, or if the state may be overwritten before it.
+   */
   nextAnswer(current: Configuration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
     const calledNow = calledBefore[current.event] ?? 0;

@@ -19,7 +19,7 @@ export class Kinds {
     this.#byProcess = byProcess;
   }
 
-  /** Caches the kinds of these operations. */
+  /** Computes the kinds of these operations in advance, so that `of` only has to look them up. */
   cache(operations: readonly Operation[]): void {
     this.#cached = new Map(operations.map((operation) => [operation, this.of(operation)]));
   }
@@ -48,7 +48,7 @@ export class Kinds {
   }
 
   #internF(f: string): number {
-    // There are only a few names, and a loop is faster than `indexOf`.
+    // A history has few distinct values of `f`, and for so few a loop is faster than `indexOf`.
     for (let number = 0; number < this.#fs.length; number++)
       if (this.#fs[number] === f) return number;
     return this.#fs.push(f) - 1;

@@ -25,24 +25,26 @@ export interface SearchOptions {
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** The time of the last answer that `ModelHints.simplify` used to rewrite the operations. */
+  /**
+   * If the model simplified the operations: the return time of the last answer that it relied on.
+   */
   readonly knownAt?: number;
 }
 
 /** A configuration that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** The length to which the trail (the undo log) is cut back if this is a dead end. */
+  /** If this configuration is a dead end, the search backtracks until its undo log is this long. */
   readonly trail: number;
 }
 
-/** One step passes at most this many returns, which bounds its duration. */
+/** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;
 
-/** The cap on the initial size estimate of the visited set, in configurations. */
+/** The set of visited configurations is initially sized for at most this many entries. */
 const MAX_INITIAL_CAPACITY = 256;
 
-/** A search restarts with pruning after this many configurations, plus two per operation. */
+/** A search restarts with pruning after `HARD_AFTER + 2 * operations.length` configurations. */
 const HARD_AFTER = 500;
 
 /** The cost, in ordinary steps, of finding one chain of crashed operations to try. */
@@ -52,8 +54,8 @@ const STEPS_PER_INSERTION = 100;
 const BYTES_PER_OPERATION = 140;
 const BYTES_PER_START = 1_000;
 /**
- * The maximum number of initial states. A `Set` holds at most 2^24 values, and one step can double
- * the number of states.
+ * The maximum number of initial states to try. They are collected in a `Set`, which holds at most
+ * 2^24 values. The margin is needed because their number can double between two size checks.
  */
 const MAX_STARTS = 2 ** 22;
 
@@ -64,12 +66,13 @@ const MAX_STARTS = 2 ** 22;
  * returns, and before that it may linearize any other pending operation. Crashed operations never
  * return: they stay pending and may be left out.
  *
- * A configuration is the next return, the linearized pending operations and the state. The search
- * enters each one only once. It also skips a configuration that equals an earlier one except that
- * it has used up more crashed operations.
+ * A configuration consists of the next return, the linearized pending operations and the state. The
+ * search enters each one only once. It also skips a configuration that equals an earlier one except
+ * that it has used up more crashed operations.
  *
- * A search that takes long counts as hard, and restarts with pruning. It then linearizes crashed
- * operations only where an answered one needs them: first one at a time, then in chains.
+ * A search that takes long counts as hard, and restarts with pruning. It then linearizes a crashed
+ * operation only right before an answered one that needs it. It first tries single crashed
+ * operations, and then chains of several.
  */
 export class Search {
   status: SearchStatus = 'running';
@@ -81,7 +84,7 @@ export class Search {
   readonly #visited: ConfigurationSet;
   readonly #states: States;
   readonly #keepsStates: boolean;
-  /** Null until the search restarts with pruning. */
+  /** Caches the effects of crashed operations. Null until the search restarts with pruning. */
   #crashed: CrashedClasses | null = null;
   readonly #steps: Steps;
   readonly #memory: Memory;
@@ -94,15 +97,18 @@ export class Search {
   /** The index in `#starts` of the current order's initial state. */
   #start = 0;
   #spent = 0;
-  /** True in the last pass, which also tries chains of several crashed operations. */
+  /**
+   * True if the search tries several crashed operations in a row. It does so only after all orders
+   * without such chains have failed.
+   */
   #insertsMany = false;
-  /** True if this pass skipped a chain of crashed operations, so it cannot prove a violation. */
+  /**
+   * True if the search has skipped a chain of crashed operations since its last restart. Finding no
+   * order then does not prove a violation.
+   */
   #isCut = false;
 
-  /**
-   * @param operations operations on one object that may have taken effect, in the order of their
-   * calls
-   */
+  /** @param operations one object's operations, in call order, without the failed ones */
   constructor(
     model: Model,
     operations: readonly Operation[],
@@ -161,19 +167,19 @@ export class Search {
     return listTrailIds(this.#current.trail, this.#timeline);
   }
 
-  /** Ids of the operations in the order that passed the most returns. */
+  /** The ids in the best partial order so far, which is the one that explains the most returns. */
   get longestOrder(): readonly number[] {
     return this.furthest.order;
   }
 
-  /** Id of the operation whose return no order could pass, or null. */
+  /** The id of the operation at whose return the best partial order got stuck, or null. */
   get violatingOperation(): number | null {
     return this.furthest.violatingOperation?.id ?? null;
   }
 
   /**
-   * True if the search may have got stuck before the first violation. That happens when pruning
-   * used an answer at or after the return of `violatingOperation`.
+   * True if the first wrong answer may come after `violatingOperation`. Pruning looks ahead, so a
+   * later wrong answer can make the search get stuck at an earlier, correct one.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -208,7 +214,10 @@ export class Search {
     this.#undoTo(this.#stack[this.#stack.length - 1]?.trail ?? 0);
   }
 
-  /** Tries the frame's next chains of crashed operations. Returns false if none are left. */
+  /**
+   * Continues from the frame with the next chain of crashed operations that is worth trying.
+   * Returns false if no chain is left.
+   */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
     if (this.#steps.isHopeless) return false;
@@ -273,8 +282,8 @@ export class Search {
   }
 
   /**
-   * Called when a pass has tried all orders. Ends the search, unless the pass skipped chains of
-   * several crashed operations: then another pass tries those.
+   * Called when the search has run out of orders to try. If it skipped chains of several crashed
+   * operations, it restarts and includes them. Otherwise no linearization exists.
    */
   #finish(): void {
     if (!this.#isCut) return this.#end('refuted');
@@ -291,7 +300,10 @@ export class Search {
     this.#entry = { state: this.#starts[0] as number, trail: 0 };
   }
 
-  /** Takes all forced steps, and pushes a frame if that leads to an unvisited configuration. */
+  /**
+   * Takes the steps that involve no choice, such as linearizing reads that fit the state. Pushes a
+   * frame if the resulting configuration has not been visited yet.
+   */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
       this.#current,
@@ -310,7 +322,8 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // No linearization exists. Searching on could only find a longer partial order.
+      // If pruning has proven that no linearization exists, stop after a while. Continuing could
+      // only find a longer partial order.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

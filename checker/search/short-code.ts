@@ -1,16 +1,16 @@
 import type { Json } from '../history/event.ts';
 import { isList } from '../history/json.ts';
 
-/** The exclusive upper bound of short codes. */
+/** Every result of `shortCode` is less than this. */
 export const CODES: number = 2 ** 18;
 
 /** The result of `shortCode` for values that it cannot encode. */
 export const NONE = -1;
 
 const BITS = 6;
-/** The code of the second input value when the input is not a pair. */
+/** An input is encoded as two values. This code stands for a missing second value. */
 const NO_SECOND = 63;
-/** The largest integer with a short code. */
+/** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;
 /** The code of an output that equals the input. */
 const AS_INPUT = 63;

@@ -5,7 +5,10 @@ import type { Memory } from '../memory.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
-/** With at most this many distinct operations, all transitions are cached; else recent ones. */
+/**
+ * Up to this many distinct operations, every state transition is cached. With more, only the recent
+ * transitions are cached.
+ */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
 
@@ -23,7 +26,7 @@ export class States {
   readonly #model: Model;
   readonly #kinds: Kinds;
   readonly #numbers: StateNumbers;
-  /** The next state for each state and kind of operation, or UNKNOWN. */
+  /** `#rows[state][kind]` caches the state after an operation of that kind, or is UNKNOWN. */
   readonly #rows: number[][] = [];
   readonly #rowLength: number;
   readonly #recent: RecentSteps | null;
@@ -129,7 +132,9 @@ export class StateNumbers {
   /** True if a state could not be stored because the memory ran out. */
   isFull = false;
 
-  /** @param extraBytes the memory that the caller needs per state, which is charged as well */
+  /**
+   * @param extraBytes how many more bytes to charge to `memory` per state, for the caller's data
+   */
   constructor(model: Model, memory: Memory, extraBytes = 0) {
     this.#model = model;
     this.#memory = memory;

@@ -15,7 +15,7 @@ export class StepCache {
   #kinds: Kinds | null = null;
   #states: States | null = null;
 
-  /** @param operations all operations of all searches */
+  /** @param operations every operation that any search with this cache may use */
   constructor(model: Model, operations: readonly Operation[], memoryLimitBytes: number) {
     this.#model = model;
     this.#memoryLimitBytes = memoryLimitBytes;
@@ -30,7 +30,9 @@ export class StepCache {
     return this.#kinds;
   }
 
-  /** The cached states. When their memory is full, a new, empty cache replaces them. */
+  /**
+   * The cached states and transitions. When the cache reaches its memory limit, it starts empty.
+   */
   get states(): States {
     if (this.#states === null || this.#states.isFull) {
       this.#states = new States(this.#model, this.kinds, new Memory(this.#memoryLimitBytes));

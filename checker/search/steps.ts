@@ -31,15 +31,15 @@ export class Steps {
     this.#current.observer = this.#pruning;
   }
 
-  /** Whether it is known that no order exists. */
+  /** True if pruning has proven that no linearization exists. */
   get isHopeless(): boolean {
     return this.#pruning?.isHopeless === true;
   }
 
   /**
-   * Linearizes the operation.
+   * Linearizes the operation at `position`, unless the model or pruning rules that out.
    *
-   * @param answer the position of a read that the state must stay a prefix of, or NONE
+   * @param answer the position of an upcoming read whose result must begin with the state, or NONE
    * @returns the next state; NONE if the operation was not linearized
    */
   take(state: number, position: number, answer: number): number {
@@ -48,7 +48,7 @@ export class Steps {
     if (pruning?.canPostpone(position, this.#current) === true) return NONE;
     const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
-    // A crashed operation that has no effect here is saved for later.
+    // Do not use up a crashed operation where it has no effect: it may be needed later.
     if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#current);
@@ -56,7 +56,10 @@ export class Steps {
     return next;
   }
 
-  /** The position of the next read that the state must be a prefix of, or NONE. */
+  /**
+   * For lists and strings: the position of the next read, or NONE. The state must be a prefix of
+   * that read's result.
+   */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;
   }
@@ -97,8 +100,9 @@ export function takeForcedSteps(
 }
 
 /**
- * Linearizes every pending read-only operation whose answer fits the state. This is always safe. It
- * is not safe for a write that happens to leave this state unchanged: it may be needed later.
+ * Linearizes every pending read-only operation whose answer fits the state. This never rules out a
+ * valid order. Writes are excluded even if they leave this state unchanged, because their effect
+ * may be needed later.
  */
 function linearizePure(
   current: Configuration,
@@ -110,7 +114,7 @@ function linearizePure(
     const position = current.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
     current.linearize(position);
-    // Rescan, because the next sub-operation may be in a lower slot.
+    // This may have unblocked a sub-operation in a slot that the loop has passed, so start over.
     if (sequences !== null) slot = -1;
   }
 }

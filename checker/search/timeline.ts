@@ -6,18 +6,22 @@ import { Kinds } from './operation-kinds.ts';
 /** No slot, no class, or no operation. */
 export const NONE = -1;
 
-/** Insertion sort gives up after this many moves per operation. */
+/**
+ * `orderByReturn` switches from insertion sort to the built-in sort when it has made this many
+ * moves per operation.
+ */
 const MAX_MOVES_PER_OPERATION = 64;
 
 /**
- * The operations of one object, prepared for the search. An operation is identified by its position
- * in `operations`, which has the order of the calls.
+ * The operations of one object, prepared for the search. `operations` is in call order, and an
+ * operation is identified by its position there.
  *
- * A pending operation occupies a slot (a bit in a mask), which is reused after its return.
- * Read-only operations have the slots below `pureSlots`. Crashed operations never return, so each
- * has its own bit after the slots. Identical crashed operations form a class: they are
- * interchangeable, so the search uses them in call order. Crashed sub-operations are the exception:
- * they get ordinary slots, and never release them.
+ * The search records the linearized operations in a bit mask. A pending operation borrows one bit,
+ * called its slot, until it returns. Read-only operations use the slots below `pureSlots`.
+ *
+ * Crashed operations never return, so each has a permanent bit after the slots. Identical crashed
+ * operations form a class. They are interchangeable, so the search uses them in call order. A
+ * crashed sub-operation has no class: it takes an ordinary slot, and never releases it.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -25,9 +29,15 @@ export interface Timeline {
   readonly kindOf: readonly number[];
   /** The operations that return, in the order of their returns. */
   readonly returnOrder: readonly number[];
-  /** For each return, the number of operations called before it. A last entry has the total. */
+  /**
+   * For each return, the number of operations called before it. One extra entry at the end holds
+   * the total number of operations.
+   */
   readonly calledBefore: readonly number[];
-  /** For each operation, its bit in a mask: a reusable slot, or its own bit if it crashed. */
+  /**
+   * For each operation, the index of its bit in the mask of linearized operations. Crashed
+   * operations have permanent bits; the others have slots, which are reused after the return.
+   */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
@@ -229,7 +239,7 @@ class Sequences {
     return this.#followers.has(position);
   }
 
-  /** Whether the operation belongs to a sequence. */
+  /** True if this is one of several sub-operations that must take effect in a fixed order. */
   isOrdered(position: number): boolean {
     return this.#followers.has(position) || this.#next.has(position);
   }

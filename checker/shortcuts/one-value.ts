@@ -8,15 +8,19 @@ import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
 /**
- * The search of one value gets this many steps per operation, on top of its share of `maxSteps`.
+ * Each element of the set or list is checked by its own search. These searches split `maxSteps`
+ * equally, and each gets this many extra steps per operation.
  */
 const STEPS_PER_OPERATION = 10;
-/** Skip this shortcut if the reads hold more than this many elements per step of the budget. */
+/**
+ * The shortcut is skipped if all reads together return more than `maxSteps` times this many
+ * elements.
+ */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
- * Searches the operations on one element of a set or list. Reads of the whole object are included,
- * with their outputs reduced to that element.
+ * Looks for a linearization of the operations that affect one element of a set or list. Reads of
+ * the whole object are included, with all other elements removed from their outputs.
  */
 type SearchValue = (
   value: JsonKey,
@@ -26,7 +30,8 @@ type SearchValue = (
 
 /**
  * Checks each element of a set or list separately. If the operations on one element have no
- * linearization, the object has none. If every element has one, this tries to merge them.
+ * linearization, the object has none. If every element has a linearization, this function tries to
+ * merge those into one order.
  *
  * @param operations in the order of their calls
  * @param maxSteps the step budget of all elements together
@@ -71,11 +76,11 @@ export function decideByValue(
 }
 
 /**
- * Makes the separate orders of the elements agree on when each read of the whole object took
- * effect. Each read is pinned to its latest linearization point in any of those orders. Then each
- * element is searched again.
+ * Each element has its own order, and these orders may place the same whole-object read at
+ * different times. This function pins each read to the latest of those times, and then orders each
+ * element's operations again.
  *
- * @param points the linearization points from the separate search of each value
+ * @param points the linearization points from the elements' separate orders
  * @returns candidate linearization points, which the caller must verify
  */
 function alignReads(
@@ -132,7 +137,7 @@ function mergeByCall(some: readonly Operation[], others: readonly Operation[]): 
 /** The linearization point of an operation. */
 interface Point {
   readonly id: number;
-  /** A time within the operation's interval. It never decreases along an order. */
+  /** When the operation takes effect: a time between its call and its return. */
   readonly at: number;
   /** Breaks ties with a read at the same time: -1 for before the read, 1 for after it. */
   readonly rank: number;

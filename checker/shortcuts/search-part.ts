@@ -14,7 +14,10 @@ interface PartialSearch {
   readonly steps: number;
 }
 
-/** Searches a subset of an object's operations. The setup costs one step per operation. */
+/**
+ * Looks for a linearization of some of an object's operations. Preparing the search counts as one
+ * step per operation.
+ */
 export function searchPart(
   operations: readonly Operation[],
   model: Model,

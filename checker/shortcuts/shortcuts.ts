@@ -10,11 +10,11 @@ import { type RefutedWindow, Windows } from './windows.ts';
 
 /** Shortcuts are first tried when the search has entered this many configurations. */
 const FIRST_ATTEMPT_AT = 2_000;
-/** The step budget of an attempt, per configuration that the search has entered. */
+/** An attempt at the shortcuts gets this many steps per configuration that the search entered. */
 const STEPS_PER_CONFIGURATION = 10;
 /**
- * The step limit of one attempt. An attempt cannot be interrupted, and with a slow model this many
- * steps take a second.
+ * The step limit of one attempt at the shortcuts. An attempt cannot be interrupted, so it must be
+ * short: this many steps take about a second with a slow model.
  */
 const MAX_STEPS = 200_000;
 /** Up to this many operations, a violation is minimized directly, without trying a shortcut. */
@@ -37,8 +37,8 @@ export type Shortcut =
  */
 export class Shortcuts {
   /**
-   * The next attempt is due when the search has entered this many configurations. This counts work
-   * instead of time, so every machine finds the same shortcut.
+   * The shortcuts are tried again when the search has entered this many configurations. The
+   * schedule depends on work instead of time, so every machine gets the same result.
    */
   nextAttemptAt: number = FIRST_ATTEMPT_AT;
   readonly #operations: readonly Operation[];
@@ -63,7 +63,10 @@ export class Shortcuts {
     return this.#tryAll(search, maxSteps);
   }
 
-  /** Looks for a smaller proof after the search has refuted a history that is hard to minimize. */
+  /**
+   * Called after the search has found a violation. In a long history that violation is slow to
+   * minimize, so this tries the shortcuts, which may blame far fewer operations.
+   */
   tryAfterRefutation(search: Search): Shortcut | null {
     if (this.#operations.length <= MAX_OPERATIONS_TO_MINIMIZE) return null;
     if (this.#model.growth === undefined && this.#simplify() === null) return null;
@@ -103,7 +106,10 @@ export class Shortcuts {
     return this.#model.simplify?.(this.#operations, this.#model.init()) ?? null;
   }
 
-  /** Maps the simplified operations of a window back to the recorded ones they came from. */
+  /**
+   * The window was found among simplified operations. This replaces its culprits with the original
+   * operations, and adds the operations that their simplification relied on.
+   */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));
     const culprits = pickByIds(this.#rows, ids);

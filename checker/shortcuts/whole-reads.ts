@@ -12,12 +12,13 @@ interface Sightings {
   readonly indices: number[];
 }
 
-/** For each operation on a value, at most this many concurrent reads are considered. */
+/** For each add or other operation on an element, at most this many overlapping reads are kept. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
- * Projects reads of a whole set or list onto a single value. Only a few reads matter for a value:
- * those where it appears or disappears, and those during or right after an operation on it.
+ * Reduces reads of a whole set or list to what they say about one element. Only a few reads matter
+ * for an element: those in which it appears or disappears, and those during or right after an
+ * operation on it.
  */
 export class WholeReads {
   readonly #reads: readonly Operation[];
@@ -40,9 +41,10 @@ export class WholeReads {
   }
 
   /**
-   * Returns the reads, with their outputs reduced to this value.
+   * Returns the reads, with every element except `key` removed from their outputs.
    *
-   * @param own the other operations on the value. If given, only reads that matter are returned.
+   * @param own the operations on that element, such as its adds. If given, the result has only the
+   *   reads close to those operations, and the reads in which the element appears or disappears.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

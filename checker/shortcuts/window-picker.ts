@@ -28,11 +28,9 @@ export class WindowPicker {
   }
 
   /**
-   * Returns a window: the last `size` operations that returned by `until`, plus any that overlap
-   * them. An operation that may take effect outside the window becomes `info`.
-   *
-   * @param until the return time of the last operation in the window
-   * @param size how many answered operations are certain to happen within the window
+   * Returns a window (a short run of operations): the last `size` operations that returned by the
+   * time `until`, plus any that overlap them. An overlapping operation may have taken effect
+   * outside the window, so it is marked as crashed (`info`), or dropped if it changes nothing.
    */
   until(until: number, size: number): readonly Operation[] {
     const isOver = ({ returnAt }: Operation) => returnAt <= until;

@@ -11,27 +11,38 @@ import { WindowPicker } from './window-picker.ts';
 /** A window (a short run of operations) that has no linearization from any start state. */
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
-  /** `culprits`, plus an `info` for every other operation that may take effect among them. */
+  /**
+   * The culprits, plus the other operations that may take effect between them. Those others are
+   * marked as crashed (`info`).
+   */
   readonly operations: readonly Operation[];
   /**
-   * The model, with its initial state set to the start state from which the search got furthest.
+   * The model to explain the violation with. Several start states were tried, and this model begins
+   * in the one that explains the most answers.
    */
   readonly model: Model;
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if the model's `simplify` rewrote `operations`, using later answers. `culprits` then has
-   * the original operations, which have no linearization from the object's initial state.
+   * True if `operations` were rewritten by the model's `simplify`, which may rely on answers
+   * outside the window. `culprits` are then the original operations. They are only known to have no
+   * linearization from the object's real initial state.
    */
   readonly isSimplified?: boolean;
 }
 
 const SIZES = [1, 2, 4, 8, 16, 32];
-/** The window sizes to try for answers that the search has not reached yet. */
+/** The window sizes that `refuteAfter` tries. It scans many windows, so they must be small. */
 const SHORT_SIZES = [2, 4];
-/** The step limit for one short window, or for one start state. Most need far fewer steps. */
+/**
+ * The step limit of each quick search in `refuteAfter` and `#findModelBeforeLast`. Most of these
+ * searches need far fewer steps.
+ */
 const STEPS_FOR_SHORT = 1_000;
-/** Building a start state costs one step per this many elements or characters. */
+/**
+ * Building a list or string as a start state is charged to the step budget. This many elements or
+ * characters count as one step.
+ */
 const ELEMENTS_PER_STEP = 20;
 
 /**
@@ -66,7 +77,10 @@ export class Windows {
     this.#picker = new WindowPicker(operations, this.#model);
   }
 
-  /** Tries windows of growing size that end at the return time `until`. */
+  /**
+   * Looks for a violation among the last operations up to the return time `until`. Starts with one
+   * operation, and then tries longer and longer windows.
+   */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     this.#stepsLeft = maxSteps;
@@ -79,8 +93,8 @@ export class Windows {
   }
 
   /**
-   * Tries short windows that end at each return after `moment`. The next call resumes where this
-   * one stopped.
+   * For each return after `moment`, looks for a violation among the few operations that lead up to
+   * it. If the steps run out, the next call resumes at the same return.
    *
    * @param moment the history before this time is known to be linearizable
    */
@@ -114,7 +128,10 @@ export class Windows {
     return this.#states !== null;
   }
 
-  /** Minimizes the window. An operation whose answer is not needed is dropped or becomes `info`. */
+  /**
+   * Minimizes a window that has a violation. If the violation remains without an operation's
+   * answer, that operation is marked as crashed (`info`), or dropped if it is read-only.
+   */
   #minimize(window: readonly Operation[], found: Model): RefutedWindow {
     let [operations, model] = [window, found];
     for (const one of window) {
@@ -135,9 +152,9 @@ export class Windows {
   }
 
   /**
-   * Returns the model with a start state that explains all answers but the last. With any other
-   * start state, an earlier answer would be reported as wrong. Returns null if none is found
-   * quickly.
+   * Looks for a start state from which only the last answer is wrong, so that the explanation
+   * blames that answer and not an earlier one. Returns a model that begins in that state, or null
+   * if a quick search finds none.
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -152,9 +169,10 @@ export class Windows {
   }
 
   /**
-   * Tries to prove that the operations have no linearization from any start state. On success,
-   * returns the model, starting in the state from which the search got furthest. Returns null if
-   * there is a linearization, or if the steps run out.
+   * Tries to prove that the operations have no linearization from any start state.
+   *
+   * @returns a model that begins in the start state that explained the most answers; null if there
+   *   is a linearization, or if the steps run out
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -170,7 +188,8 @@ export class Windows {
   }
 
   #startModelAt(state: Json): Model {
-    // Drop `firstWrong`, because it always replays from the model's original initial state.
+    // Drop the model's verifier, `firstWrong`: it would ignore `state` and start from the original
+    // initial state.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }
@@ -198,8 +217,12 @@ function measureState(state: Json): number {
 }
 
 /**
- * Returns one state from each group of equivalent states. States are equivalent if each operation
- * treats them alike: it is refused in all, changes none, or leads from all to the same state.
+ * Returns one state from each group of equivalent states. Two states are equivalent if, for every
+ * operation, one of these holds:
+ *
+ * - The model refuses the operation in both states.
+ * - The operation leaves both states unchanged.
+ * - The operation leads from both states to the same new state.
  */
 function pickDistinctStates(
   states: readonly Json[],
@@ -228,9 +251,9 @@ function pickDistinctStates(
 }
 
 /**
- * Every state that the operations can lead to, in any order and any number of times.
+ * Returns every state that is reachable if the operations may run in any order, and repeatedly.
  *
- * @returns null if that takes more than `maxSteps` steps
+ * @returns null if finding them takes more than `maxSteps` steps
  */
 function findReachableStates(
   operations: readonly Operation[],

@@ -27,13 +27,15 @@ export interface CheckerOptions {
   /** The memory budget of all objects together. Default: 1 GiB. */
   readonly memoryLimitBytes?: number;
   /**
-   * How many operations of all objects together are kept for a counterexample. If all operations of
-   * an object are kept, its counterexample is the one that `check` gives. Default: 10,000.
+   * How many past operations are kept to build a counterexample, in total for all objects. If an
+   * object still has all its operations, its counterexample equals that of `check`. Default:
+   * 10,000.
    */
   readonly keptOperations?: number;
   /**
-   * The checker verifies and discards an object's order after this many returns. It may wait up to
-   * 16 times as long while several states are possible. Default: 64.
+   * After this many returns on an object, the checker verifies the order that it has found so far,
+   * and discards it to free memory. While many orders are possible, the interval can be up to 16
+   * times as long. Default: 64.
    */
   readonly cutEvery?: number;
   /**
@@ -58,12 +60,12 @@ const DEFAULT_CUT_EVERY = 64;
 
 /**
  * Checks a history while it is recorded. It gives the same verdict as `check`, but its memory does
- * not grow with the length of the history. It grows with the number of objects, crashed operations
- * and retired processes, and with the size of the states.
+ * not grow with the length of the history. Memory grows only with the size of the states, and with
+ * the number of objects, crashed operations and crashed processes.
  *
- * `push` reports a violation as soon as it is certain. For that, every operation that was pending
- * at the impossible answer must have completed, and the clock must have advanced. Later events are
- * ignored. See {@link StreamResult} for what `valid` means.
+ * `push` reports a wrong answer as soon as two things have happened: every operation that was
+ * pending at that answer has completed, and an event with a later time has arrived. Events after
+ * that are ignored. See {@link StreamResult} for what `valid` means.
  *
  * @example
  * const checker = new Checker('cas-register');
@@ -143,7 +145,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // Interpret before advancing the clock, which may pass this operation on to an engine.
+      // Let the model interpret the operation first. Advancing the clock may hand it to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
@@ -153,10 +155,10 @@ export class Checker {
   }
 
   /**
-   * Ends the history and returns its result. Operations that are still open never returned. Further
-   * calls return the same result.
+   * Ends the history and returns its result. Operations that are still pending count as crashed.
+   * Calling this again returns the same result.
    *
-   * @throws HistoryError if an open operation does not fit the model
+   * @throws HistoryError if a pending operation does not fit the model
    * @throws the error that `push` threw, if it threw one
    */
   verdict(): StreamResult {
@@ -178,7 +180,10 @@ export class Checker {
     return this.#result;
   }
 
-  /** Replaces the operation by the model's interpretation of it, and validates that. */
+  /**
+   * Lets the model interpret the recorded operation, and stores the result in `invocation`. Throws
+   * if the model does not support that operation.
+   */
   #interpret(invocation: Invocation): void {
     const { line } = invocation;
     const recorded = invocation.operation;

@@ -39,7 +39,10 @@ export class EventQueue {
     this.#returns.push(invocation);
   }
 
-  /** Advances the clock, which releases the returns with earlier times. */
+  /**
+   * Advances the clock. Returns are held back while a call with the same time may still arrive;
+   * once the clock has moved on, they join the queue.
+   */
   advanceTo(time: number): void {
     if (time <= this.#time) return;
     this.#time = time;

@@ -12,7 +12,7 @@ export interface Invocation {
   /** The line of its `invoke` event, for messages. */
   readonly line: number;
   isCompleted: boolean;
-  /** Its sub-operations, or just the operation itself. Set after it completes. */
+  /** The operation's sub-operations; `[operation]` if it has none. Set after it completes. */
   expanded?: readonly Operation[];
 }
 
@@ -24,7 +24,7 @@ export interface Change {
 
 /** Pairs events into operations, and keeps only the pending ones. */
 export class Invocations extends EventPairing {
-  /** The open operations. Free rows are null. */
+  /** The pending operations. An unused entry is null. */
   readonly #rows: (Invocation | null)[] = [];
   readonly #freeRows: number[] = [];
   #change: Change | null = null;
@@ -33,16 +33,16 @@ export class Invocations extends EventPairing {
     super(false);
   }
 
-  /** The open operations, in the order of their calls. */
+  /** The pending operations, in the order of their calls. */
   get open(): Invocation[] {
     return this.#rows.filter((one) => one !== null).sort((a, b) => a.line - b.line);
   }
 
   /**
-   * Pairs the next event.
+   * Processes the next event: starts an operation, or completes a pending one.
    *
    * @returns null for an event of the nemesis
-   * @throws HistoryError if it contradicts the format or an earlier event
+   * @throws HistoryError if the event contradicts the format or an earlier event
    */
   next(event: HistoryEvent): Change | null {
     this.#change = null;

@@ -10,10 +10,13 @@ import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
 const BYTES_PER_OPERATION = 400;
-/** The memory budget for checking whether a failed cas was an earlier violation. */
+/**
+ * When the `zones` engine finds a violation, `#refute` may run a second check for an earlier one.
+ * This is the memory budget of that check.
+ */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
-/** The result for an object so far, or the budget that ran out. */
+/** An object's status so far. If the object was given up, this names the budget that ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 
 /** Checks the operations on one object while they are recorded. */
@@ -28,7 +31,10 @@ export class PartitionStream {
   violatingOperation: Operation | null = null;
   engine: StreamEngine;
   readonly queue: EventQueue = new EventQueue();
-  /** All operations, including failed ones, for a counterexample. Null once there were too many. */
+  /**
+   * All operations so far, including failed ones, kept to build a counterexample. Becomes null when
+   * there are too many to keep.
+   */
   past: Operation[] | null = [];
   readonly #context: StreamContext;
   readonly #subOperationIds: SubOperationIds = new SubOperationIds();
@@ -123,8 +129,9 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // The `zones` engine has not ordered some failed cas yet, and that cas may be an earlier
-    // violation. Check this with the general engine, `Frontier`.
+    // The `zones` engine has not yet found a place in the order for at least one failed cas. If
+    // there is no such place, that cas is an earlier violation. The general engine, `Frontier`, can
+    // decide this.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -166,12 +173,18 @@ export class PartitionStream {
   }
 }
 
-/** The result of replaying the unverified events of a `ZonesStream` in a new frontier. */
+/**
+ * The result of switching engines: a new `Frontier` has replayed the events that `ZonesStream` had
+ * not verified yet.
+ */
 interface Continuation {
   readonly frontier: Frontier;
-  /** The correction to the count of explained answers: 0, or negative if the replay ended early. */
+  /**
+   * The amount to add to `PartitionStream.explained`, which already counts all replayed answers. It
+   * is 0 if the replay explained them all, and otherwise negative.
+   */
   readonly explained: number;
-  /** The return at which the replay ended early, and why; null if it finished. */
+  /** If the new frontier could not replay all events: why, and at which operation. Else null. */
   readonly end: {
     readonly result: 'refuted' | ExhaustedBudget;
     readonly operation: Operation;

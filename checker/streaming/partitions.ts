@@ -14,7 +14,7 @@ export class Partitions {
   hasGivenUp = false;
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, PartitionStream>();
-  /** The objects with returns that are held back until the clock advances. */
+  /** The objects whose queues are holding back a return until the clock advances. */
   readonly #withReturns = new Set<PartitionStream>();
   readonly #kept: KeptOperations<PartitionStream>;
   #time = Number.NEGATIVE_INFINITY;
@@ -36,7 +36,10 @@ export class Partitions {
     return held;
   }
 
-  /** Advances the clock of all objects, which releases the returns with earlier times. */
+  /**
+   * Advances the clock of all objects. Returns before `time` can then go to the engines, because no
+   * more calls can arrive with the same time.
+   */
   advanceTo(time: number): void {
     // Scan only when the clock advances: many objects can have returns at the same time.
     if (time <= this.#time) return;
@@ -124,9 +127,10 @@ export class KeptOperations<T> {
   }
 
   /**
-   * Counts one more kept operation for the object.
+   * Records that the object keeps one more operation.
    *
-   * @returns the object that must now drop its operations, or null
+   * @returns null, unless the total now exceeds the limit. Then it returns the object with the most
+   *   operations, which must drop them.
    */
   add(one: T): T | null {
     const count = (this.#countOf.get(one) ?? 0) + 1;

@@ -13,18 +13,20 @@ export interface StreamViolation {
   /** Which operation is impossible, and why. */
   readonly explanation: string;
   /**
-   * The id of the first operation to return whose answer no order explains. All operations that
+   * The id of the operation with the earliest answer that no order explains. All operations that
    * returned before it have a linearization.
    */
   readonly violatingOperation: number;
   /**
-   * The counterexample that `check` gives for the object's operations up to that return. Null if
-   * too many operations came before it to keep them all (see `keptOperations`), or if time ran out.
+   * The counterexample that `check` would give for this object, up to the return of
+   * `violatingOperation`. Null if the checker could not keep all those operations (see
+   * `keptOperations`), or if time ran out.
    */
   readonly counterexample: Counterexample | null;
   /**
-   * The method that confirmed the violation, or null if time ran out. Without a counterexample this
-   * is `search`, which checked the latest operations from every possible start state.
+   * The method that confirmed the violation, or null if time ran out. If `counterexample` is null,
+   * the method is `search`: it checked only the most recent operations, from every state that was
+   * possible before them.
    */
   readonly refutedBy: string | null;
 }
@@ -46,22 +48,27 @@ export interface StreamPartitionResult {
 /**
  * The result of a `Checker`.
  *
- * `valid` means that every object has a linearization, and that independent code verified it in
- * segments of a few dozen to a thousand operations. Each segment must contain every operation that
- * returned in it, respect real time, explain every answer, and end in the next segment's start
- * state. The linearization is not kept; use `check` to get it.
+ * `valid` means that every object has a linearization, and that independent code verified it. The
+ * verification works in segments of a few dozen to a thousand operations. It checks that no
+ * returned operation is missing, and that each segment respects real time, explains every answer,
+ * and ends in the state in which the next segment starts.
+ *
+ * The linearization is not kept; use `check` to get it.
  */
 export interface StreamResult {
   readonly verdict: CheckVerdict;
   /** The model's name. */
   readonly model: string;
-  /** What decided the objects: `streaming zones`, or `streaming zones 3, streaming frontier 1`. */
+  /**
+   * Names the engines that decided the objects, such as `streaming zones`. If there were several,
+   * each has its number of objects: `streaming zones 3, streaming frontier 1`.
+   */
   readonly engine: string;
   /** How many objects there were. */
   readonly partitions: number;
   /** How many operations there were, without failed ones. */
   readonly operations: number;
-  /** For `inconclusive`: which limit was reached and when, or that no operation was answered. */
+  /** Says why the verdict is `inconclusive`: a limit was reached, or no operation was answered. */
   readonly exhausted: string | null;
   /** The first violation. The checker stopped there. */
   readonly violation: StreamViolation | null;

@@ -17,21 +17,25 @@ export type ReturnResult = 'explained' | 'refuted' | 'undecidable' | ExhaustedBu
 export interface StreamEngine {
   /** The engine's name in results. */
   readonly name: string;
-  /** The amount of data held. `ZonesStream` counts blocks as configurations, values as states. */
+  /**
+   * How much data the engine holds. `ZonesStream` has no configurations or states. It reports its
+   * chains of values linked by cas as `configurations`, and its values as `states`.
+   */
   readonly size: { configurations: number; states: number; operations: number };
   /**
    * The operations that were pending at the last cut (checkpoint) or called since, in call order.
    */
   readonly window: readonly Operation[];
   /**
-   * For each possible order at the last checkpoint: its state and linearized pending operations.
+   * One entry for each order that was possible at the last checkpoint. An entry has the object's
+   * state, and the pending operations that the order had already linearized.
    */
   readonly starts: readonly SegmentStart[];
 
   /**
-   * Processes the call of an operation whose completion is already known.
+   * Processes the call of an operation. The operation already has its outcome and its answer.
    *
-   * @returns false if the engine rejects the operation, so that another engine must take over
+   * @returns false if the engine cannot handle the operation, so that another engine must take over
    */
   call(operation: Operation): boolean;
 

@@ -37,7 +37,7 @@ export class Pruning {
     );
   }
 
-  /** Whether it is known that no order exists. */
+  /** True if the model's look-ahead has proven that no linearization exists. */
   get isHopeless(): boolean {
     return this.#outlook?.isHopeless === true;
   }
@@ -61,7 +61,10 @@ export class Pruning {
     return this.#outlook?.allows(this.#states.at(next), position) ?? true;
   }
 
-  /** Linearizes pending writes that nobody reads, if this operation overwrites them. */
+  /**
+   * Linearizes the pending writes that nobody reads, right before the operation at `position`. Does
+   * nothing unless that operation overwrites them.
+   */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);
   }
@@ -73,7 +76,7 @@ export class Pruning {
  */
 class IdenticalOperations {
   readonly #timeline: Timeline;
-  /** For each operation, the previous one of its kind in the order of returns, or NONE. */
+  /** For each operation, the last identical operation that returns before it, or NONE. */
   readonly #earlier: readonly number[];
   /** For each operation, its index in the order of returns. */
   readonly #eventOf: readonly number[];

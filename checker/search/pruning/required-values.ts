@@ -5,15 +5,15 @@ import type { States } from '../states.ts';
 import { NONE, type Timeline } from '../timeline.ts';
 
 /**
- * Prunes the search of an object with a single value, such as a register. It counts how many of the
- * remaining operations require and set each value. If most writes are unique, very few orders are
- * left to try.
+ * Prunes the search when the object holds a single value, as a register does. For each value, it
+ * counts the remaining operations that require it (such as reads) and those that write it. If most
+ * writes are unique, two rules leave very few orders to try:
  *
  * - If a remaining operation requires the current value and nothing can write it again, the value
  *   must not be overwritten yet.
- * - If no remaining operation requires the value of a pending write, the search puts that write
- *   right before the next other write, and tries it nowhere else. This rule is off if the history
- *   has a failed cas, whose result depends on every value.
+ * - If no remaining operation requires the value of a pending write, that write is tried only right
+ *   before another write, which hides it. This rule is off if the history has a failed cas, because
+ *   any value can make a cas fail.
  */
 export class RequiredValues {
   /** The latest return time of any answer that was used to prune an order. */
@@ -23,25 +23,28 @@ export class RequiredValues {
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
   /**
-   * For each kind of operation, the value that it requires, or NONE. `#set` has the value that it
-   * writes.
+   * For each kind of operation, `#required` has the value that the object must hold before it, and
+   * `#set` has the value that it writes. NONE means that there is no such value.
    */
   readonly #required: readonly number[];
   readonly #set: readonly number[];
   /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
-  /** For each kind of operation, true if others may depend on its value without reading it. */
+  /**
+   * For each kind of operation, true if the value that it writes may matter even though no
+   * operation requires that exact value. See `Holding.isNeeded`.
+   */
   readonly #isNeeded: readonly boolean[];
   /**
-   * For each value, the number of remaining answered operations that require it. `#possibleReaders`
-   * counts the crashed ones.
+   * For each value, how many operations require it and are not linearized yet. `#readers` counts
+   * the answered operations, and `#possibleReaders` counts the crashed ones.
    */
   readonly #readers: number[];
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */
   readonly #setters: number[];
-  /** The latest return among the operations that require each value. */
+  /** For each value, the latest return time of an answered operation that requires it. */
   readonly #lastReturnAt: number[];
   readonly #valueOfState: number[] = [];
 
@@ -82,7 +85,8 @@ export class RequiredValues {
   }
 
   /**
-   * False if the operation would overwrite a value that is still needed and cannot be rewritten.
+   * False if the operation must not overwrite the current value: another operation still requires
+   * that value, and no remaining operation can write it again.
    */
   canReplace(state: number, position: number): boolean {
     const value = this.#findValue(state);
@@ -95,9 +99,10 @@ export class RequiredValues {
   }
 
   /**
-   * Linearizes pending writes that nobody reads, if this operation overwrites them.
+   * Linearizes the pending writes that nobody reads, right before the operation at `position`. Does
+   * nothing unless that operation overwrites them.
    *
-   * @param next the state after the operation
+   * @param next the state after that operation
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     if (!this.#mayInsert || !this.#isWrite(position)) return;
@@ -128,7 +133,10 @@ export class RequiredValues {
     return this.#readers[value] === 0 && this.#possibleReaders[value] === 0;
   }
 
-  /** The number of the state's value, or NONE if no operation requires or sets it. */
+  /**
+   * Converts a state's number to the number that this class uses for the same value. Returns NONE
+   * if no operation requires or writes the value.
+   */
   #findValue(state: number): number {
     let value = this.#valueOfState[state];
     if (value === undefined) {

@@ -1,4 +1,4 @@
-/** The token bucket holds at most the tokens of this many events. */
+/** Unused budget is saved for later events, but only up to the budget of this many events. */
 const SAVED_EVENTS = 64;
 
 /**
@@ -10,7 +10,7 @@ export class Allowance {
   readonly #perEvent: number;
   #left: number;
 
-  /** @param perEvent how many configurations each event adds; `Infinity` for no limit */
+  /** @param perEvent how many configurations may be examined per event; `Infinity` for no limit */
   constructor(perEvent: number) {
     this.#perEvent = perEvent;
     this.#left = perEvent * SAVED_EVENTS;

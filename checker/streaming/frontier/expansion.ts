@@ -9,7 +9,7 @@ import type { Configuration } from './configuration.ts';
 import type { LiveStates } from './live-states.ts';
 import { flip, isSet, type PendingOperations } from './pending-operations.ts';
 
-/** The approximate size of a configuration with the steps of its order. */
+/** The approximate size of a configuration, including its list of linearized operations. */
 const CONFIGURATION_BYTES = 200;
 /** The budgets are checked each time this many configurations have been examined. */
 const CHECK_EVERY = 256;
@@ -37,7 +37,7 @@ export class Expansion {
   readonly #returningSlot: number;
   readonly #expanded: ConfigurationSet;
   readonly #kept: ConfigurationSet;
-  /** Configurations to examine, by how many crashed operations they use. */
+  /** The configurations to examine. `#todo[n]` has those that linearized n crashed operations. */
   readonly #todo: Configuration[][] = [];
   readonly #after: Configuration[] = [];
   #bytesTaken = 0;
@@ -65,7 +65,10 @@ export class Expansion {
     return this.#after.length * CONFIGURATION_BYTES;
   }
 
-  /** Returns the configurations after the return. The list is empty if no order explains it. */
+  /**
+   * Takes the configurations before an operation returns, and computes those after it. The result
+   * is empty if no order explains the operation's answer.
+   */
   run(before: readonly Configuration[]): Configuration[] | ExhaustedBudget {
     for (const one of before) this.#add(one);
     const exhausted = this.#examineAll();
@@ -108,12 +111,12 @@ export class Expansion {
       if (this.#states.after(one.state, operation) !== one.state) continue;
       flip(one.mask, slot);
       one.steps = { operation, before: one.steps };
-      // Rescan, because the next sub-operation may be in a lower slot.
+      // This may have unblocked a sub-operation in a slot that the loop has passed, so start over.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
 
-  /** Tries each of the other pending operations as the next one. */
+  /** Tries to linearize each pending operation next, except for the read-only ones. */
   #expand(one: Configuration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
@@ -129,7 +132,7 @@ export class Expansion {
 
   #try(one: Configuration, operation: Operation, bit: number, isCrashed: 0 | 1): void {
     const state = this.#states.after(one.state, operation);
-    // A crashed operation that has no effect here is better left for later.
+    // Do not use up a crashed operation where it has no effect: it may be needed later.
     if (state === -1 || (isCrashed === 1 && state === one.state)) return;
     const mask = one.mask.slice();
     flip(mask, bit);
@@ -147,7 +150,10 @@ export class Expansion {
     this.#todo[one.used]?.push(one);
   }
 
-  /** Keeps the configuration, with the slot of the returning operation cleared. */
+  /**
+   * Adds the configuration to the results. Clears the returning operation's bit in the mask, so
+   * that another operation can reuse it.
+   */
   #passReturn(one: Configuration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);

@@ -9,11 +9,11 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * A cut (checkpoint) verifies the order of every configuration, so it is postponed while there are
- * more configurations than this.
+ * A cut (checkpoint) verifies the order of every configuration, which is slow if there are many. So
+ * the cut is postponed while the number of configurations exceeds this limit.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
-/** A postponed cut (checkpoint) happens anyway after this many times `cutEvery` returns. */
+/** A cut (checkpoint) is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */
 const POSTPONE_FACTOR = 16;
 
 /**
@@ -35,7 +35,7 @@ export class Frontier implements StreamEngine {
   #window: Operation[] = [];
   #returnsSinceCut = 0;
 
-  /** @param state the object's state before the first operation; default: that of a new object */
+  /** @param state the object's state before the first operation. Default: the initial state. */
   constructor(context: StreamContext, state: Json = context.model.init()) {
     this.#context = context;
     this.#pending = new PendingOperations(context.model.onlyValuesCount !== true);

@@ -7,7 +7,7 @@ import { StateNumbers } from '../../search/states.ts';
 /** Unused states are discarded only when the total number of states exceeds this. */
 const MAX_STATES_BEFORE_CLEANUP = 256;
 
-/** Numbers the states of the configurations, and can forget those that no configuration is in. */
+/** Gives each state a number, and can forget the states that no configuration uses any more. */
 export class LiveStates {
   readonly #model: Model;
   readonly #numbers: StateNumbers;
@@ -33,8 +33,8 @@ export class LiveStates {
   }
 
   /**
-   * The number of the state after an operation; -1 if the model refuses it, or if there is no
-   * memory.
+   * Applies the operation to a state, and returns the number of the resulting state. Returns -1 if
+   * the model refuses the operation, or if memory has run out.
    */
   after(state: number, operation: Operation): number {
     const before = this.at(state);
@@ -44,7 +44,7 @@ export class LiveStates {
   }
 
   /**
-   * Discards all states except `live`, if there are many others.
+   * Discards all states except those in `live`. Does nothing while only few states are unused.
    *
    * @returns a map from old to new state numbers, or null if nothing was discarded
    */

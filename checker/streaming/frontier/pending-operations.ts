@@ -5,27 +5,35 @@ import { recordedId } from '../../history/sub-operations.ts';
 const WORD_BITS = 32;
 
 /**
- * Gives every pending operation a bit in the masks of the configurations, which is set if the
- * operation is linearized. An operation that will return has a slot, which is reused after its
- * return. The bits of crashed operations come after the slots. A crashed operation keeps its bit
- * until every configuration has linearized it.
+ * Assigns a bit to every pending operation. Each configuration has a mask, in which that bit is set
+ * if the operation is linearized.
+ *
+ * An operation that did not crash borrows a bit, called its slot, until it returns. The bits of
+ * crashed operations come after the slots. A crashed operation keeps its bit until every
+ * configuration has linearized it.
  *
  * Crashed operations that are equal except for their times form a class. They are interchangeable,
  * so they are used in the order of their calls.
  */
 export class PendingOperations {
-  /** By slot: the operation that will return; null if the slot is free. */
+  /**
+   * The pending operations that did not crash. An operation's index here is its "slot", and also
+   * its bit in the masks. A free slot is null.
+   */
   readonly slots: (Operation | null)[] = [];
-  /** By slot: whether the operation can never change the state. */
+  /** For each slot, true if its operation is read-only. */
   readonly isPure: boolean[] = [];
-  /** By slot: the preceding sub-operation, which must take effect first; null if there is none. */
+  /**
+   * For each slot that holds a sub-operation, the sub-operation that must take effect right before
+   * it. Null if there is none.
+   */
   readonly #previous: (Operation | null)[] = [];
   #lastAdded: Operation | null = null;
   /** True once an operation with several sub-operations has been added. */
   hasSequences = false;
-  /** How many 32-bit words the slots take in a mask. */
+  /** How many 32-bit words of a mask hold the bits of the pending operations that did not crash. */
   slotWords = 1;
-  /** How many 32-bit words the crashed operations take in a mask, after the slots. */
+  /** How many 32-bit words of a mask hold the bits of crashed operations. These words come last. */
   crashedWords = 0;
   readonly #slotOf = new Map<Operation, number>();
   readonly #freeSlots: number[] = [];
@@ -34,14 +42,12 @@ export class PendingOperations {
   readonly #crashedIndex = new Map<Operation, number>();
   readonly #byProcess: boolean;
 
-  /**
-   * @param byProcess whether operations of different processes or keys are different for the model
-   */
+  /** @param byProcess true if the model's `step` may depend on an operation's process or key */
   constructor(byProcess: boolean) {
     this.#byProcess = byProcess;
   }
 
-  /** The crashed operations that have a bit, class by class. */
+  /** The crashed operations that are still tracked, in groups of identical ones. */
   get classes(): Iterable<readonly Operation[]> {
     return this.#classes.values();
   }
@@ -61,12 +67,12 @@ export class PendingOperations {
     return this.slotWords * WORD_BITS + (this.#crashedIndex.get(operation) ?? 0);
   }
 
-  /** Adds an operation that will return. */
+  /** Adds a pending operation that did not crash. For crashed ones, use `addCrashed`. */
   add(operation: Operation, isPure: boolean): void {
     const slot = this.#freeSlots.pop() ?? this.slots.length;
     this.slots[slot] = operation;
     this.isPure[slot] = isPure;
-    // Sub-operations are added in their order.
+    // The sub-operations of one operation are added consecutively, in the order of their effects.
     const last = this.#lastAdded;
     const follows = last !== null && recordedId(last) === recordedId(operation);
     this.#previous[slot] = follows ? last : null;
@@ -77,7 +83,8 @@ export class PendingOperations {
   }
 
   /**
-   * True if the slot's operation is not linearized in `mask`, but its earlier sub-operations are.
+   * True if the slot's operation can be linearized next. It must not be linearized in `mask` yet,
+   * and it must not be waiting for an earlier sub-operation.
    */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
@@ -114,7 +121,7 @@ export class PendingOperations {
     for (const operation of kept) this.addCrashed(operation);
   }
 
-  /** The first operation of a class that is not linearized in the mask. */
+  /** Given identical crashed operations, returns the first one that `mask` has not linearized. */
   findFirstUnused(crashedClass: readonly Operation[], mask: Int32Array): Operation | null {
     for (const operation of crashedClass)
       if (!isSet(mask, this.getBit(operation))) return operation;

@@ -5,7 +5,7 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import type { StateOperations } from '../../models/state-operations.ts';
 import { type MustContain, replay } from '../../replay.ts';
 
-/** Where an order resumes after a cut: a checkpoint up to which the order has been verified. */
+/** Where an order resumes after a checkpoint. Everything before it has been verified. */
 export interface SegmentStart {
   readonly state: Json;
   /** The ids of the pending operations that are linearized already. */
@@ -15,21 +15,23 @@ export interface SegmentStart {
 /** The part of an order between two cuts (checkpoints). */
 export interface Segment {
   readonly start: SegmentStart;
-  /** Every operation that was pending at the first cut or was called since. */
+  /** Every operation that was pending when the segment began, or was called during the segment. */
   readonly operations: readonly Operation[];
-  /** The ids of the operations that are linearized between the cuts, in their order. */
+  /** The ids of the operations that are linearized in this segment, in linearization order. */
   readonly order: readonly number[];
-  /** The state at the second cut. */
+  /** The object's state at the end of the segment. */
   readonly end: Json;
 }
 
 /**
- * Verifies a segment (the order between two cuts, or checkpoints) with the independent `replay`.
- * Every operation that returned before the second cut must be linearized exactly once, in this
+ * Verifies a segment, which is the part of an order between two checkpoints. It uses `replay`,
+ * which is independent of the engines.
+ *
+ * Every operation that returned before the segment's end must be linearized exactly once, in this
  * segment or an earlier one. The order must respect real time, explain every answer, and lead from
  * `start` to `end`. Consecutive segments then form a linearization.
  *
- * @param hasReturned whether an operation returned before the second cut
+ * @param hasReturned whether an operation returned before the segment's end
  * @returns what is wrong, or null
  */
 export function findSegmentProblem(
@@ -49,8 +51,8 @@ export function findSegmentProblem(
 }
 
 /**
- * Returns the model's `states`: how to build operations that set up or test a state. Returns null
- * for a custom model, which may have copied them from a built-in model that behaves differently.
+ * Returns `model.states`, which builds operations that set up or test a given state. Returns null
+ * for a custom model: it may have copied `states` from a built-in model that behaves differently.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
