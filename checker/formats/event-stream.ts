@@ -35,13 +35,14 @@ export interface HistoryFileOptions {
   /** Default: detected from the beginning of the file. */
   readonly format?: FormatName;
   /**
-   * Maps event fields to paths in the file's records (`f=op,value=args.new`), and gives the file's
-   * words a meaning (`write=SET`). Records without these fields are skipped.
+   * Says where each event field is in the file's records (`f=op,value=args.new`), and what the
+   * file's own words mean (`write=SET`). Records without these fields are skipped.
    */
   readonly fields?: string;
   /**
-   * The name of the model that will check the history. The reader needs it to find out whether an
-   * unused field could change the verdict, and whether `5.0` in a table is the number 5.
+   * The name of the model that will check the history. The reader uses the model to test whether an
+   * ignored field could change the verdict. The model also decides whether `5.0` in a CSV file is
+   * read as the number 5.
    */
   readonly model?: string;
   /** Whether values are `[key value]` tuples of `jepsen.independent`. Default: detected. */
@@ -58,9 +59,12 @@ export interface EventStreamOptions extends HistoryFileOptions {
    * Files to read after this one as if they were concatenated, such as the rest of a rotated log.
    */
   readonly continuedBy?: readonly string[];
-  /** Whether to read `5.0` in a table as 5. Set this if a first pass reported `hasFloats`. */
+  /**
+   * Whether to read `5.0` in a table as 5. Set this when reading a file again because
+   * `FileFacts.hasFloats` was true.
+   */
   readonly hasFloats?: boolean;
-  /** For a pipe: the first pass fills this copy, and later passes read from it. */
+  /** A pipe can be read only once. Its bytes are saved here, so that they can be read again. */
   readonly copy?: PipeCopy;
   /** Called before each piece of the file is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
@@ -103,7 +107,7 @@ export class EventStream {
   readonly #cells: CellParser;
   readonly #list: EventList;
   readonly #independent: IndependentKeys;
-  /** The reader and the interpreter assume JSON Lines until the format is detected. */
+  /** `#records` and `#interpreter` assume JSON Lines until the format is detected. */
   #records: RecordReader;
   #interpreter: Interpreter;
   /** For each file, the total number of lines in the files before it. */
@@ -139,7 +143,7 @@ export class EventStream {
     return this.#interpreter.isUnnamed === true;
   }
 
-  /** Complete only after the whole file has been read. */
+  /** What is known about the file. This is complete only after the whole file has been read. */
   get facts(): FileFacts {
     const interpreter = this.#interpreter;
     return {
@@ -187,7 +191,8 @@ export class EventStream {
     } catch (error) {
       if (!(error instanceof FileFormatError)) throw error;
       error.beginning = this.#beginning;
-      // Guess what kind of file this is only if the caller did not choose a format.
+      // If no event was read, the file may be in an unsupported format. Try to name that format in
+      // the error, unless the caller passed `format` or `fields`.
       const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
       const isOther = this.#list.count === 0 && !isChosen && !hasKind(error, 'over limit');
       const form = isOther ? describeUnsupportedForm(this.#beginning) : null;

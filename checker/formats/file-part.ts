@@ -33,8 +33,8 @@ export function addPipeCopy(file: string, options: EventStreamOptions): EventStr
 }
 
 /**
- * Reads a file and pairs its events into operations. A caller that checks the history must pass the
- * file's `doubts` to `settleDoubts`.
+ * Reads a file and pairs its events into operations. The result lists other ways to read the file
+ * in `doubts`. Before trusting a verdict, the caller must try them with `settleDoubts`.
  */
 export async function readPart(file: string, given: EventStreamOptions = {}): Promise<FilePart> {
   const options = addPipeCopy(file, given);

@@ -36,8 +36,9 @@ export interface OperationsFile extends ReadFile {
 }
 
 /**
- * Reads a history file, which may be compressed. Each event is validated by itself. `check` later
- * validates that the events fit together; use `lineOf` to find the line for its `HistoryError`.
+ * Reads a history file, which may be compressed. Each event is validated by itself; whether the
+ * events fit together is left to `check`. If `check` throws a `HistoryError`, the returned `lineOf`
+ * finds the line of the offending event.
  *
  * @throws FileFormatError if the file cannot be read, has no events, has a malformed record or an
  *   incomplete last event, or if the verdict depends on an unused field
@@ -88,8 +89,9 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Refuses the file if its verdict would change when an unused field is read as the key, the time or
- * the like. If the caller names no model, the first built-in model that fits is used.
+ * Refuses the file if an unused field could be the key, the time or the like, and reading it that
+ * way changes the verdict. This test needs a model. If the caller names none, it uses the first
+ * built-in model that accepts the history's operations.
  */
 async function finishReading(
   facts: FileFacts & ReadFile,

@@ -58,7 +58,10 @@ export async function* readPieces(
   if (bytes.length > 0) yield { bytes, ended: false };
 }
 
-/** Converts CR line endings (Excel for Mac) to LF, if the first line ends with a lone CR. */
+/**
+ * Converts CR line endings to LF if the first line ends with a lone CR. Excel for Mac writes such
+ * files.
+ */
 async function* normalizeNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let hasReturns: boolean | null = null;
   /** A CR at the end of a chunk is held back, because an LF may follow in the next chunk. */

@@ -1,10 +1,10 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { CHECK_COMMAND } from '../file-format-error.ts';
 
-/** Pass this as the file name to read standard input. Messages show it too. */
+/** The file name that stands for standard input, both as an argument and in messages. */
 export const STANDARD_INPUT = 'standard input';
 
-/** Magic bytes (as Latin-1), each with the shell command that turns such a file into UTF-8 text. */
+/** Pairs the magic bytes of a file type with the command that converts it to UTF-8 text. */
 const DECODERS: readonly (readonly [beginning: string, program: string])[] = [
   ['\x1f\x8b', 'gzip -dc'],
   ['\x28\xb5\x2f\xfd', 'zstd -dc'],

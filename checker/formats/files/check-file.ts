@@ -24,7 +24,8 @@ const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
 /**
- * How many leading operations to scan for a transaction. A test may begin with setup operations.
+ * Only this many operations are searched for a transaction. Looking at the first one is not enough,
+ * because a test may begin with plain setup operations.
  */
 const MAX_SEARCHED_OPERATIONS = 100;
 
@@ -55,7 +56,10 @@ async function checkWholeFile(file: string, settings: CheckSettings): Promise<Fi
   return reading === null ? result : { ...result, reading };
 }
 
-/** Says how to check a rotated log together with its older files. Returns null if it has none. */
+/**
+ * Returns a hint with the command that checks a rotated log together with its older files. Returns
+ * null if there are no older files.
+ */
 function suggestOlderLogs(file: string): string | null {
   const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
   if (oldest === undefined) return null;

@@ -7,8 +7,8 @@ import { ACQUIRES, READS } from '../reading/vocabulary.ts';
 import type { CheckFilesOptions } from './options.ts';
 
 /**
- * How much a `valid` verdict proves. If no answer depends on an earlier operation, even a broken
- * store would pass.
+ * Counts that show how much a `valid` verdict is worth. For example, if no read ever returned a
+ * written value, even a broken store would pass.
  */
 export interface Evidence {
   /** The number of operations that were answered. */
@@ -25,8 +25,8 @@ export interface Evidence {
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
   /**
-   * The number of failed `cas` operations that the check ignored, by error text. The user may know
-   * that one of these errors means "mismatch".
+   * For each error text, the number of failed `cas` operations that the check ignored. The user may
+   * know that one of these errors means that the comparison failed.
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -100,7 +100,8 @@ export class EvidenceCounter {
   }
 
   /**
-   * Whether the store seems to concatenate strings on this key, while the `kv` model expects lists.
+   * Whether the store seems to append to a string at the key of the violation. That could explain
+   * the violation, because the `kv` model appends to lists.
    */
   readsAppendedStrings(violation: { readonly key: string | null } | null): boolean {
     if (violation === null) return false;
@@ -142,7 +143,7 @@ function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {
   const returns = new Map<number | undefined, number>();
   const rows = Array.from({ length: Math.min(length, MAX_SAMPLED_OPERATIONS) }, (_, row) => row);
   for (const row of rows) returns.set(returnsAt[row], (returns.get(returnsAt[row]) ?? 0) + 1);
-  // If an operation is called and returns at the same time, its own return is not a tie.
+  // An operation may be called and return at the same time. Do not count it as tied with itself.
   return rows.some(
     (row) => (returns.get(callsAt[row]) ?? 0) > Number(callsAt[row] === returnsAt[row]),
   );

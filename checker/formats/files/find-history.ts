@@ -68,8 +68,8 @@ export function mayBePart(path: string): boolean {
 }
 
 /**
- * False for standard input, pipes and sockets. True for a missing file, because a second read fails
- * with the same error.
+ * Whether a path can be read twice. Standard input, pipes and sockets cannot. A missing file can,
+ * in the sense that the second attempt fails like the first.
  */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
@@ -84,7 +84,10 @@ function isVisible(name: string): boolean {
   return !name.startsWith('.') && name !== MACOS_METADATA;
 }
 
-/** A `history.jsonl` alone does not mark a run, because a single client may write one too. */
+/**
+ * Whether a folder holds a splitbrain or Jepsen run. A `history.jsonl` does not prove that, because
+ * a single client may write a file of that name too.
+ */
 function isRunFolder(folder: string): boolean {
   return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
 }
@@ -105,7 +108,7 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // Take the largest set of files. The smaller sets are probably notes or results.
+  // Several sets of files may be the history. Take the largest; the others are probably notes.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }
@@ -143,7 +146,8 @@ export function findOlderLogs(file: string): string[] {
 export function sortOldestFirst(files: readonly string[]): string[] {
   const sorted = files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const rotated = sorted.filter(isRotated);
-  // With logrotate, log.2 is older than log.1. With dates or `split -d`, higher means newer.
+  // logrotate numbers files backwards: log.2 is older than log.1. If the suffix is a date or comes
+  // from `split -d`, a higher number means a newer file.
   const isHigherOlder = rotated.every((file) => /\.[1-9]\d{0,3}(?:\.\w+)?$/.test(file));
   const current = sorted.filter((file) => !isRotated(file));
   return [...(isHigherOlder ? rotated.toReversed() : rotated), ...current];

@@ -20,7 +20,7 @@ export interface FileGroup {
 /** When a log was recorded, and by which processes. */
 interface LogSummary {
   readonly log: Log;
-  /** The times of the first event and of the last event read so far, in nanoseconds. */
+  /** `startsAt` and `endsAt` span the events that have been read so far, in nanoseconds. */
   readonly startsAt: bigint;
   readonly endsAt: bigint;
   readonly processes: ReadonlySet<number | string>;
@@ -69,7 +69,8 @@ export async function* groupFiles(
     if (settings.stream) throw new ArgumentError('--merge reads whole files; leave out --stream');
     return yield await groupAll(filesByPath.flat(), settings);
   }
-  // Groups never span two folders. Files that the user named directly are grouped with each other.
+  // Each folder that the user named is grouped separately. All files that the user named directly
+  // form one more set of candidates.
   const named = filesByPath.filter(({ length }) => length === 1).flat();
   for (const candidates of [named, ...filesByPath.filter(({ length }) => length > 1)]) {
     const files = [...new Set(candidates)].filter(mayBePart);
@@ -126,9 +127,9 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
 }
 
 /**
- * Groups logs whose times overlap and that share no process. Within a folder, logs may also follow
- * each other without overlap. Each log is read once, in order of start time, and stays in memory
- * only while its group can still grow.
+ * Puts logs into one group if their times overlap and they share no process. If the logs come from
+ * a folder (`isFolder`), their times need not overlap. Logs are read in order of start time, and
+ * each stays in memory only until its group is complete.
  */
 async function* groupByTime(
   logs: readonly Log[],
@@ -174,7 +175,8 @@ async function* groupByTime(
 }
 
 /**
- * Adds the start times of all logs to the options. A short log needs them to detect its time unit.
+ * Adds the start times of all logs to the options. A short log has too few times to reveal their
+ * unit, so the start times of the other logs help to detect it.
  */
 async function addClockStarts(
   logs: readonly Log[],
@@ -214,7 +216,10 @@ async function loadLog(summary: LogSummary, options: EventStreamOptions): Promis
   }
 }
 
-/** Each call must be directly followed by its return, as in files with one record per operation. */
+/**
+ * Pairs each call with the event after it. That event is the call's return if the file has one
+ * record per operation.
+ */
 function toIntervals(events: readonly HistoryEvent[]): Interval[] {
   return events.flatMap(({ type, time = 0 }, at) => {
     return type === 'invoke' ? [{ callAt: time, returnAt: events[at + 1]?.time ?? time }] : [];
@@ -222,9 +227,10 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Returns placeholder processes for a file without process names. Files that share a process are
- * not merged. If no operations overlap, the file is from one client and gets no placeholder.
- * Otherwise it may hold a whole test, so it gets a placeholder that all such files share.
+ * Makes up process names for a file that has none. The caller merges only files that share no
+ * process. A file without overlapping operations comes from one client, so it gets no name and can
+ * be merged. Any other file may hold a whole test. All such files get the same name, so they are
+ * never merged with each other.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -240,7 +246,10 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
   return others.some((other) => !areDisjoint(other.processes, processes));
 }
 
-/** Whether a log is a separate test: it has several processes, and is in a different folder. */
+/**
+ * Whether a log is from a different test than `others`. That is assumed if it has several processes
+ * and is in a different folder.
+ */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;
   const isElsewhere = others.some((other) => dirname(other.log.files[0]) !== dirname(file));
@@ -256,11 +265,11 @@ function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string):
   return { files, reading, parts: part === null ? { error } : [part] };
 }
 
-/** Returns one group, or none if there are no logs. */
+/** Puts all logs into one group. Returns [] if there are no logs. */
 function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
   if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
   const files = logs.flatMap(({ log }) => log.files);
-  // If one file is unreadable, the whole group fails: that file may hold writes that others read.
+  // One unreadable file fails the whole group: reads in other files may depend on its writes.
   const failed = logs.find(({ part }) => part === null);
   const parts = logs.flatMap(({ part }) => part ?? []);
   return [{ files, reading, parts: failed === undefined ? parts : { error: failed.error } }];

@@ -9,7 +9,7 @@ import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 export interface Log {
   /** Oldest first. */
   readonly files: readonly [string, ...string[]];
-  /** The joined content, which was read to verify that the files fit. Null for a single file. */
+  /** The operations of the joined files. Null for a single file, which has not been read yet. */
   readonly part: FilePart | null;
 }
 
@@ -24,7 +24,7 @@ interface Preview {
   readonly isCut: boolean;
   /** The time of the first event in nanoseconds; null if it has no time. */
   readonly startsAt: bigint | null;
-  /** The stream, already closed. It provides the unit and origin of the file's times. */
+  /** The closed stream that read these events. It knows the unit and origin of their times. */
   readonly stream: EventStream;
 }
 
@@ -32,7 +32,10 @@ export function toLog(file: string): Log {
   return { files: [file], part: null };
 }
 
-/** Joins the files that continue each other. Every other file becomes a log by itself. */
+/**
+ * Joins the parts of each rotated or split log into one `Log`. Every other file becomes a `Log` by
+ * itself.
+ */
 export async function joinLogs(
   files: readonly string[],
   options: EventStreamOptions,
@@ -102,7 +105,7 @@ async function tryToJoin(
     const part = await readPart(first, { ...options, continuedBy });
     return part.isSorted ? { files: [first, ...continuedBy], part } : null;
   } catch {
-    // The caller then reads each file alone, and reports that file's own errors.
+    // The files cannot be joined. The caller will read each one alone and report its errors.
     return null;
   }
 }
@@ -126,11 +129,12 @@ async function guessOrder(
 }
 
 function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
-  // The reader of Jepsen logs skips unknown lines, so it would silently swallow a malformed file.
+  // A file that begins in mid-line has no detected format, so assume that it matches. Do not assume
+  // this after a Jepsen log: its reader skips unknown lines, and would hide a bad file.
   return format === first.format || (isCut && first.format !== 'jepsen-log');
 }
 
-/** Whether the first events of a file show that other events came before them. */
+/** Whether a file seems to continue another one, for example by starting with a completion. */
 function isContinuation({ events, isCut }: Preview, earliest: Preview): boolean {
   const processes = new Set<HistoryEvent['process']>();
   for (const { process, type } of events) {

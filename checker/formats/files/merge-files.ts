@@ -63,8 +63,8 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
 }
 
 /**
- * Dates without a time zone are read as UTC. Throws if that puts a file more than half an hour away
- * from another file, because its dates are then probably local time.
+ * Dates without a time zone are read as UTC, but they may be local time. Throws if a file with such
+ * dates starts more than half an hour before or after a file whose time zone is known.
  */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);

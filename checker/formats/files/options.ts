@@ -20,7 +20,7 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly model?: string;
   /** The consistency that transactions must have. Default: `strict-serializable`. */
   readonly consistency?: Consistency | 'all';
-  /** The value of every object at the start. Default: the model's initial value. */
+  /** Whether the initial values are unknown, and may differ between keys. Default: false. */
   readonly initialValue?: Json;
   /** Whether every object starts with an unknown value of its own. Default: false. */
   readonly isInitialUnknown?: boolean;
@@ -36,7 +36,7 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly memoryLimitBytes?: number;
 }
 
-/** The public options, plus the hooks that the command uses. */
+/** The public options, plus the callbacks that `splitbrain check` passes. */
 export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOptions, 'beforeParse'> {
   /** Looks up the model of a file if the `model` option is not set. */
   readonly findModel?: (file: string) => string | undefined;

@@ -6,7 +6,7 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 import { ArgumentError } from './options.ts';
 
-/** Real clients need more than a microsecond per operation, on average. */
+/** If a history takes less time per operation, its times are probably not in nanoseconds. */
 const MIN_OPERATION_NS = 1_000;
 
 /** The result for one history. Test for `'result' in …` to see whether it could be checked. */
@@ -26,7 +26,7 @@ export interface HistorySource {
 export interface Failure {
   /** `refused`: the input is invalid. `error`: the checker itself failed. */
   readonly verdict: 'refused' | 'error';
-  /** The message of `error`. */
+  /** The error message. */
   readonly problem: string;
   /** The thrown error: a FileFormatError if a file is malformed. */
   readonly error: unknown;
@@ -34,7 +34,10 @@ export interface Failure {
 
 /** A history that was read and checked. */
 export interface CheckedHistory {
-  /** Equals `result.verdict`, except that a history that proves nothing is `inconclusive`. */
+  /**
+   * Equals `result.verdict`, with one exception: `valid` becomes `inconclusive` if no operation was
+   * answered or if all events have the same time.
+   */
   readonly verdict: CheckVerdict;
   readonly result: CheckResult | StreamResult;
   /** Null after a streaming check, which does not keep the history. */
@@ -46,7 +49,10 @@ export interface CheckedHistory {
   readonly independent: boolean;
   /** The number of log records that were skipped because they are not events. */
   readonly skipped: number;
-  /** The unit of the times, if the user should verify it: `milliseconds since 1970`. */
+  /**
+   * The unit of the file's times, such as `milliseconds since 1970`. It is set only if the
+   * user should verify it.
+   */
   readonly timeUnit: string | null;
   /** What the reader guessed or ignored. Show this with the verdict. */
   readonly notes: ReadingNotes;
@@ -55,14 +61,17 @@ export interface CheckedHistory {
   readonly readMs: number;
   /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
   readonly calledAt?: string;
-  /** The line of the violating operation's call. Omitted if it is just the event index + 1. */
+  /**
+   * The line on which the violating operation was called. May be omitted if the file has exactly
+   * one event per line, because the event's index then gives the line.
+   */
   readonly calledInLine?: number;
   readonly details: ViolationDetails;
 }
 
 /** Facts that help to explain a violation. */
 interface ViolationDetails {
-  /** If events have no times, the explanation refers to them by number. */
+  /** Whether events have times. If not, the explanation refers to events by their numbers. */
   readonly hasTimes: boolean;
   /** Whether clients appended strings to the violating key and also read a string from it. */
   readonly readsAppendedStrings: boolean;
@@ -70,7 +79,10 @@ interface ViolationDetails {
   readonly anomalyLines: readonly string[];
 }
 
-/** The result of checking a history once, before alternative readings (`doubts`) are tried. */
+/**
+ * The result of a history's first check. `doubts` lists other ways to read the file, which have yet
+ * to be tried.
+ */
 export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
   readonly doubts: readonly Doubt[];
   /** Checks the history again with other `fields`. Null if the input cannot be read twice. */
@@ -85,8 +97,8 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit if the user should verify it. That is the case if the unit was guessed, or
- * if a violation has times that seem too small to be nanoseconds.
+ * Returns the time unit if the user should verify it, or else null. The user should verify it if it
+ * was guessed, or if the history has a violation and its times seem too small for nanoseconds.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
  * @param lastNs the time of the last call; null unless times count from the start of the test

@@ -15,13 +15,13 @@ import { EvidenceCounter, isAnswer } from './evidence.ts';
 import { ArgumentError, type CheckSettings, chooseModel, RW_REGISTER } from './options.ts';
 import { describeTimeUnit, type FirstCheck } from './result.ts';
 
-/** The most events of one key that are read a second time to build a counterexample. */
+/** At most this many events are read from the file again to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether a history is still being recorded. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * Input counts as live if its timestamps advance less than this many times as fast as the wall
- * clock. The factor allows for events that are delivered late.
+ * Input counts as live (still being recorded) if its timestamps advance by less than this many
+ * seconds per real second. The limit is above 1 because delayed events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
@@ -44,7 +44,8 @@ export async function streamFile(file: string, settings: CheckSettings): Promise
       return (await streamOnce(file, model, changed)).result.verdict;
     } catch (error) {
       if (!hasKind(error, 'unsorted')) throw error;
-      // The new fields may name a time that reorders the events. Sorting needs the whole file.
+      // The new `fields` may select another time field, by which the events are out of order. Only
+      // an in-memory check can sort them.
       const { history, locate } = await readPart(file, changed);
       return locateErrors(locate, () => check(history, model, settings).verdict);
     }
@@ -149,9 +150,9 @@ interface RemainingInput {
 }
 
 /**
- * Whether the remaining input has an event from before the violation, as concatenated files do.
- * Such an event could explain the violation. A live history may never end, so reading stops once
- * events arrive in real time.
+ * Whether the remaining input has an event that is older than the violation. This happens if files
+ * were concatenated, and such an event could make the history valid. Input that is still being
+ * recorded may never end, so the function stops reading once it has caught up with the recorder.
  *
  * @param violating the event that made the violation certain
  */
@@ -174,7 +175,8 @@ export async function hasEarlierEvent(
     if (input.next.some(isEarlier)) return true;
     for await (const events of input.rest) if (events.some(isEarlier)) return true;
   } catch (error) {
-    // Malformed lines after a violation do not matter. A wrong checksum casts doubt on all lines.
+    // Ignore malformed lines after a violation. But a compressed file with a wrong checksum is an
+    // error, because the lines before the violation may be corrupted too.
     if (hasKind(error, 'corrupted')) throw error;
   } finally {
     clearInterval(timer);
@@ -188,8 +190,8 @@ function getTime({ time, index }: HistoryEvent): number {
 }
 
 /**
- * Adds a counterexample if the streaming checker has already discarded the operations needed for
- * one. They are read from the file again.
+ * Adds a counterexample to a violation that lacks one. The streaming checker discards old
+ * operations, so this function reads them from the file again.
  */
 async function addCounterexample(
   file: string,
@@ -216,8 +218,9 @@ async function addCounterexample(
 }
 
 /**
- * Reads the events of the violating key until every operation that overlaps the violating one has
- * returned, because the checker may have used their answers. Returns null if there are too many.
+ * Reads the events of the key that has the violation. It continues until all operations concurrent
+ * with the violating operation have returned, because the checker may have used their answers.
+ * Returns null if there are too many events.
  */
 async function readEventsUpTo(
   { key, violatingOperation }: StreamViolation,

@@ -9,10 +9,10 @@ type Process = RecordedEvent['process'];
  * Most test programs do not do this themselves.
  */
 export class ClientRenamer {
-  /** The first generated name, as an example for the notes. */
+  /** The first new name that a client got, such as `0.1`. The user sees it as an example. */
   renamed: string | null = null;
   readonly #timeouts = new Map<Process, number>();
-  /** The number of locks that each client holds. Null if it timed out while holding a lock. */
+  /** The number of locks that each client holds. Null for a client that timed out with a lock. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 
@@ -22,7 +22,8 @@ export class ClientRenamer {
   }
 
   /**
-   * @throws SyntaxError if the client may hold a lock, which it could not release under a new name
+   * @throws SyntaxError if a client continues after a timeout and may still hold a lock. The client
+   *   gets a new name, under which it could not release that lock.
    */
   rename(event: RecordedEvent): void {
     const { process, type, f } = event;

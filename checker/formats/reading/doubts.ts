@@ -5,18 +5,22 @@ import { addFields } from './reading.ts';
 
 /** A plausible alternative way to read a file, such as taking an unused field as the key. */
 export interface Doubt {
-  /** The event field in question, such as `key`. Doubts with different roles can be combined. */
+  /**
+   * The event field that this alternative reads differently, such as `key`. Alternatives for
+   * different fields can be combined.
+   */
   readonly role: string;
   /** The alternative in words, for messages: `id is the key`. */
   readonly claim: string;
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries with which the user can rule out the alternative. If unset, the
-   * alternative never causes a refusal: a different verdict only adds a remark.
+   * The `--fields` entries that rule out this alternative, such as `ignore=id`. If the alternative
+   * changes the verdict, the file is refused and these entries are suggested. If this property is
+   * unset, the user gets only a remark.
    */
   readonly otherwise?: string | undefined;
-  /** If set, the alternative is tried only when the first check gave this verdict. */
+  /** If set, try this alternative only if the file, as originally read, got this verdict. */
   readonly only?: CheckVerdict;
 }
 
@@ -28,23 +32,30 @@ export interface DoubtfulVerdict {
   /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
-  /** Checks the history with other fields, and may throw. Null if it cannot be checked again. */
+  /**
+   * Checks the history again with another `--fields` value, and may throw. Null if a second check
+   * is impossible.
+   */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
-/** Each combination of alternative readings costs one more check, so long histories get fewer. */
+/**
+ * These limit how many combinations of `Doubt`s are tried. Each combination costs one more check,
+ * so the limit is lower for a long history.
+ */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
- * Checks the history again under each alternative reading. An alternative under which the file is
- * malformed is dismissed.
+ * Checks the history again for each alternative way to read the file. An alternative is ignored if
+ * it makes the file malformed.
  *
- * @returns remarks on alternatives that are undecided, or that change the verdict but are unlikely
- * @throws FileFormatError if the verdict depends on an unused field
+ * @returns a remark for each alternative that could not be decided, and for each unlikely
+ *   alternative that changes the verdict
+ * @throws FileFormatError if a plausible alternative changes the verdict
  */
 export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {
   const { file, verdict, fields, doubts, recheck } = doubted;
-  // The files of one history usually raise the same doubts, so remove duplicates.
+  // Several files of one history often propose the same alternative, so remove duplicates.
   const distinct = [...new Map(doubts.map((doubt) => [doubt.fields, doubt])).values()];
   const open = distinct.filter(({ only = verdict }) => only === verdict);
   const flag = (more: string) => appendArgument('--fields', addFields(fields, more));
@@ -98,7 +109,10 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
   return [...new Set(fields)].join(',');
 }
 
-/** Adds the names of unused fields to an error message: one of them may hold a missing value. */
+/**
+ * Adds the names of unused fields to an error message. If the error is about a missing argument or
+ * result, one of these fields may hold it.
+ */
 export function mentionUnusedFields(
   error: FileFormatError,
   unused: readonly string[],

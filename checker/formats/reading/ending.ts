@@ -49,7 +49,7 @@ export function readEnding(
     }
   }
   error ??= status;
-  // A request can succeed and still be answered with no, as in `status=200 acquired=false`.
+  // A request can succeed while its operation is denied, as in `status=200 acquired=false`.
   if (denied !== undefined && error === undefined && (outcome ?? 'ok') === 'ok') return denied;
   if (outcome === 'ok' && error !== undefined)
     throw createContradictionError(outcome, 'an error', error);
@@ -57,8 +57,8 @@ export function readEnding(
 }
 
 /**
- * Returns the failure that the user declared for one of the record's values, as in `--fields
- * fail=409`. Returns null if there is none. A declared failure overrides all other fields.
+ * The user can declare that a value means failure, as in `--fields fail=409`. If the record has
+ * such a value, returns that failure, which overrides all other fields. Otherwise returns null.
  */
 export function readDeclaredEnding(
   f: string,
@@ -70,8 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // Drop error text such as "not found": the model would treat it as an observation of the state,
-    // but the user declared only `fail` or `info`.
+    // The user said that this value means just `fail` or `info`. So drop a text such as
+    // "not found", which the model would take as an answer about the object's state.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -85,7 +85,7 @@ function findMeaning(
   if (outcomes.size === 0) return undefined;
   const text = toText(value);
   const exact = outcomes.get(text) ?? outcomes.get(headOfError(text));
-  // A wildcard such as `ok=*` applies only to the outcome or error field.
+  // In `--fields`, a wildcard such as `ok=*` matches only values of the outcome or error field.
   const isNamed = name === (paths.get('outcome') ?? paths.get('error') ?? 'error');
   if (exact !== undefined || !isNamed) return exact;
   return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
@@ -108,7 +108,8 @@ function interpretFalse(name: string, f: string): Ending {
   if (/found/i.test(getLastName(name))) {
     return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
   }
-  // `applied=false` does not prove a mismatch: the command may have lost its leader instead.
+  // For a cas, `false` means that the comparison failed. The exception is `applied=false`, which
+  // can also mean that the leader changed.
   if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
   return { outcome: undefined, error: `${name}=false` };
 }

@@ -5,18 +5,24 @@ import type { Doubt } from './doubts.ts';
 
 type Timed = { time?: number };
 
-/** A guessed time field is confirmed by the first completion, or else after this many calls. */
+/**
+ * A field that was guessed to be the time is accepted once the first completion has it too. If no
+ * completion comes, the field is accepted after this many calls.
+ */
 const MAX_WAITING_CALLS = 1_000;
-/** A guessed time field that decreases while below this value may be a counter, not a time. */
+/** If a supposed time decreases from a value below this limit, it may really be a counter. */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
 export class EventList {
-  /** The events whose times are converted. The caller may remove them. */
+  /** The finished events, with times in nanoseconds. The caller may empty this array. */
   readonly events: HistoryEvent[] = [];
   readonly times: EventTimes;
   count = 0;
-  /** The line of each event. To save memory, it is null as long as event n is on line n + 1. */
+  /**
+   * The line number of each event. To save memory, this stays null while every line of the file
+   * holds exactly one event.
+   */
   #lines: number[] | null = null;
   readonly #file: string;
   /** The first events, held back until the time field and its unit are known. */
@@ -40,8 +46,8 @@ export class EventList {
   }
 
   /**
-   * @param isGuessed whether the time comes from a guessed field instead of `time`
-   * @returns false if the guess was wrong, because completions lack that field
+   * @param isGuessed whether the reader had to guess which field holds the time
+   * @returns false if that guess proves wrong, because this event lacks the field
    */
   add(event: HistoryEvent, line: number, isGuessed: boolean): boolean {
     this.count += 1;
@@ -63,7 +69,7 @@ export class EventList {
     return !isWrong;
   }
 
-  /** Releases the events that were held back. */
+  /** Stops waiting for the time unit to be detected, and moves the buffered events to `events`. */
   end(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
@@ -72,10 +78,12 @@ export class EventList {
   }
 
   /**
-   * Proposes an alternative reading if line order and time order disagree.
+   * Proposes another way to read the file if its times leave the order of events in doubt: they go
+   * backwards, or a call has the same time as a return.
    *
    * @param guessed the path of the time field, if it was guessed
-   * @param isOneRecorder whether the file has an `index` or `recorder` field, which fixes the order
+   * @param isOneRecorder whether the file has an `index` or `recorder` field. Such a field settles
+   *   the order of events with equal times.
    */
   doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
     if (this.#fellFrom === null) {
@@ -101,8 +109,9 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // A call is not compared with the last return if it has a recorder: the file may have one
-    // record per operation, and such records overlap in time.
+    // Detect a clock that went backwards: a return should not be older than the last call, nor a
+    // call older than the last return. Calls with a `recorder` field are exempt. They may come from
+    // a file with one record per operation, where consecutive records overlap in time.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

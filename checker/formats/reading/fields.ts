@@ -12,10 +12,13 @@ import {
   TIME_NAME,
 } from './vocabulary.ts';
 
-/** An event or operation under construction, with the standard field names. */
+/** An event or operation under construction. Its properties have the standard field names. */
 export type Draft = Record<string, unknown>;
 
-/** The role of each property. Records with the same property names share one layout. */
+/**
+ * Says which property of a record holds which field. Records with the same property names share one
+ * layout.
+ */
 interface RecordLayout {
   readonly names: readonly string[];
   /** The standard fields that were found, each with the property that holds it. */
@@ -25,7 +28,10 @@ interface RecordLayout {
    * its value is a boolean.
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
-  /** The unused properties. Includes the `isFlag` endings, which are unused unless boolean. */
+  /**
+   * The properties that hold no known field. An entry of `endings` with `isFlag` is listed here
+   * too, because it is ignored if its value is not a boolean.
+   */
   readonly others: readonly string[];
   /** Whether no property needs renaming, so that the record itself can be used as the `Draft`. */
   readonly isDraft: boolean;
@@ -45,23 +51,23 @@ export interface EndingField {
   readonly guess?: string;
 }
 
-/** A record, split into standard event fields, fields that give the outcome, and all others. */
+/** A record in three parts: its standard fields, its outcome fields, and its unused fields. */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
   readonly others: UnusedValues;
 }
 
-/** Used instead of a path if the time is taken from the log prefix before each record. */
+/** The name shown for the time field if times come from the text before each log record. */
 const LINE_DATE = 'the date of each line';
 /** Extra integer fields in the events that splitbrain itself writes. */
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
 const JEPSEN_FIELDS = ['index', 'process', 'type', 'f', 'key', 'value', 'error'];
 const EVENT_FIELDS = [...JEPSEN_FIELDS, ...DETAIL_FIELDS, 'time', 'recorder'];
 const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
-/** Matches a path whose value is a list of arguments, even if there is only one argument. */
+/** Matches a path such as `op.args`, which holds a list of arguments. */
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
-/** Objects nested deeper than this are not flattened, but treated as one value. */
+/** Nested objects are flattened into paths such as `a.b.c`, down to this depth. */
 const MAX_PATH_LENGTH = 5;
 /** The size of the layout cache. A file rarely has more kinds of records. */
 const MAX_LAYOUTS = 8;
@@ -70,15 +76,18 @@ const MAX_LAYOUTS = 8;
 export class FieldFinder {
   /** The fields named in `--fields` that no record has contained so far. */
   readonly missing: Set<string>;
-  /** The guessed path of the time. Null if there is no guess, undefined before the first event. */
+  /**
+   * The path of the field that was guessed to hold the time. It is undefined until the first event
+   * is read, and null if no field was guessed.
+   */
   guessedTime: string | null | undefined;
   assumedUnit: AssumedUnit | null = null;
   readonly #reading: Reading;
   readonly #usual: readonly string[];
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
-  /** The paths that `--fields` assigns to a field or ignores. */
+  /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
-  /** The path prefix of the object that holds `f`, such as `op.`. Empty at the top level. */
+  /** The prefix of the path to the operation name. With `--fields f=op.kind`, it is `op.`. */
   #parentPath = '';
   readonly #layouts: RecordLayout[] = [];
 
@@ -86,7 +95,8 @@ export class FieldFinder {
   constructor(reading: Reading, isJepsen: boolean) {
     this.#reading = reading;
     this.#usual = isJepsen ? JEPSEN_FIELDS : ALL_NAMES;
-    // Skip empty paths and `recorder=process`, which refers to the process field and is not a path.
+    // Two kinds of `--fields` entry name no path: an empty one such as `time=`, and
+    // `recorder=process`, which makes each process its own recorder.
     const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
     this.#named = [...reading.ignored, ...paths.flatMap(([, path]) => splitExpression(path))];
     this.#finders = paths.map(([field, path]) => [field, this.#createFinder(field, path)]);
@@ -96,8 +106,8 @@ export class FieldFinder {
   }
 
   /**
-   * @param text the log prefix before the record
-   * @param canChange whether the record itself may be reused as the draft
+   * @param text the text before the record in its log line, such as a date
+   * @param canChange whether `record` may be modified, which saves a copy
    */
   find(record: Properties, text: string | undefined, canChange: boolean): ParsedRecord {
     const path = this.#reading.paths.get('f') ?? '';
@@ -133,7 +143,8 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // In files of other tools, `node` or `term` may mean something else, so list them as unused.
+    // splitbrain writes fields such as `node` and `term`. Another tool may use these names for
+    // something else, so in its files they count as unused fields.
     for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
       const isOurs =
         Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);
@@ -145,7 +156,7 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // In the completion of a read, a number is more likely the value read than a flag.
+      // A 0 or 1 usually means false or true. But when a read completes, it may be the value read.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -194,8 +205,8 @@ export class FieldFinder {
   }
 
   /**
-   * Returns the nested object to flatten, or null. JSON in a string is parsed only if `--fields`
-   * names a path inside it.
+   * Returns `value` if it is a nested object, or else null. A string that contains JSON counts as
+   * an object only if `--fields` names a path inside it.
    */
   #open(path: string, value: unknown): Properties | null {
     if (typeof value !== 'string') return isObject(value) && !Array.isArray(value) ? value : null;
@@ -237,7 +248,8 @@ export class FieldFinder {
   }
 
   /**
-   * Guesses the time field: a timestamp next to `f`, in an enclosing object, or in the log prefix.
+   * Guesses which field holds the time. It looks for a timestamp in the object that holds the
+   * operation name, then in the enclosing objects, and then in the text before the record.
    */
   #guessTime(others: UnusedValues, text: string | undefined): string | null {
     const times = [...others.keys()].filter((path) => {

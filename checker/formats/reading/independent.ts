@@ -12,8 +12,8 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
 
 /**
  * Splits the `[key value]` tuples that `jepsen.independent` writes in place of plain values. A
- * tuple looks like any other pair, such as the argument of a cas. So events are buffered until one
- * settles the question: for example, a read invoked with `[key nil]` proves that they are tuples.
+ * tuple looks like any other pair, such as the argument of a cas. So events are buffered until some
+ * event shows whether the file uses tuples. A read invoked with `[key nil]` is such an event.
  */
 export class IndependentKeys {
   /** Whether values are tuples; null while undecided. */
@@ -30,9 +30,9 @@ export class IndependentKeys {
   }
 
   /**
-   * Adds a batch of events.
+   * Adds a batch of events. Events are buffered until it is known whether values are tuples.
    *
-   * @returns the events that are no longer held back, with their tuples split
+   * @returns the events that are ready, with any tuples split into key and value
    * @throws HistoryError if only some of the values are tuples
    */
   take(events: HistoryEvent[]): HistoryEvent[] {
@@ -48,11 +48,12 @@ export class IndependentKeys {
   /**
    * Call this after the last event.
    *
-   * @returns the events that were held back
-   * @throws HistoryError if values may or may not be tuples, and the verdict could depend on it
+   * @returns the events that are still buffered
+   * @throws HistoryError if no event showed whether values are tuples, and that could affect the
+   *   verdict
    */
   end(): HistoryEvent[] {
-    // A history of only writes is valid with or without tuples, so look for any other operation.
+    // Tuples matter only if some operation observes the state: writes alone are always valid.
     const position = this.#heldBack.findIndex(({ type, f }) => {
       return type === 'invoke' && (f === 'cas' || WITHOUT_ARGUMENT.has(f));
     });
@@ -85,7 +86,10 @@ export class IndependentKeys {
   }
 }
 
-/** Returns true if the event proves that values are tuples, false if it disproves it, else null. */
+/**
+ * Returns true if the event proves that the file's values are `[key value]` tuples, and false if it
+ * proves that they are not. Returns null if it proves neither.
+ */
 function detect(event: HistoryEvent): boolean | null {
   const [{ process, type, f, key }, value] = [event, asTuple(event)];
   if (process === 'nemesis') return null;

@@ -35,7 +35,10 @@ const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:
 export class Interpreter {
   /** The number of log records that were skipped because they are not events. */
   skipped = 0;
-  /** True if no operation record names its process. Null until there is such a record. */
+  /**
+   * Whether the file's operations lack process names. Null until the first record that holds a
+   * whole operation, and so always null in a file of single events.
+   */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
   readonly #list: EventList;
@@ -61,7 +64,8 @@ export class Interpreter {
   }
 
   /**
-   * @throws SyntaxError if the record is not an event or operation. Logs skip such records instead.
+   * @throws SyntaxError if the record is neither an event nor an operation. In the `log` format,
+   *   such a record is skipped instead.
    */
   add({ object, line, text, stray }: FileRecord): void {
     if (object !== null && this.addObject(object, line, text)) {
@@ -119,7 +123,7 @@ export class Interpreter {
     };
   }
 
-  /** Lists the plausible alternative readings. Call this after the last record. */
+  /** Lists other plausible ways to read the file. Call this after the last record. */
   doubts(isPart: boolean): Doubt[] {
     const { guessedTime = null, assumedUnit } = this.finder;
     const { time, doubted } = assumedUnit ?? {};
@@ -154,8 +158,8 @@ export class Interpreter {
   }
 
   /**
-   * @throws SyntaxError if the record is almost an event, since skipping it would change the
-   *   history
+   * @throws SyntaxError if the record looks like an event but lacks a required field. Skipping such
+   *   a record could change the verdict.
    */
   #isEvent(draft: Draft): boolean {
     const { f = null, type = null, callAt = null, returnAt = null, process = null } = draft;
@@ -179,7 +183,8 @@ export class Interpreter {
     const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
     const word = declared === undefined ? classifyWord(type) : declared;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
-    // `node` is a splitbrain node id only in files with `index` or `recorder`. Else it is unused.
+    // Trust `node` as a node id only if the file also has `index` or `recorder`, as splitbrain's
+    // own files do. Otherwise list `node` as an unused field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     for (const { guess } of word === 'invoke' ? [] : endingFields)
@@ -198,7 +203,10 @@ export class Interpreter {
     }
   }
 
-  /** @param word the meaning of the event's type; null if unknown, which the shape check refuses */
+  /**
+   * @param word what the event's `type` means, such as `invoke`. If the type is unknown, `word` is
+   *   null, and `#checkShape` later rejects the event.
+   */
   #readEvent(
     draft: Draft,
     word: string | null,
@@ -227,7 +235,7 @@ export class Interpreter {
     return draft;
   }
 
-  /** Finds a known error in another field of a failed operation, such as `reason: "NotFound"`. */
+  /** Searches the fields of a failed operation for a known error, as in `reason: "NotFound"`. */
   #findError(endingFields: readonly EndingField[], others: UnusedValues): unknown {
     const stated = endingFields.find(({ value }) => findingIn(toText(value)) !== null);
     if (stated !== undefined || isJepsenFormat(this.#format)) return stated?.value;
@@ -247,7 +255,7 @@ export class Interpreter {
       endingFields.unshift({ name: 'type', kind: 'status', value: type });
     } else if (type !== null) others.set('type', type);
     const ending = readEnding(f, endingFields, this.#reading);
-    // A return time of 0 means that it was never set, unless the call was at time 0 too.
+    // A return time of 0 means "never returned", unless the call was at time 0 too.
     const isNever =
       draft.returnAt === 0 ? callAt !== 0 : NO_RETURN_TIME.test(toText(draft.returnAt ?? ''));
     if (isNever && (ending.outcome === 'ok' || ending.outcome === 'mismatch')) {
@@ -255,7 +263,8 @@ export class Interpreter {
     }
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
     if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
-    // Without a return time, drop the error: "not found" would count as an observation.
+    // If a failed operation never returned, drop its error. The model would take an error such as
+    // "not found" as an answer about the object's state.
     const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
@@ -298,7 +307,8 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Stop guessing the time if the first event gave no guess, or if the guess proved wrong.
+    // Stop looking for a time field if the first event had none, or if the field that was guessed
+    // is missing from a later event.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

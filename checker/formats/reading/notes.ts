@@ -3,17 +3,17 @@
  * them.
  */
 export interface ReadingNotes {
-  /** The field mapping, in `--fields` syntax: `time=ts (ms)`. Empty if nothing was guessed. */
+  /** Which field was read as what, such as `time=ts (ms)`. Empty if nothing was guessed. */
   readonly fields: readonly string[];
   /** The fields that were not used. */
   readonly unused: readonly string[];
-  /** Further assumptions, and alternative readings that give a different verdict. */
+  /** Sentences on other assumptions, and on ways to read the file that change the verdict. */
   readonly remarks: readonly string[];
   /** The errors that were treated as timeouts, each with its number of operations. */
   readonly timeouts: Readonly<Record<string, number>>;
 }
 
-/** Error texts may contain ids that make each one unique, so the number of entries is limited. */
+/** Limits how many different error texts are counted. Texts with ids may all be different. */
 const MAX_DISTINCT_ERRORS = 20;
 const MAX_ERROR_LENGTH = 60;
 

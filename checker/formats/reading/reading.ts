@@ -3,19 +3,22 @@ import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
 /** The parsed `--fields` option: how records become events. Unlisted fields keep standard names. */
 export interface Reading {
-  /** The path of each field, such as `args.value`. An empty path means that the file lacks it. */
+  /** The path of each event field, such as `args.value`. It is '' if the file lacks the field. */
   readonly paths: ReadonlyMap<string, string>;
   /** Maps the file's operation names to standard ones, such as `SET` to `write`. */
   readonly operations: ReadonlyMap<string, string>;
-  /** Maps the file's words to types or errors, such as `412` to `mismatch`. `*` is a wildcard. */
+  /**
+   * Maps a status value in the file to its meaning, such as `412` to `mismatch`. A `*` in the
+   * status value is a wildcard.
+   */
   readonly outcomes: ReadonlyMap<string, string>;
   /** The paths to ignore. */
   readonly ignored: readonly string[];
   /** Fields that default to null, for programs that omit null values. */
   readonly optional: readonly string[];
-  /** The strings that stand for null. If this is null, they are detected. */
+  /** The strings that mean "no value", such as `NA`. Null if the reader should detect them. */
   readonly nulls: readonly string[] | null;
-  /** The unit of times whose field name does not state one. */
+  /** The unit of a time field, unless its name includes a unit, as `start_ms` does. */
   readonly unit: Unit | undefined;
 }
 
@@ -75,9 +78,8 @@ export function addFields(text: string | undefined, more: string): string {
 }
 
 /**
- * Lists every path that an expression such as `start+took` may refer to. A `+` or `-` may be an
- * operator or part of a name. So the result has the whole expression, and then the text to the left
- * and to the right of each sign.
+ * Lists every path that an expression may refer to. A `+` or `-` may be an operator or part of a
+ * name, so `start+took` gives `['start+took', 'start', 'took']`.
  */
 export function splitExpression(expression: string): string[] {
   const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');

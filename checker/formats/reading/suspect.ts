@@ -11,22 +11,22 @@ import { ERRORS, isNoError, LOCKS, parseBoolean, READS, WRITES } from './vocabul
 export class ColumnStats {
   first: unknown;
   varies = false;
-  /**
-   * `areTimes`: every value is a number or a date. `falls`: some value is below the previous one.
-   */
+  /** Whether every value is a number or a date. */
   areTimes = true;
   last = 0;
+  /** Whether some value is smaller than the one before it. */
   falls = false;
-  /**
-   * `answers`: how many `ok` operations have this field. `words`: how often each value occurs in
-   * them, for the first few distinct values.
-   */
+  /** The number of `ok` operations that have this field. */
   answers = 0;
+  /** How often each value occurs in `ok` operations. Only the first few values are tracked. */
   readonly words: Map<string, number> = new Map();
   readonly errorWords: Set<string> = new Set();
 }
 
-/** A sampled operation. `atCall` and `atEnd` hold the unused field's text, or '' if absent. */
+/**
+ * A sampled operation, with the text of one unused field in its call (`atCall`) and in its
+ * completion (`atEnd`). The text is '' if the field is absent.
+ */
 interface Row {
   readonly call: HistoryEvent;
   readonly end: HistoryEvent | undefined;
@@ -49,10 +49,13 @@ export interface HistoryFacts {
 
 /** A field with more distinct values than this is not a status. */
 export const MAX_OUTCOME_WORDS = 8;
-/** A history with fewer operations may be valid by chance. */
+/** A history with fewer operations than this may be valid by chance, even if it was misread. */
 const MIN_CONVINCING_OPERATIONS = 20;
 
-/** Lists the roles that an unused field may have, judging by its values and never by its name. */
+/**
+ * Guesses what an unused field may be, such as the key or the time. Only the field's values are
+ * considered, not its name.
+ */
 export function suspectField(
   name: string,
   column: ColumnStats,
@@ -74,7 +77,8 @@ export function suspectField(
     history,
   );
   const keys = suspectKey(name, column, rows, history);
-  // Put the likelier role first: the error message names the first role that changes the verdict.
+  // The field may be the outcome or the key. List the likelier guess first, because the error
+  // message names the first guess that changes the verdict.
   const isLikelier = column.errorWords.size > 0 || column.words.has('false') || rows[0]?.call.key;
   return [
     ...(isLikelier ? [...outcomes, ...keys] : [...keys, ...outcomes]),
@@ -86,8 +90,8 @@ export function suspectField(
 }
 
 /**
- * Tests whether the field may be the key: each call has it, the completion does not change it, and
- * reads return values that were written with the same field value.
+ * Tests whether an unused field may be the key. A key is present in every call and does not change
+ * in the completion. A read also has the same key as the write whose value it returns.
  */
 function suspectKey(
   name: string,
@@ -102,7 +106,7 @@ function suspectKey(
   const { size } = new Set(rows.map(({ atCall }) => atCall));
   const crossings = countCrossings(rows);
   if (rows.some(({ atCall }) => atCall === '')) {
-    // Some calls lack the field. It may still be the key, because Go omits zero values from JSON.
+    // Some calls lack the field. It may still be the key: Go's `omitempty` drops a key of 0 or "".
     const fields = `${doubt.fields},optional=key`;
     return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
   }
@@ -116,8 +120,8 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // The field is probably not the key if a long history often switches between its values and is
-  // still valid as a single object. The same holds if no two operations share a value.
+  // Some fields are unlikely keys: for example, a field that differs in every operation, or one
+  // that changes often in a long history. Try such a field as the key only after a violation.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -125,7 +129,8 @@ function suspectKey(
 }
 
 /**
- * Counts the reads that, if the field were the key, would return a value written to another key.
+ * Assumes that the unused field is the key, and counts the reads that return a value written only
+ * to other keys. Each such read is evidence against the assumption.
  */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
@@ -159,8 +164,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether the field may hold the result of reads. It must appear when a read completes. In
- * addition, only reads may have it, or it must hold a value that was written.
+ * Whether an unused field may hold the result of reads. That is plausible if the field appears when
+ * a read completes, and either no other operation has it or its value matches a write.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -177,8 +182,8 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
 }
 
 /**
- * Tests whether the field may be the outcome: it is unknown at the call, and holds a flag, a status
- * code, one of a few words, or text that looks like an error.
+ * Tests whether an unused field may say how an operation ended. Such a field does not just repeat a
+ * value from the call. It holds a boolean, a status code, one of a few words, or an error text.
  */
 function suspectOutcome(
   doubt: Doubt,
@@ -213,8 +218,9 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Treat the `bad` values as timeouts only if they are rare: many timeouts make almost any
-    // history valid. Skip them too if all operations of one type have them, such as all writes.
+    // `bad` lists the field values that may mean a timeout. Propose that meaning only if they are
+    // rare, because many timeouts make almost any history valid. Do not propose it if they merely
+    // mark a type of operation, for example if every write has them.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -226,7 +232,7 @@ function suspectOutcome(
   });
 }
 
-/** Returns the candidate sets of values that may mean failure. */
+/** Guesses which of a field's values mean failure. Each returned list is a separate guess. */
 function listFailures(all: readonly string[], isSparse: boolean): string[][] {
   const areBits = all.every((word) => parseBoolean(word) !== undefined);
   const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
@@ -239,14 +245,18 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
   return areBits || all.every((word) => /^\D+$/.test(word)) ? falseFirst.map((one) => [one]) : [];
 }
 
-/** Extends an alternative reading: the values in `bad` mean failure, and all others success. */
+/**
+ * Adds `--fields` entries to `doubt`. They declare that the values in `bad` mean failure, and that
+ * all other values mean success.
+ */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
     const finding = findingIn(word);
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // Timeouts only allow more orders, so they cannot turn a valid history into a violation.
+  // An operation that timed out may or may not have happened. So reading operations as timeouts can
+  // remove a violation, but cannot create one.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

@@ -16,12 +16,16 @@ const DURATION = /^(\d+(?:\.\d+)?(?:e-\d+)?)(ns|[uµμ]s|ms|s)?$/;
 const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
-/** The paths of a time and a duration that were summed, assuming that both have the same unit. */
+/**
+ * The paths of a time and a duration, as in `start+took`. The time's unit or the duration's unit is
+ * unknown, so the reader assumed that they are the same.
+ */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
   /**
-   * The duration's unit, if the assumption is doubtful: a time with a fraction may be in seconds.
+   * The duration's unit. Set only if the time may well have a different unit: a time with a
+   * fraction, such as 12.5, is often in seconds.
    */
   readonly doubted: Unit | undefined;
 }
@@ -85,7 +89,8 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // If the duration is in ns, a 10-digit time is probably in ns too, not seconds since 1970.
+      // A 10-digit time normally means seconds since 1970. But if the duration's field name says
+      // nanoseconds, the time is probably in nanoseconds too.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
       const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
@@ -108,7 +113,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // The unit is unknown. Treat both as seconds, which keeps nine decimal places in the sum.
+      // The time and the duration are assumed to share a unit. Add them as if they were seconds,
+      // because that keeps nine decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
@@ -118,8 +124,9 @@ export function createTimeFinder(
 }
 
 /**
- * Detects the unit of a time since 1970, or returns null for a relative time. For example,
- * 1,500,000,000 is normally a date in 2017, but in a field named `start_us` it is 1,500 seconds.
+ * Returns the unit of a Unix timestamp, or null if `time` does not count from 1970. The unit in the
+ * field's name (`named`) can decide this. For example, 1,500,000,000 is normally a date in 2017,
+ * but in a field named `start_us` it means 1,500 seconds.
  */
 function detectEpochUnit(time: string | number, named: Unit | undefined) {
   const unit = detectUnitSince1970(time);

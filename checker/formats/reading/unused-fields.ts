@@ -17,13 +17,14 @@ interface SampledOperation {
 
 /** How many operations to sample when guessing the role of an unused field. */
 const MAX_SAMPLED_OPERATIONS = 2_000;
-/** The most fields to track. A file with more probably uses data, such as ids, as field names. */
+/** At most this many fields are tracked. A file with more probably uses ids as field names. */
 const MAX_COLUMNS = 200;
 
-/** Collects statistics about the fields that the current reading does not use. */
+/** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
   /**
-   * Whether an unused field has been seen. Until then, callers may use `count` instead of `add`.
+   * Whether any record so far had an unused field. While this is false, callers may call the
+   * cheaper method `count` instead of `add`.
    */
   isActive = false;
   readonly #columns = new Map<string, ColumnStats>();
@@ -89,7 +90,10 @@ export class UnusedFields {
     if (errorWord !== undefined && !isNoError(text)) errorWords.add(errorWord);
   }
 
-  /** Lists the alternative readings in which an unused field has a role. */
+  /**
+   * Lists other ways to read the file, each of which takes an unused field as the key, the time,
+   * the outcome or the like.
+   */
   doubts({ paths }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,
@@ -107,12 +111,13 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // In Jepsen's files, line order takes precedence, so `time` never causes a refusal.
+      // Jepsen's files are ordered by their lines. So if ordering by `time` changes the verdict,
+      // the user gets only a remark, and the file is not refused.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));
     });
-    // Drop the alternatives that the user has already settled with `--fields`.
+    // Drop the guesses that `--fields` rules out. For example, `key=` says that there is no key.
     return doubts.filter(({ role }) =>
       role === 'outcome' ? !paths.has(role) : paths.get(role) !== '',
     );

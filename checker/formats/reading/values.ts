@@ -16,11 +16,11 @@ import {
 
 const CAPITALS = /^[A-Z_-]+$/;
 
-/** Reads the name, key, argument and result of an operation from a draft. */
+/** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * One alternative reading for each placeholder, such as `NA`, that was read as null. It may be a
-   * real value whose write is in another file.
+   * A text such as `NA` is normally read as null. But it may be a real value that a client wrote in
+   * another file. This list has one entry for each such text, to try it as a real value.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
@@ -107,7 +107,7 @@ export class ValueReader {
     if (from === undefined || !isClear || Array.isArray(value)) return;
     const next = (to === undefined ? value : (others.get(to) ?? null)) as Json;
     draft[field] = [others.get(from) ?? null, next];
-    // An output that only echoes the new value is not an answer.
+    // If the output of the cas only repeats its new value, it says nothing about the result.
     if (sameJson((draft.output ?? null) as Json, next)) draft.output = undefined;
     this.#guesses.add(`cas from ${from} to ${to ?? field}`);
     for (const name of [from, to ?? from]) others.delete(name);

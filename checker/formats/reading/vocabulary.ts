@@ -1,9 +1,9 @@
 import { type Finding, findingIn } from '../../models/failures.ts';
 
 /**
- * The words and field names that every format understands without `--fields`. Each guess based on
- * them is reported in the notes. `suspect.ts` judges all other fields by their values, so these
- * lists need not grow.
+ * The words and field names that are understood in every format without `--fields`. The user is
+ * told whenever one of them leads to a guess. These lists need not be complete, because
+ * `suspect.ts` guesses the meaning of any other field from its values.
  */
 
 /**
@@ -66,13 +66,16 @@ export const PLACEHOLDERS: ReadonlySet<unknown> = new Set(
 
 /** Common names of a log record's timestamp. */
 export const TIME_NAME: RegExp = /^(?:@?(?:time|timestamp|ts)|@t)$/i;
-/** Common names of a cas's expected value (first pattern) and of its new value (second pattern). */
+/** Common field names for the arguments of a cas: first the expected value, then the new one. */
 export const CAS_NAMES: readonly RegExp[] = [
   /^(?:expect(?:ed)?|from|old|prev(?:ious)?|compare|current|before)(?:_?value)?$/i,
   /^(?:to|new|next|desired|update|replacement|swap|set|after)(?:_?value)?$/i,
 ];
 
-/** The kinds of field that say how an operation ended. `answer` is a result such as `acquired`. */
+/**
+ * The kinds of field that say how an operation ended. An `answer` field holds the operation's own
+ * result, as in `acquired=false`.
+ */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
 /** Classifies field names such as `status` or `error`, which always say how an operation ended. */
@@ -89,8 +92,8 @@ const FLAG_NAMES = createLookup<EndingKind>({
 });
 
 /**
- * Matches values that mean "no error". It excludes `{}`, which is how JSON serializes many error
- * objects.
+ * Matches values that mean "no error". `{}` is not one of them, because many error objects become
+ * `{}` in JSON.
  */
 const NO_ERROR =
   /^(?:|0|2\d\d(?: [a-z ]+)?|false|f|no?|none|nil|<nil>|null|undefined|no.?error|\[(?:null|"")?\])$/i;
