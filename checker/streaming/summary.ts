@@ -11,7 +11,7 @@ export interface StreamLimits {
   readonly memoryLimitBytes: number;
 }
 
-/** Makes the result of a stream from those of its objects. */
+/** Combines the results of all objects into the result of the streaming check. */
 export function summarize(
   streams: readonly PartitionStream[],
   limits: StreamLimits,

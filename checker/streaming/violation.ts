@@ -29,16 +29,19 @@ interface ViolationContext {
   readonly timeLimitMs: number;
   /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
-  /** True until this share (0 to 1) of the time for confirming and minimizing has passed. */
+  /**
+   * Confirming and minimizing a violation share one time budget. Returns true until the given
+   * fraction of that budget (0 to 1) is used up.
+   */
   readonly canContinue: (share: number) => boolean;
 }
 
 /**
- * Confirms and explains a violation that a streaming engine found. If all operations on the object
- * were kept, this builds a counterexample. Otherwise it rechecks the operations since the last cut
- * (checkpoint), from each state that was possible there.
+ * Confirms and explains a violation that a streaming engine found. If the stream has kept all
+ * operations on the object, this builds a counterexample. Otherwise it rechecks the operations
+ * since the last cut (checkpoint), once for each state that the object could have had at that cut.
  *
- * @throws Error if the operations have an order, which is a bug of this checker
+ * @throws Error if the operations are linearizable after all, which is a bug in this checker
  */
 export function confirmViolation(
   stream: PartitionStream,
@@ -120,9 +123,9 @@ function isRefutedFrom(
 }
 
 /**
- * Builds a partition of the operations that remain after a cut (checkpoint). If one operation, such
- * as a write, can set up the state at the cut, it is prepended. That lets the fast engines narrow
- * the violation down to a few operations.
+ * Builds a `Partition` that checks the operations after a cut (checkpoint), starting from `state`.
+ * The fast engines always start from the model's initial state. So if a single operation, such as a
+ * write, can produce `state`, that operation is prepended. Otherwise only the search is used.
  */
 function createPartitionFrom(
   { state, linearized }: SegmentStart,

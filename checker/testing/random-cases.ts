@@ -21,8 +21,9 @@ export interface RandomCases {
 }
 
 /**
- * Returns the seeds for a random test: `longRuns` cases in `npm run test:long`, else a tenth. A
- * test that asserts coverage should use a share of `runs`, with a margin that holds for any seed.
+ * Returns the seeds for a random test. The test gets `longRuns` cases in `npm run test:long`, and a
+ * tenth of that otherwise. So do not assert a fixed count such as "500 cases were valid". Assert a
+ * share of `runs`, low enough to hold for any seed.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
   const runs = IS_LONG ? longRuns : Math.ceil(longRuns / 10);

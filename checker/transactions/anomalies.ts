@@ -20,7 +20,8 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * If `edges` assumes an order of writes: the edges of the cycles that the other orders lead to.
+   * Where no read shows the order of some writes, `edges` assumes one order. Every other order
+   * leads to a cycle too. `support` has the edges of all these cycles.
    */
   readonly support: readonly Edge[];
 }
@@ -65,9 +66,10 @@ const CYCLE_ANOMALIES = {
 } as const;
 
 /**
- * Returns the common name of a cycle, followed by its class in Elle's notation.
+ * Returns the common name of a cycle and its class in Elle's notation: `write skew (G2-item)`.
  *
- * @param hasUnreadAppend whether an append is ordered last only because no read contains it
+ * @param hasUnreadAppend whether the cycle relies on an append that no read saw. Such an append
+ *   must come after all appends that were read.
  */
 export function nameCycle(
   edges: readonly Edge[],

@@ -11,8 +11,9 @@ import { Transactions } from './transactions.ts';
 import { findWitnesses } from './versions/reads.ts';
 
 /**
- * The time limit applies only to the search for a write order, which registers and snapshot
- * isolation may need. Everything else takes linear time.
+ * The time limit applies only to the search for a write order. That search is needed if reads do
+ * not show the order of some writes, and only for registers or under snapshot isolation. Everything
+ * else takes linear time.
  */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
   /**
@@ -86,7 +87,10 @@ export function analyzeTransactions(
   return { result, anomalyLines: found?.lines ?? [] };
 }
 
-/** Catches `checkTransactions(history, 'serializable')`, which would silently check the default. */
+/**
+ * Throws if `options` is a string, as in `checkTransactions(history, 'serializable')`. Otherwise
+ * that call would silently check the default consistency level.
+ */
 export function expectOptions(options: TransactionOptions): void {
   if (typeof options !== 'string') return;
   throw new TypeError(`expected options, got a name; write { consistency: '${options}' }`);
@@ -104,7 +108,7 @@ function buildResult(
   const operations = table.length - countOutcome(transactions, FAIL);
   const exhausted = verdict === 'inconclusive' ? decision.reason : null;
   const counterexample = found && buildCounterexample(transactions, found);
-  // Object spread is avoided here, because it would dominate the time for a small history.
+  // The fields are listed one by one, because object spread would dominate a small check's time.
   const whole = {
     verdict,
     engine: ENGINE,

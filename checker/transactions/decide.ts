@@ -28,13 +28,13 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * The search first assumes that writers commit in real-time order. Each cycle exempts some writers
- * from that assumption. After this many rounds, the assumption is dropped for all writers.
+ * The check first assumes that writers commit in real-time order. If that leads to a cycle, it
+ * exempts the writers on the cycle and tries again. After this many tries, it exempts all writers.
  */
 const MAX_RELAXATIONS = 6;
 
 /**
- * Decides whether the transactions have one consistency level.
+ * Decides whether the transactions satisfy the given consistency level.
  *
  * @throws Error if the order that was found fails the replay, which is a bug in this checker
  */
@@ -114,8 +114,8 @@ function decideWith(
 }
 
 /**
- * Adds the edges of every key. Keys with duplicate values are skipped; the replay still checks
- * them.
+ * Adds the dependency edges of every key to the graph. Skips a key if the same value was written to
+ * it twice. `replay` still verifies the reads of such a key.
  */
 function addKeys(
   graph: Graph,

@@ -13,18 +13,21 @@ export interface Explanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
   readonly lines: readonly string[];
-  /** The transactions that form a violation by themselves, whatever happened to the others. */
+  /** The transactions that prove the violation, whether or not any other transaction committed. */
   readonly rows: readonly number[];
 }
 
-/** Puts a finding into words. */
+/** Explains a wrong read or a dependency cycle in sentences. */
 export class Explainer {
   readonly #history: Transactions;
   readonly #witnesses: ReadonlyMap<number, number>;
   readonly #consistency: Consistency;
   readonly #keys = new Map<number, Writes>();
 
-  /** @param witnesses the result of `findWitnesses` */
+  /**
+   * @param witnesses maps each crashed transaction that must have committed to a transaction that
+   *   read its write
+   */
   constructor(
     history: Transactions,
     witnesses: ReadonlyMap<number, number>,
@@ -156,8 +159,9 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // Add the writers of this and earlier versions. Each read the version before its own, which
-    // proves that no other write came between the two.
+    // `to` did not read `version`, so the edge relies on the order of the register's versions. The
+    // writers of `version` and its predecessors prove that order: each of them read the version
+    // that it replaced.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);

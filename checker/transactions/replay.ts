@@ -70,10 +70,10 @@ function findOrderProblem(
 class Database {
   readonly #history: Transactions;
   readonly #allowsOld: boolean;
-  /** For each key, the start and the current end of its range. */
+  /** The writes of key k are in `#values`, from `#starts[k]` to just before `#ends[k]`. */
   readonly #starts: Int32Array;
   readonly #ends: Int32Array;
-  /** Each written value, and in `#commits` the commit time of its transaction. */
+  /** All written values. `#commits[i]` is the time at which `#values[i]` was committed. */
   readonly #values: Json[];
   readonly #commits: Int32Array;
   /** The overwritten values of each register. Kept only under read committed. */
@@ -127,8 +127,10 @@ class Database {
   }
 
   /**
-   * Whether a transaction may read this value. `hidden` and `own` are positions in `#values`: its
-   * snapshot has the writes before `hidden`, and its own writes start at `own`.
+   * Whether the running transaction may get the value `read` from `key`.
+   *
+   * @param hidden the index in `#values` of the first write that is too new for its snapshot
+   * @param own the index in `#values` at which the transaction's own writes start
    */
   #canRead(key: number, read: Json, hidden: number, own: number): boolean {
     const { keys, initialValue } = this.#history;
@@ -162,7 +164,10 @@ class Database {
     return true;
   }
 
-  /** Whether this position is a boundary between transactions, so that a read may end there. */
+  /**
+   * Whether index `at` of `#values` lies between the writes of two transactions. A read of a list
+   * may end only there, because it must see all appends of a transaction or none.
+   */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];
   }

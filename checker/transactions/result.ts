@@ -1,14 +1,19 @@
 import type { CheckResult, CheckVerdict } from '../result.ts';
 import type { Consistency } from './consistency.ts';
 
-/** Why one transaction must come before another. Ids are indices of `invoke` events. */
+/**
+ * Why transaction `from` must come before transaction `to`. Each is identified by the index of its
+ * `invoke` event.
+ */
 export interface Dependency {
   readonly from: number;
   readonly to: number;
   /**
-   * `ww`: `to` overwrote or appended after `from`. `wr`: `to` read what `from` wrote. `rw`: `from`
-   * read a key and missed the write of `to`. `process`: one process ran both in this order.
-   * `realtime`: `from` returned before `to` began.
+   * - `ww`: `to` overwrote the value of `from`, or appended after it.
+   * - `wr`: `to` read what `from` wrote.
+   * - `rw`: `from` read a key and missed the write of `to`.
+   * - `process`: one process ran `from` and later `to`.
+   * - `realtime`: `from` returned before `to` began.
    */
   readonly kind: 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
   /** The dependency as a sentence. */
@@ -21,13 +26,19 @@ export interface Anomaly {
   readonly name: string;
   /** A sentence on what the anomaly means for an application. */
   readonly meaning: string;
-  /** The dependencies that form a cycle. Empty if a read is wrong under every order. */
+  /** The dependencies that form a cycle. Empty if the anomaly is a wrong read, not a cycle. */
   readonly cycle: readonly Dependency[];
 }
 
-/** The result of `checkTransactions`. `operations` counts transactions, and `partitions` keys. */
+/**
+ * The result of `checkTransactions`. Here `operations` is the number of transactions, and
+ * `partitions` is the number of keys.
+ */
 export interface TransactionResult extends CheckResult {
-  /** The level that was checked. With `all`: the weakest violated level, or else the strongest. */
+  /**
+   * The level that was checked. With the option `consistency: 'all'`, it is the weakest level that
+   * is violated. If none is violated, it is the strongest level.
+   */
   readonly consistency: Consistency;
   /** Set for a `violation`. `counterexample` has the explanation and the transactions involved. */
   readonly anomaly: Anomaly | null;
@@ -35,7 +46,7 @@ export interface TransactionResult extends CheckResult {
    * For `valid`: the ids of the committed transactions, in a commit order that explains every read.
    */
   readonly order: readonly number[] | null;
-  /** Only with `all`: the verdict for each consistency, strongest first. */
+  /** The verdict for each level, strongest first. Set only with `consistency: 'all'`. */
   readonly verdicts?: Readonly<Record<Consistency, CheckVerdict>>;
 }
 

@@ -28,17 +28,18 @@ export interface Key {
 }
 
 /**
- * Stores the steps of all transactions in columns, except for unanswered reads. A transaction is
- * identified by its row in the operation table, and a key by its index in `keys`.
+ * Stores the steps (reads, writes and appends) of all transactions, in one array per field. Reads
+ * that got no answer are left out. A transaction is identified by its row in the operation table. A
+ * key is identified by its index in `keys`.
  */
 export class Transactions {
   readonly table: OperationTable;
   /** The initial value of every register. */
   readonly initialValue: Json;
   readonly keys: Key[] = [];
-  /** For each row, the index of its first step. Its steps end where the next row's begin. */
+  /** The transaction in row r has the steps from `firstSteps[r]` to before `firstSteps[r + 1]`. */
   readonly firstSteps: Int32Array;
-  /** The row of each step. The next four columns are indexed by step too. */
+  /** For each step, the row of its transaction. The next four arrays are indexed by step too. */
   readonly rows: Int32Array;
   readonly keyNumbers: Int32Array;
   readonly kinds: Uint8Array;
@@ -79,8 +80,9 @@ export class Transactions {
   }
 
   /**
-   * Whether each event's `key` is just a label that repeats a key from its steps. If not, `key` is
-   * a namespace, as with `jepsen.independent`: `x` in two namespaces is two different keys.
+   * An event can have a `key` field besides the keys in its steps. Returns true if that field only
+   * repeats one of those keys, so that it can be ignored. Otherwise the field is a namespace, as
+   * with `jepsen.independent`: `x` in one namespace is not the same key as `x` in another.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {
@@ -117,7 +119,8 @@ export class Transactions {
   }
 
   /**
-   * Returns the steps of the `invoke`, or undefined if they are already known to match the `ok`.
+   * Returns the steps as the `invoke` event lists them. Returns undefined if the `ok` event is
+   * already known to repeat them, because then they need no comparison.
    */
   #getInvokedSteps(operation: Operation, row: number): Json | undefined {
     return this.table.repeatsInput(row) ? undefined : operation.input;

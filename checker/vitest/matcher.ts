@@ -24,7 +24,7 @@ interface VitestTask {
   readonly result?: { readonly startTime?: number };
 }
 
-/** The share of a test's timeout that is left to the test itself. */
+/** The share of a test's timeout that is reserved for the code that runs after the check. */
 const RESERVED_SHARE = 0.1;
 /** A check gets at least this share of the test's timeout. */
 const MIN_SHARE = 0.25;
@@ -75,8 +75,9 @@ export function runningTask(): VitestTask | undefined {
 /**
  * Returns a time limit that ends before the test's timeout, or undefined if the test has none.
  *
- * vitest's start time includes hooks and earlier attempts, which do not count towards the timeout.
- * So the remaining time may be underestimated, and a check always gets at least `MIN_SHARE`.
+ * vitest starts the test's clock before hooks and earlier retries, but its timeout excludes them.
+ * So the test may have more time left than computed here. To allow for that, the limit is never
+ * less than `MIN_SHARE` of the timeout.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -63,8 +63,8 @@ export function toBeSerializable(
 
 type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 
-// Augment these two interfaces, because they have no type parameters in any version of vitest. The
-// usual interface for matchers has type parameters, which changed in vitest 5.
+// Custom matchers usually augment vitest's `Matchers`, but its type parameters changed in vitest 5.
+// The two interfaces below have no type parameters, so augmenting them works in every version.
 declare global {
   namespace Chai {
     interface Assertion {
@@ -80,9 +80,9 @@ declare global {
 }
 declare module 'vitest' {
   interface AsymmetricMatchersContaining {
-    /** Like `expect(history).toBeLinearizable()`, for a part of a value, as in `toEqual`. */
+    /** The asymmetric matcher, as in `toEqual({ history: expect.toBeLinearizable() })`. */
     toBeLinearizable: Matcher<unknown>;
-    /** Like `expect(history).toBeSerializable()`, for a part of a value, as in `toEqual`. */
+    /** The asymmetric matcher, as in `toEqual({ history: expect.toBeSerializable() })`. */
     toBeSerializable: (options?: TransactionOptions) => unknown;
   }
 }

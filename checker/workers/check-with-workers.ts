@@ -11,8 +11,8 @@ import type { CheckResult, PartitionResult } from '../result.ts';
 import type { Task } from './task.ts';
 
 /**
- * How long the calling thread works before it starts workers. A worker starts each object from
- * scratch and with a cold JIT, so it only pays off for objects that take longer than this.
+ * How long the calling thread works before it starts workers. A worker has a cold JIT and redoes
+ * each object from scratch. So workers pay off only for objects that take longer than this.
  */
 const DEFAULT_ALONE_MS = 1_000;
 /** The workers' entry point. It is in `dist/bundle/`, even when this file runs from source. */
@@ -47,15 +47,15 @@ interface ThreadsOptions {
 }
 
 /**
- * Like `check`, but decides hard objects in several threads. First the calling thread tries alone,
- * so an easy history never waits for a thread. If at least two objects are still undecided after
- * that, threads start them again from the beginning.
+ * Like `check`, but decides hard objects in worker threads. The calling thread first tries alone,
+ * so an easy history never waits for a worker to start. If at least two objects are undecided after
+ * `aloneMs`, workers check those objects from scratch.
  *
- * The limits apply to all threads together: each gets an equal share of the memory. A custom model
- * cannot be sent to a thread, so the calling thread decides everything.
+ * The time limit covers the whole check. The memory limit is divided equally among the workers. A
+ * custom model cannot be sent to a worker, so it is always checked in the calling thread.
  *
- * @throws HistoryError, ModelError or RangeError like `check`; the error of a thread; the signal's
- *   reason
+ * @throws HistoryError, ModelError or RangeError, as `check` does
+ * @throws the error that a worker threw, or the abort reason of `options.signal`
  */
 export async function checkWithWorkers(
   history: History,
@@ -63,7 +63,7 @@ export async function checkWithWorkers(
   options: WorkersOptions = {},
 ): Promise<CheckResult> {
   const list = paired(history);
-  // Functions cannot be sent to a thread, so neither engines nor a clock can be chosen.
+  // Functions cannot be sent to a thread, so always use the default `engines` and `nowMs`.
   const same = { engines, nowMs: () => performance.now() };
   const objects = beginCheck(list, model, { ...options, ...same });
   const threads = chooseThreads(options, objects.model);
@@ -71,7 +71,10 @@ export async function checkWithWorkers(
   return combineResults(objects, await decideInThreads(hard, threads, objects, list.clock));
 }
 
-/** Decides objects in the calling thread. Returns those left for workers: none, or at least two. */
+/**
+ * Decides objects in the calling thread. Returns the undecided objects once `aloneMs` has passed,
+ * for workers to take over. A single undecided object is finished here instead.
+ */
 function tryAlone(
   objects: ObjectChecks,
   { count, signal }: ThreadsOptions,
@@ -96,9 +99,9 @@ function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model
 }
 
 /**
- * Decides objects of a check in threads, which start from the beginning.
+ * Decides the given objects in worker threads, which check each object from scratch.
  *
- * @returns the results; missing for the objects of a thread that did not stop in time
+ * @returns each object's result. If a thread did not stop in time, its objects are missing.
  */
 async function decideInThreads(
   objects: readonly Partition[],

@@ -2,7 +2,7 @@ import type { ClockKind, Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
 
-/** The objects that one thread decides. It is sent to the thread, so it holds no functions. */
+/** The work of one thread. A task is copied to its thread, so it cannot contain functions. */
 export interface Task {
   /** The model's name. */
   readonly model: string;
@@ -22,5 +22,5 @@ export interface Task {
   readonly stop: SharedArrayBuffer;
 }
 
-/** The results of the objects, in the order of the task. */
+/** One result for each entry of `Task.objects`, in the same order. */
 export type TaskResult = readonly PartitionResult[];

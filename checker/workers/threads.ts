@@ -1,7 +1,7 @@
 import { Tinypool } from 'tinypool';
 import type { Task, TaskResult } from './task.ts';
 
-/** How long a thread may take to return its results after the deadline or the stop flag. */
+/** How long to wait for a thread's results after time runs out or the threads are told to stop. */
 const GRACE_MS = 1_000;
 
 export interface Threads {

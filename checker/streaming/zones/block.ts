@@ -1,35 +1,43 @@
 import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
-/** A value of the register, from the call of its write until nothing can read it any more. */
+/**
+ * The record of one register value. It exists from the call of the value's write until no operation
+ * can read the value any more.
+ */
 export interface Value {
   readonly key: JsonKey;
   /** The write or cas that wrote the value; null for the register's first value. */
   readonly writer: Operation | null;
-  /** The value that its writer replaced; undefined if the writer is not a cas. */
+  /** If `writer` is a cas, the value that it expects to replace. Otherwise undefined. */
   readonly replacedKey: JsonKey | undefined;
-  /** Null until it is certain that the writer happened: it returned, or its value was read. */
+  /**
+   * The value's block. Null until `writer` has certainly taken effect: it returned, or another
+   * operation saw the value.
+   */
   block: Block | null;
-  /** True if the writer is settled: its position in the order is final. More reads may follow. */
+  /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
-  /** The completed reads of the value that are not in the order yet, sorted by return. */
+  /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** The value that a cas replaced with this one; null at the start of the `Block`. */
+  /** If a cas changed A to this value, `previous` is A. Null for the first value of a `Block`. */
   previous: Value | null;
   next: Value | null;
   /**
-   * When the value was certainly overwritten: the earliest return of an operation on a later value
-   * in its cas chain, or Infinity. An operation called after this time cannot read the value.
+   * The time by which a cas had certainly overwritten this value, or Infinity. It is the earliest
+   * return of an operation on a later value of the same block. An operation that is called after
+   * this time cannot read this value.
    */
   closedAt: number;
 }
 
 /**
- * A block is a chain of values: the first comes from a write, and each later one from a cas that
- * replaced its predecessor. The operations of a block are contiguous in every linearization.
+ * A block is a chain of register values: one write, followed by successful cas operations. For
+ * example, write(1), cas(1, 2) and cas(2, 3) make the block 1, 2, 3. The operations that write or
+ * read these values are contiguous in every linearization.
  */
 export interface Block {
-  /** The first value that still has operations whose position in the order is not final. */
+  /** The block's oldest remaining value. Earlier ones were dropped once they were linearized. */
   first: Value;
   /** The earliest return among the block's operations; -Infinity for the initial value's block. */
   firstReturnAt: number;
@@ -48,7 +56,7 @@ export function makeValue(
   writer: Operation | null,
   replacedKey: JsonKey | undefined,
 ): Value {
-  // Avoids object spread, which is slow for many objects.
+  // The fields are listed one by one, because object spread is slow in this hot path.
   return {
     key,
     writer,
@@ -71,7 +79,7 @@ export function makeBlock(first: Value): Block {
   return block;
 }
 
-/** Returns the value's operations that are not in the order yet: the writer, then the reads. */
+/** Returns the value's writer and then its reads, without those that are already linearized. */
 export function listUnsettledOperations({
   writer,
   isWriterSettled,

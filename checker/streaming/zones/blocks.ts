@@ -4,8 +4,9 @@ import { type Block, listUnsettledOperations, makeBlock, makeValue, type Value }
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
- * Tracks the values of a register that can still be read. They are grouped into blocks: chains of
- * values linked by cas. An operation belongs to the block of its value, if real time allows that.
+ * Tracks the values that can still be read from a register. The values are grouped into blocks:
+ * chains such as write(1), cas(1, 2), cas(2, 3). An operation joins the block of the value that it
+ * read or wrote. If real-time order forbids that, the history is not linearizable.
  */
 export class Blocks {
   /** All readable values, including those of pending and crashed writes. */
@@ -34,10 +35,10 @@ export class Blocks {
   }
 
   /**
-   * Processes the return of an operation that read or wrote a value.
+   * Processes the return of an operation that read or wrote the value `key`.
    *
-   * An unknown value makes the answer impossible: either no write of it has been called, or it was
-   * overwritten for good before this operation was called.
+   * If `key` is not in `#values`, the answer is impossible. Either no write of that value has been
+   * called, or the value was overwritten before this operation was called.
    *
    * @returns false if no order explains the answer
    */
@@ -60,9 +61,11 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas fits into every order, because the register certainly did not hold `key`
-   * at the cas's call or at its return. Either the write of `key` was called after the cas was, or
-   * `key` was overwritten before the cas returned.
+   * True if a failed cas fits into every linearization. `key` is the value that the cas expected.
+   * The cas can fail at any moment when the register holds another value. Such a moment is certain
+   * in two cases:
+   * - The cas was called before the write of `key` was called.
+   * - `key` was overwritten before the cas returned.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -72,9 +75,9 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the settled operations: those that no future operation can precede. A block
-   * is settled once every operation called before its `closedAt` has returned. All blocks that must
-   * precede it are then settled too.
+   * Removes and returns the settled operations: those that no future operation can precede. A whole
+   * block is settled once every operation that could still join it has returned. Those are the
+   * operations called before the block's `closedAt`.
    *
    * @param pendingSince the call time of the oldest pending operation that has not crashed
    */
@@ -87,7 +90,9 @@ export class Blocks {
     return [...settled, { operations, firstReturnAt, lastCallAt, isPart: true }];
   }
 
-  /** Must be called after the last event. Removes all operations that happened. */
+  /**
+   * Removes and returns all operations known to have taken effect. Call it after the last event.
+   */
   settleAll(): SettledOperations[] {
     return this.#settleBlocks(() => true);
   }
@@ -104,10 +109,11 @@ export class Blocks {
   }
 
   /**
-   * Removes the settled prefix (the operations whose order is final) of the only active block.
-   * Without this, a block grows forever if one value is read repeatedly or every write is a cas. It
-   * is safe because every pending operation was called after the block's first return, so all other
-   * blocks must come later.
+   * Removes and returns the operations at the start of `block` whose order is final. Otherwise a
+   * block would grow forever if one value is read repeatedly, or if every write is a cas.
+   *
+   * `block` must be the only one in `#active`. Then no other block can precede these operations,
+   * because they took effect before any pending operation was called.
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -127,10 +133,10 @@ export class Blocks {
   }
 
   /**
-   * Adds a value to its block, once its writer is known to have happened. If the writer is a cas,
-   * the value that it replaced must have been written too, and so on up the chain.
+   * Adds a value to its block. Call it once the value's writer has certainly taken effect. If the
+   * writer is cas(A, B), then A must have been written too. So A is added first, in the same way.
    *
-   * @returns null if that is impossible
+   * @returns the block; null if A is not readable, or if another cas has already replaced A
    */
   #addToBlock(value: Value): Block | null {
     const chain: Value[] = [];
@@ -143,7 +149,7 @@ export class Blocks {
       last = replaced;
     }
     const block = last.block ?? makeBlock(last);
-    // Another cas has replaced this value already.
+    // Two cas operations cannot both replace the value `last`.
     if (last.next !== null && chain.length > 0) return null;
     for (let next = chain.pop(); next !== undefined; next = chain.pop()) {
       next.block = block;
@@ -157,15 +163,15 @@ export class Blocks {
 }
 
 /**
- * The blocks that have had a return and can still grow, and what real time says about their order.
+ * The blocks in which an operation has returned, and whose position in the order is not final yet.
  *
- * Block X must come before Y if X's first return is before Y's last call (Gibbons and Korach 1997).
- * The blocks can be ordered unless two of them must each come before the other. So once such a Y
- * has had a return, X is closed: a later call in X would also force Y to come before X.
+ * Block X must precede block Y if an operation of X returned before an operation of Y was called.
+ * The blocks have a valid order unless two must precede each other (Gibbons and Korach 1997).
+ * Suppose that X must precede Y. Then Y's first return closes X: an operation called later cannot
+ * join X, or Y would have to precede X too.
  *
- * The number of active blocks never exceeds the history's concurrency. For any two of them, the
- * last call of each precedes the first return of the other. So at the earliest of these returns,
- * every block had a pending operation.
+ * Blocks that are not closed all overlap in time, so there are at most as many of them as there are
+ * concurrent operations.
  */
 class ActiveBlocks {
   #blocks: Block[] = [];

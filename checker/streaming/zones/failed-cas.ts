@@ -12,14 +12,18 @@ export interface Position {
 interface WaitingCas {
   /** The value that the cas compared with. */
   readonly value: Json;
-  /** The end of the order when the cas returned; null if the cas fits into every order. */
+  /**
+   * Where the linearization ended at the time the cas returned. From there on, it may have to
+   * change to make room for the cas. Null if the cas fits into every linearization.
+   */
   readonly uncertainFrom: Position | null;
 }
 
 /**
- * The failed cas operations that have returned but are not in the order yet. A cas is uncertain if
- * it may not fit into the order being built. While one is, everything appended since its return may
- * have to be reordered.
+ * The failed cas operations that have returned but are not linearized yet. Each needs a position at
+ * which the register does not hold the value that it expected. A cas is "uncertain" if the
+ * linearization so far may have no such position. Operations that are appended after an uncertain
+ * cas returned may have to be reordered.
  */
 export class FailedCas {
   /** In the order of their returns. */
@@ -29,7 +33,10 @@ export class FailedCas {
     return this.#waiting.size;
   }
 
-  /** The position from which the order may have to change; null if no cas is uncertain. */
+  /**
+   * The position from which the linearization may have to change to make room for a failed cas.
+   * Null if every waiting cas is sure to fit.
+   */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
       if (uncertainFrom !== null) return uncertainFrom;
@@ -42,11 +49,12 @@ export class FailedCas {
   }
 
   /**
-   * Appends each waiting cas that can come next. The register must hold a different value than the
-   * cas expected, and all operations that precede the cas must be in the order already.
+   * Appends each waiting cas that can come next in the linearization. A cas can come next if
+   * `held`, the register's value, is not the value that it expected. Also, all operations that
+   * returned before its call must be linearized already.
    *
-   * @param append adds the cas to the order
-   * @param oldestReturn the earliest return of an operation that is not in the order
+   * @param append adds the cas to the linearization
+   * @param oldestReturn gives the earliest return time among the operations not yet linearized
    */
   appendPossible(
     held: Json,
@@ -60,7 +68,10 @@ export class FailedCas {
     }
   }
 
-  /** True if an uncertain cas returned before this operation was called, and so must come first. */
+  /**
+   * True if the given operation must wait for a failed cas: one that returned before the operation
+   * was called, and that has no sure position in the linearization yet.
+   */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {
       if (uncertainFrom !== null) return returnAt < callAt;

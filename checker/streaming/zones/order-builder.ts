@@ -7,18 +7,22 @@ import { FailedCas } from './failed-cas.ts';
 import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
-/** If more operations than this wait behind a failed cas, the frontier engine takes over. */
+/**
+ * Operations wait while an earlier failed cas has no position in the linearization. If more than
+ * this many wait, the `Frontier` engine takes over.
+ */
 const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
  * Builds a linearization from settled operations: those that no future operation can precede. At
- * each cut (checkpoint), it verifies the order so far and discards it. Operations that are not in
- * the order yet carry over. If one of them belonged before the cut, the next cut detects that.
+ * each cut (checkpoint), it verifies the linearization so far and discards it. Operations that are
+ * not linearized yet are kept for the next cut.
  *
- * A failed cas may fit into some orders but not into the one being built. So operations that were
- * called after its return wait until the cas is in the order. Until then, the part of the order
- * after its return is not discarded, because it may have to change.
+ * A failed cas needs a position at which the register does not hold the value that it expected.
+ * Until the cas has such a position, two rules apply:
+ * - Operations that were called after the cas returned must wait.
+ * - Operations that were appended after the cas returned are kept, because they may have to move.
  */
 export class OrderBuilder {
   /** The value that the register holds at the end of the order. */
@@ -26,11 +30,11 @@ export class OrderBuilder {
   readonly #model: Model;
   readonly #cutEvery: number;
   #start: SegmentStart;
-  /** The order since the last cut. */
+  /** The linearization that was built since the last cut (checkpoint). */
   #order: Operation[] = [];
-  /** The operations that were not in the order at the last cut, in the order of their calls. */
+  /** The operations that no cut (checkpoint) has verified yet, sorted by call time. */
   readonly #window = new Set<Operation>();
-  /** The operations that returned and are not in the order, in the order of their returns. */
+  /** The operations that have returned but are not linearized yet, sorted by return time. */
   readonly #returned = new Set<Operation>();
   readonly #failedCas: FailedCas = new FailedCas();
   readonly #queue: SettledQueue = new SettledQueue();
@@ -54,7 +58,7 @@ export class OrderBuilder {
     return this.#window.size;
   }
 
-  /** True if a failed cas is waiting that may not fit into any order. */
+  /** True if a failed cas has returned, and it is not yet certain that it can be linearized. */
   get hasUncertainCas(): boolean {
     return this.#failedCas.uncertainFrom !== null;
   }
@@ -84,7 +88,10 @@ export class OrderBuilder {
     this.#failedCas.add(operation, value, uncertainFrom);
   }
 
-  /** Appends settled operations. Returns false if a failed cas does not fit into this order. */
+  /**
+   * Extends the linearization with operations whose position is final. Returns false if the
+   * linearization has no room for a failed cas.
+   */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
     this.#appendFailedCas();
@@ -98,16 +105,17 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // A cut (checkpoint) scans all of `#window`, so wait until it would remove at least half.
+    // A cut (checkpoint) scans all of `#window`. So cut only if at least half of `#window` is
+    // linearized and can be discarded.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;
   }
 
   /**
-   * Adds the last settled operations, and verifies the rest of the order.
+   * Appends the last operations of the history, and verifies the remaining linearization.
    *
-   * @returns false if a failed cas does not fit into this order
+   * @returns false if the linearization has no room for a failed cas
    */
   finish(settled: readonly SettledOperations[]): boolean {
     if (!this.addSettled(settled) || this.#queue.operations + this.#failedCas.count > 0) {
@@ -118,10 +126,11 @@ export class OrderBuilder {
   }
 
   /**
-   * Verifies and discards the order since the last cut, except for a suffix that may still change.
+   * Verifies the linearization that was built since the last `cut`, and discards it. Keeps any
+   * suffix that may have to change to make room for a failed cas.
    *
-   * @param mustHold which operations of the window the order must contain
-   * @throws Error if the order is wrong, which is a bug of this checker and never a verdict
+   * @param mustHold selects the operations in `window` that the linearization must contain
+   * @throws Error if the linearization is wrong, which is a bug in this checker
    */
   cut(mustHold: (operation: Operation) => boolean = () => false): void {
     const end = { at: this.#order.length, held: this.#held };

@@ -12,7 +12,10 @@ interface RegisterValues {
   readonly valueNotHeld?: Json;
 }
 
-/** @returns null for an operation whose new value depends on the old one, such as an append */
+/**
+ * Returns the values that an operation read and wrote. Returns null for an operation that computes
+ * the new value from the old one, such as an append.
+ */
 export function readRegisterValues({
   f,
   input,

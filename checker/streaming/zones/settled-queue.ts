@@ -1,6 +1,9 @@
 import type { Operation } from '../../history/operation.ts';
 
-/** The settled operations of one `Block`, in order. No future operation can precede them. */
+/**
+ * Operations of one `Block` that are settled: no future operation can precede them. They are listed
+ * in linearization order.
+ */
 export interface SettledOperations {
   readonly operations: readonly Operation[];
   /** The earliest return in the whole block. */
@@ -11,7 +14,10 @@ export interface SettledOperations {
   readonly isPart: boolean;
 }
 
-/** Holds operations whose position is final (settled) until they are appended to the order. */
+/**
+ * Holds settled operations until they are appended to the linearization. An operation is settled
+ * once no future operation can precede it.
+ */
 export class SettledQueue {
   #waiting: SettledOperations[] = [];
   /** The number of operations in the queue. */
@@ -26,9 +32,9 @@ export class SettledQueue {
   }
 
   /**
-   * Removes and returns the block that comes next in the order. Among the blocks that no other
-   * queued block must precede, it picks the one with the earliest return. A partial block waits for
-   * everything that was queued before it.
+   * Removes and returns the block that comes next in the linearization; null if none can. A block
+   * can come next if no other queued block must precede it. If several can, the one with the
+   * earliest return wins. A prefix of a block (`isPart`) waits for all blocks queued before it.
    *
    * @param canBegin says whether a block's first operation can be appended now
    */

@@ -12,7 +12,7 @@ import { Blocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
 import { readRegisterValues } from './register-values.ts';
 
-/** The data that another engine needs to take over. */
+/** What another engine needs in order to continue the check when `ZonesStream` gives up. */
 interface Handover {
   /** The value that the register holds after all verified operations. */
   readonly state: Json;
@@ -26,21 +26,23 @@ interface HandoverEvent {
 }
 
 /**
- * The streaming version of the `zones` engine, for registers on which every read identifies the
- * write that it saw. A return takes time proportional to the number of values that could be
- * current, which is at most the history's concurrency. A value may be written again once nothing
- * can read its earlier write.
+ * The streaming version of the `zones` engine. It checks a register on which each read identifies
+ * the write that it saw. So a value may be written again only after its earlier write can no longer
+ * be read. The time to process a return is proportional to the number of concurrent operations.
  *
- * The engine gives up if a value is written again too soon, if a failed cas does not fit its order,
- * or if there is an append. A `Frontier` then takes over, starting from the register's value after
- * the verified operations. This is sound because no pending operation can precede a verified one:
- * if the history has a linearization, it has one that begins with the verified operations.
+ * The engine gives up in three cases:
+ * - A value is written again too soon.
+ * - The linearization built so far has no room for a failed cas.
+ * - The history has an append.
+ *
+ * The `Frontier` engine then continues from the register's value after the verified operations.
+ * This is sound, because no pending operation can precede a verified one.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
   readonly #blocks: Blocks;
   readonly #order: OrderBuilder;
-  /** The pending operations without the crashed ones, in the order of their calls. */
+  /** The operations that were called and have not returned, in call order. Omits crashed ones. */
   readonly #pending = new Set<Operation>();
 
   constructor({ model, cutEvery }: StreamContext) {
@@ -61,7 +63,7 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
-  /** True if a failed cas is waiting that may not fit into any order. */
+  /** True if a failed cas has returned, and it is not yet certain that it can be linearized. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }

@@ -8,7 +8,7 @@ export interface Span {
   seen: unknown;
   readonly call: number;
   end: number;
-  /** The type of its completion, or `mismatch`. */
+  /** How the operation ended: `ok`, `fail`, `info`, or `mismatch` if a cas saw another value. */
   outcome: string;
 }
 
@@ -39,7 +39,7 @@ export function spansByKey(history: readonly HistoryEvent[]): Map<string, Span[]
     const key = event.key ?? '';
     if (event.process === 'nemesis') continue;
     if (event.type === 'invoke') {
-      // Avoids object spread, which is slow for many objects.
+      // The fields are listed one by one, because object spread is slow in this hot path.
       const span: Span = {
         id: event.index,
         f: event.f,

@@ -8,8 +8,8 @@ export const MAX_FOR_BRUTE_FORCE = 30;
  * Decides whether a small history of one object is linearizable, by trying all orders with
  * memoization. Shares no code with the checker.
  *
- * @param mustHappen the answered operations that every order must contain. Default: all. The others
- *   may have happened or not, but only with the answers that they got
+ * @param mustHappen selects the answered operations that an order must contain. Default: all. An
+ *   order may omit any other operation. If it includes one, the recorded answer must fit.
  */
 export function tryOrders(
   operations: readonly Operation[],
@@ -41,7 +41,8 @@ export function tryOrders(
       const earlier = before[i] ?? 0;
       if ((left & (1 << i)) === 0 || (earlier & left & needed) !== 0) continue;
       const next = apply(state, operation, spec);
-      // Drop the optional operations that returned before this call: it is too late for them.
+      // `earlier` has the operations that must precede this one. Those still left are optional, and
+      // can no longer take effect, so drop them.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
     deadEnds.add(configuration);

@@ -6,7 +6,7 @@ export class Chance {
     this.#state = seed >>> 0;
   }
 
-  /** An integer from 0 to below the limit. */
+  /** Draws an integer from 0 to `limit - 1`. */
   int(limit: number): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
@@ -14,7 +14,7 @@ export class Chance {
     return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * limit);
   }
 
-  /** True with this probability in percent, which may be a fraction. */
+  /** Returns true in `share` percent of the calls. `share` may be fractional, such as 0.5. */
   percent(share: number): boolean {
     return this.int(2 ** 32) / 2 ** 32 < share / 100;
   }

@@ -3,14 +3,15 @@ import type { EventType, HistoryEvent, Json } from '../../history/event.ts';
 const NS_PER_MS = 1e6;
 
 /**
- * Builds a history of key `x` from text with one operation per line. The fields are: process, call
- * and return time in milliseconds, name, values (for a read, the result), and outcome unless `ok`.
+ * Builds a history of key `x` from text with one operation per line:
  *
+ *     process callMs returnMs name values... [outcome]
  *     0 1.5 2 write 7
  *     1 3 4 cas 7 8 mismatch
  *     2 3 9 write 9 info
  *
- * At equal times calls come before returns.
+ * The value of a read is its result. The default outcome is `ok`. At equal times, calls come before
+ * returns.
  */
 export function historyOf(text: string): HistoryEvent[] {
   const lines = text.split('\n').filter((line) => line.trim() !== '');

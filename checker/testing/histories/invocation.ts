@@ -5,7 +5,7 @@ import type { Chance } from './chance.ts';
 export interface OperationStyle {
   /** Whether every written value is new. */
   readonly unique: boolean;
-  /** Whether there are reads of whole sets, and removes from sets. */
+  /** For sets: whether to generate reads of the whole set, and whether to generate removes. */
   readonly reads: boolean;
   readonly removes: boolean;
   /** The amount that is added to counters; null for random amounts. */
@@ -22,11 +22,11 @@ export interface Invocation {
 export interface GeneratorContext {
   readonly chance: Chance;
   readonly style: OperationStyle;
-  /** The number of operations so far, which is also a value that nobody has written yet. */
+  /** The number of operations so far. It also serves as a value that nobody has written yet. */
   readonly fresh: number;
   /** The state of the object, as JSON text. */
   readonly state: string;
-  /** The last operation that succeeded for this process. */
+  /** The name (`f`) of this process's last successful operation; null if there is none. */
   readonly last: string | null;
 }
 
@@ -35,12 +35,12 @@ export function newValue({ chance, style, fresh }: GeneratorContext): number {
   return style.unique ? fresh : chance.int(3);
 }
 
-/** A value that may have been written. */
+/** Draws a value that an earlier operation may have written. */
 export function oldValue({ chance, style, fresh }: GeneratorContext): number {
   return style.unique ? chance.int(fresh + 1) : chance.int(3);
 }
 
-/** A cas that usually compares with the value that the object holds. */
+/** Draws a cas. In 70 % of the cases, it expects the value that the object holds now. */
 export function cas(context: GeneratorContext): Invocation {
   const { chance, state } = context;
   const isCurrent = chance.percent(70);

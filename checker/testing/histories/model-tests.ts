@@ -9,7 +9,10 @@ export interface ModelTest {
   readonly spec: Spec;
   /** Draws the next operation of a random history. */
   readonly draw: (context: GeneratorContext) => Invocation;
-  /** Turns a right answer into a wrong one. Set it if the default would give malformed answers. */
+  /**
+   * Turns a right answer into a wrong one. Set it if the generic `changeValue` in wrong-answer.ts
+   * would give answers that are malformed for this model.
+   */
   readonly change?: (seen: unknown, chance: Chance) => unknown;
   /** A few distinct example states of the model. */
   readonly states: readonly Json[];

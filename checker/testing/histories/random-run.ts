@@ -13,14 +13,17 @@ export interface RunPlan {
   readonly clients: number;
   /** The number of objects, with the keys `k0`, `k1` and so on. Default: one, without a key. */
   readonly keys?: number;
-  /** The shares of operations that crash, and of answers that are wrong. */
+  /** The percentage of operations that crash, and the percentage of answers that are wrong. */
   readonly crashes: number;
   readonly wrongAnswers: number;
-  /** The share of events with the same time as the event before. */
+  /** The percentage of events that have the same time as the previous event. */
   readonly equalTimes: number;
   /** Whether the events have times. */
   readonly timed: boolean;
-  /** Whether the history is merged from several recorders, so that equal times are concurrent. */
+  /**
+   * Whether the history is merged from several recorders. If so, events with equal times count as
+   * concurrent.
+   */
   readonly merged?: boolean;
   readonly style: OperationStyle;
 }
@@ -28,7 +31,7 @@ export interface RunPlan {
 /** One object of the simulated store. */
 interface StoredObject {
   readonly key: string | null;
-  /** JSON text. */
+  /** The object's current state, as JSON text. */
   state: string;
   /** Every state that the object has had, to draw wrong answers from. */
   readonly states: string[];
@@ -46,7 +49,7 @@ interface Client {
   /** The answer of the open operation; null until it takes effect. */
   answer: Answer | null;
   willCrash: boolean;
-  /** The last operation that succeeded. */
+  /** The name (`f`) of the client's last successful operation. */
   last: string | null;
 }
 
@@ -85,7 +88,7 @@ export function randomHistory(maxOperations = 7): fc.Arbitrary<HistoryEvent[]> {
   });
 }
 
-/** The parameters of a linearizable history of one busy register, on which many cas fail. */
+/** Returns the parameters of a linearizable history of one register with many failed cas. */
 export function busyRegisterPlan(operations: number, clients: number, crashes: number): RunPlan {
   const style = { unique: true, reads: false, removes: false, delta: null };
   const faultless = { wrongAnswers: 0, equalTimes: 0, timed: true };
@@ -158,7 +161,8 @@ class Simulation {
 
   #takeEffect(client: Client, open: OpenOperation): void {
     const answer = this.#answer(open);
-    // Usually a client waits for a lock, instead of being refused.
+    // Usually leave a refused operation pending and try it again later, like a client that waits
+    // for a lock. A cas is the exception: it fails at once.
     const isRefused = answer.outcome !== 'ok' && open.invocation.f !== 'cas';
     if (isRefused && !this.#chance.percent(20 + this.#plan.wrongAnswers)) return;
     client.answer = answer;

@@ -4,8 +4,8 @@ import type { HistoryEvent, Json } from '../../history/event.ts';
 export type Call = readonly [f: string, input: Json | undefined, output: Json | undefined];
 
 /**
- * Builds the events of sequential operations. Their times start at 1e6, after a test's other
- * events.
+ * Builds the events of operations that run one after another. Their times start at 1e6, so that a
+ * test can append them to a history with smaller times.
  *
  * @param first the index of the first event
  */

@@ -4,8 +4,8 @@ export interface Request {
   readonly f: string;
   readonly input: unknown;
   /**
-   * The recorded answer, set when brute force tries an order. A spec needs it only if the state
-   * does not determine the answer.
+   * The answer that the history recorded. It is set only while brute force tries an order. A `Spec`
+   * needs it only if several answers are right. For example, a lock may return any larger token.
    */
   readonly output?: unknown;
   readonly outcome?: string;
@@ -15,17 +15,18 @@ export interface Request {
 export interface Answer {
   readonly outcome: 'ok' | 'mismatch' | 'fail';
   /**
-   * The value that the `ok` carries, as JSON text; null if the answer says nothing about the state.
+   * The value in the `ok` event, as JSON text. Null if the operation returns nothing about the
+   * state, as with a write.
    */
   readonly seen: string | null;
   readonly state: string;
-  /** An error that a store may return instead of this answer, with the same meaning. */
+  /** An error that a store may return to mean the same as this answer, such as `not-found`. */
   readonly error?: string;
 }
 
 /**
- * A sequential object for brute force. Its state is JSON text, initially `null`. Shares no code
- * with the models.
+ * A sequential specification of an object, used by brute force. It maps a state and a request to
+ * the answer. The state is JSON text, initially `null`. Specs share no code with the models.
  */
 export type Spec = (state: string, request: Request) => Answer;
 

@@ -12,14 +12,14 @@ export interface Synthetic {
 
 /** What a `SyntheticStore` gets in order to choose and perform the next operation. */
 export interface Turn {
-  /** Draws an integer from 0 to below the limit. */
+  /** Draws an integer from 0 to `limit - 1`. */
   readonly int: (limit: number) => number;
   /** The operation's sequence number, which can serve as a unique value. */
   readonly number: number;
   readonly client: number;
   readonly key: string;
   readonly hasCrashed: boolean;
-  /** Draws whether the operation takes effect. Half of the crashed ones do not. */
+  /** Whether the operation takes effect: a coin flip if it crashed, and otherwise always true. */
   readonly takesEffect: () => boolean;
 }
 
@@ -92,8 +92,8 @@ function createRegisters(): SyntheticStore {
 }
 
 /**
- * Builds an event without object spread, as the file readers do. Benchmarks then run on objects
- * with the same V8 layout as in a real check.
+ * Builds an event field by field. The file readers avoid object spread too, so benchmarks run on
+ * objects with the same V8 layout as in a real check.
  */
 function momentOf(
   { process, f, key }: Pick<Moment, 'process' | 'f' | 'key'>,
@@ -119,7 +119,7 @@ export function withStaleRead(history: readonly HistoryEvent[]): HistoryEvent[] 
   return history.map((event) => (event === stale ? { ...event, value } : event));
 }
 
-/** Seeded random integers from 0 to below a limit (xorshift). */
+/** Returns a seeded generator (xorshift) of integers from 0 to `limit - 1`. */
 function integers(seed: number): (limit: number) => number {
   let state = seed | 1;
   return (limit) => {
@@ -130,7 +130,10 @@ function integers(seed: number): (limit: number) => number {
   };
 }
 
-/** Turns every cas into a write and repeats values, so that no engine can decide the history. */
+/**
+ * Makes a history too hard for the fast engines, which need unique values. Every cas becomes a
+ * write, and every number is taken modulo `values`.
+ */
 export function withFewValues(history: readonly HistoryEvent[], values: number): HistoryEvent[] {
   return history.map((event) => {
     const f = event.f === 'cas' ? 'write' : event.f;

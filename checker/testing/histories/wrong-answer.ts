@@ -3,7 +3,10 @@ import type { Invocation } from './invocation.ts';
 import type { ModelTest } from './model-tests.ts';
 import type { Answer } from './spec.ts';
 
-/** Draws an answer that is usually wrong: the answer in another state, or a mutated value. */
+/**
+ * Draws an answer that is usually wrong. It is either the answer that the object would give in one
+ * of its past `states`, or an altered copy of the right answer.
+ */
 export function drawWrongAnswer(
   right: Answer,
   invocation: Invocation,

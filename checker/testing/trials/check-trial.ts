@@ -11,7 +11,8 @@ export const verdictTrial: Trial = ({ checked, expected }) => {
 };
 
 /**
- * Compares `check` with brute force: the verdict, and that the counterexample proves the violation.
+ * Checks that `check` gives the same verdict as brute force. For a violation, brute force also
+ * verifies the counterexample.
  */
 export function checkTrial(model: Model): Trial {
   return ({ paired, spec, operations, subject, expected }) => {
@@ -22,7 +23,8 @@ export function checkTrial(model: Model): Trial {
     }
     if (counterexample === null) return outcomeOf(expected);
     expectEvidence(operations, counterexample.culprits, spec);
-    // Only the search is compared here: an engine's result is based on a subset of the history.
+    // Compare the violating operation only if the search found it. A fast engine looks at a subset
+    // of the history, so it may blame a different operation.
     if (engine === 'search') {
       expectViolatingOperation(counterexample.violatingOperation, subject.operations, spec);
     }
@@ -36,8 +38,8 @@ export function customModelTrial(model: Model): Trial {
 }
 
 /**
- * Strips the model's optional parts. Like a user's model, the result ignores the output of an
- * `info` operation.
+ * Turns a built-in model into one that a user might write. The new model has none of the optional
+ * speed-ups, and it ignores the output of a crashed (`info`) operation.
  */
 function toCustomModel({ name, init, step, isPure, objection, interpret }: Model): Model {
   return defineModel({

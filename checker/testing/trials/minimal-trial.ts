@@ -8,9 +8,11 @@ import type { Spec } from '../histories/spec.ts';
 import type { Trial } from './try-many.ts';
 
 /**
- * Tests minimizing, which removes groups of operations called units. A linearizable history must
- * stay linearizable without any one unit. A counterexample must prove its violation. Without any
- * one unit, it must be linearizable up to the violating operation's return.
+ * Tests how counterexamples are minimized. The minimizer removes operations in groups, called
+ * units. This trial checks three properties:
+ * - Removing a unit from a linearizable history leaves it linearizable.
+ * - A counterexample proves its violation.
+ * - A counterexample is minimal: removing any of its units makes the violation disappear.
  */
 export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) => {
   const { operations } = subject;
@@ -37,7 +39,11 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   return 'violation';
 };
 
-/** @throws Error if removing some `Unit` makes the history up to `moment` non-linearizable */
+/**
+ * Removes each `Unit` (a group of operations that the minimizer removes together) in turn.
+ *
+ * @throws Error if a removal makes the history up to `moment` non-linearizable
+ */
 function expectUnits(
   operations: readonly Operation[],
   moment: number,

@@ -8,8 +8,9 @@ const MAX_STEPS = 300;
 
 /**
  * Compares the shortcuts (`decideByValue` and `Windows`) with brute force. They must find no
- * violation in a linearizable history. A refuted window must stay a violation whichever other
- * operations took effect. The verdict is `unknown` if both shortcuts miss a violation.
+ * violation in a linearizable history. If `Windows` blames some operations, no order may explain
+ * their answers, even with the help of other operations. The trial returns `unknown` if both
+ * shortcuts miss a violation.
  */
 export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   const { operations } = subject;

@@ -14,8 +14,8 @@ import type { TestCase } from './test-case.ts';
 import { type Seeds, type Tally, type Trial, tryTogether } from './try-many.ts';
 
 /**
- * Runs trials on random histories of several registers. These trials use a brute force that reads
- * the events itself, so they also test pairing and partitioning.
+ * Runs trials on random histories of several registers. Here brute force works on the raw events.
+ * So the trials also test how the checker pairs events and splits a history by key.
  */
 export function tryRegisters<Name extends string>(
   trials: Readonly<Record<Name, Trial>>,
@@ -72,10 +72,11 @@ export interface Decisions {
 }
 
 /**
- * Compares an engine with brute force on each register. Also replays the engine's linearizations,
- * and checks that the operations it blames for a violation have none.
+ * Compares an engine with brute force on each register. If the engine finds a linearization, the
+ * trial replays it. If the engine finds a violation, the trial checks that the blamed operations
+ * are not linearizable.
  *
- * @param decisions is updated with the decision on each register
+ * @param decisions counts the engine's verdicts; the trial updates it
  * @param distort alters the engine's input, to test that this comparison finds mistakes
  */
 export function decideRegisters(

@@ -9,9 +9,9 @@ import { outcomeOf, type Trial } from './try-many.ts';
 
 const NARROWED_BYTES = 2 ** 24;
 
-/** Compares the search, without engines, with brute force. */
+/** Compares the verdict of the search with that of brute force. The fast engines do not run. */
 export function searchTrial(model: Model): Trial {
-  // The engines recognize this package's models by identity, so they do not decide a copy.
+  // The fast engines accept only the original built-in model object, so a copy forces the search.
   const copy = { ...model };
   return ({ paired, expected }) => {
     const { verdict } = check(paired, copy, { minimizingMs: 0 });
@@ -21,8 +21,9 @@ export function searchTrial(model: Model): Trial {
 }
 
 /**
- * Compares the search with brute force, with pruning on from the first step. Checks the verdict,
- * the order, the violating operation, and that the history up to `refutedAt` is not linearizable.
+ * Compares the search with brute force. Pruning normally starts only in a hard search, but here it
+ * is on from the first step. The trial checks the verdict, the order and the violating operation.
+ * It also checks that the history up to the time `search.refutedAt` is not linearizable.
  */
 export const prunedTrial: Trial = ({ model, spec, operations, subject, answer }) => {
   const relevant = model.relevant?.(subject.operations) ?? subject.operations;

@@ -25,10 +25,10 @@ export function stream(
 export type ByEngine = Map<string, number>;
 
 /**
- * Compares the streaming `Checker` with `check`: the verdict, and that the counterexample proves
- * the violation.
+ * Checks that the streaming `Checker` gives the same verdict as `check`. For a violation, brute
+ * force also verifies the counterexample.
  *
- * @param counts is updated with the engine and the verdict
+ * @param counts how often each engine gave each verdict; the trial updates it
  */
 export function streamTrial(options: CheckerOptions = {}, counts: ByEngine = new Map()): Trial {
   return (testCase) => {
@@ -63,11 +63,11 @@ function expectRefuted(
 }
 
 /**
- * Compares the two streaming engines, `ZonesStream` and `Frontier`, on the verdict and on the
- * violating operation's return time. Ids are not compared, because several operations may return at
- * that time.
+ * Checks that the two streaming engines, `ZonesStream` and `Frontier`, give the same verdict. For a
+ * violation, they must blame operations with the same return time. The ids may differ, because
+ * several operations may return at that time.
  *
- * @param counts is updated with the engine and the verdict of the run that starts with `zones`
+ * @param counts how often each engine gave each verdict. Only the `ZonesStream` run is counted.
  */
 export function zonesAgainstFrontierTrial(counts: ByEngine): Trial {
   return ({ history, model, operations }) => {
@@ -104,8 +104,8 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
 }
 
 /**
- * Models whose answers reveal the order of writes late or never. A streaming check has to track too
- * many orders for them, so they get shorter histories.
+ * In these models, answers reveal the order of writes late or never. A streaming check then has to
+ * track very many orders, so these models get shorter histories.
  */
 const ORDERED = ['fifo-queue', 'list-append'];
 

@@ -33,19 +33,19 @@ export class TestCase {
     this.spec = testOf(model.name).spec;
   }
 
-  /** The history as `check` takes it, so that it is paired only once. */
+  /** The history with each invoke paired to its completion. Cached, so that pairing runs once. */
   get paired(): Paired {
     this.#paired ??= paired(this.history);
     return this.#paired;
   }
 
-  /** All operations after the model's `interpret`. */
+  /** All operations, each converted by the model's `interpret` function. */
   get operations(): readonly Operation[] {
     this.#operations ??= this.paired.table.list.map((one) => interpret(this.model, one));
     return this.#operations;
   }
 
-  /** The history as the input of an engine. */
+  /** The history in the form that an engine takes as input. */
   get subject(): Subject {
     this.#subject ??= {
       key: null,
@@ -66,7 +66,7 @@ export class TestCase {
     return this.operations.some(hasAnswer) ? this.answer : 'inconclusive';
   }
 
-  /** The result of `check`, with a counterexample that is not minimal. */
+  /** The result of `check` with minimizing turned off, so a counterexample may be large. */
   get checked(): CheckResult {
     this.#checked ??= check(this.paired, this.model, { minimizingMs: 0 });
     return this.#checked;

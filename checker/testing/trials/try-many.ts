@@ -7,7 +7,7 @@ import { type RunPlan, randomRun, smallPlan } from '../histories/random-run.ts';
 import { shrink, toJsonLines } from './shrink.ts';
 import { TestCase } from './test-case.ts';
 
-/** The verdict on one history; `unknown` if there was none. */
+/** The verdict on one history; `unknown` if the method under test could not decide it. */
 export type TrialVerdict = 'valid' | 'violation' | 'unknown';
 
 /** The number of histories with each verdict. */
@@ -21,13 +21,13 @@ export interface Seeds {
   /** The first seed. Every history has its own: seed, seed + 1, … */
   readonly seed: number;
   readonly runs: number;
-  /** Default: `smallPlan`. */
+  /** Draws the parameters of each history. Default: `smallPlan`. */
   readonly plan?: (chance: Chance) => RunPlan;
 }
 
 /**
- * Each trial runs on this many histories in a row. Switching trials after every history is a third
- * slower, because of CPU cache misses.
+ * Each trial runs on this many histories before the next trial gets them. Switching trials after
+ * every history takes a third longer, because of CPU cache misses.
  */
 const BATCH = 50;
 

@@ -5,18 +5,19 @@ import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 /** A run of versions of one key that are known to follow each other directly. */
 export interface Chain {
   readonly key: number;
-  /** The rows that wrote the first and the last version. */
+  /** The transactions (as rows) that wrote the chain's first and last version. */
   readonly first: number;
   readonly last: number;
-  /** The rows that read the last version. */
+  /** The transactions (as rows) that read the chain's last version. */
   readonly readers: readonly number[];
 }
 
 /**
- * Adds the edges that the reads of one key prove.
+ * Adds the edges that the reads of one key prove. The reads link the key's versions into chains.
+ * The chain that starts with the initial version comes first.
  *
  * @param hasSnapshots false under read committed, where a read may return any earlier version
- * @returns the chains whose order no read shows. They all follow the chain of the initial version.
+ * @returns the other chains. No read shows in which order they follow the first.
  */
 export function addKeyEdges(
   graph: Graph,
@@ -52,8 +53,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Add a ww edge only if a list read shows the order. Otherwise the next writer has read this
-  // version, so the loop below adds a wr edge to it.
+  // A ww edge to the writer of `next` is needed only if a list read showed both appends. In all
+  // other cases that writer read this version, so the loop below gives it a wr edge.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {
@@ -66,8 +67,9 @@ function addVersionEdges(
 /**
  * Adds edges between consecutive transactions of each process.
  *
- * @param byCall the committed rows, sorted by call time
- * @param hasRealTime whether real-time edges are added too, which imply most of these edges
+ * @param byCall the rows of the committed transactions, sorted by call time
+ * @param hasRealTime whether the graph also gets real-time edges. If so, a process edge is needed
+ *   only where one transaction returns at the same time as the next is called.
  */
 export function addProcessEdges(
   graph: Graph,

@@ -14,8 +14,10 @@ export const REALTIME = 4;
 export const ONWARD = 5;
 
 /**
- * An edge takes three integers: its source, the next edge with the same target, and its key and
- * kind combined.
+ * Each edge is stored as three integers:
+ * 1. its source node
+ * 2. the next edge that has the same target
+ * 3. its key and its kind, packed into one integer
  */
 const INTS_PER_EDGE = 3;
 const KIND_BITS = 3;
@@ -35,7 +37,7 @@ export class Graph {
   readonly #firstEdges: Int32Array;
   #edges: Int32Array;
 
-  /** @param junctions the maximum number of junction nodes */
+  /** @param junctions how many helper nodes `addJunction` may add later */
   constructor(rows: number, hasSnapshotNodes: boolean, junctions: number) {
     this.#rows = rows;
     this.#snapshotOffset = hasSnapshotNodes ? rows : 0;
@@ -46,7 +48,10 @@ export class Graph {
     for (let row = 0; row < rows; row++) this.add(this.snapshotNode(row), row, ONWARD);
   }
 
-  /** Returns the node at which a transaction reads. Without snapshot nodes, this is its commit. */
+  /**
+   * Returns the node at which a transaction reads. Only snapshot isolation has a separate node for
+   * that. At other levels, this is the transaction's commit node.
+   */
   snapshotNode(row: number): number {
     return row + this.#snapshotOffset;
   }
@@ -92,9 +97,10 @@ export class Graph {
   }
 
   /**
-   * Converts a cycle of graph edges to dependencies between transactions, without helper edges.
+   * Converts a cycle of graph edges to dependencies between transactions. Drops `ONWARD` edges.
    *
-   * @param firstInferred edges from this number on were added by the search, not proven by reads
+   * @param firstInferred the number of the first edge that the search for a write order added. No
+   *   read proves that edge or any later one.
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);

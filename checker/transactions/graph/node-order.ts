@@ -21,7 +21,7 @@ export class NodeOrder {
   }
 
   /**
-   * Moves `early` before `late`, together with all nodes that must precede it.
+   * Moves node `early` before node `late`. Nodes that must precede `early` move with it.
    *
    * @returns null on success. If a path leads from `late` to `early`, nothing moves and the path's
    *   edges are returned.

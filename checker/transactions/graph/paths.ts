@@ -5,7 +5,8 @@ const MAX_VISITED_EDGES = 30_000_000;
 
 interface Components {
   /**
-   * The start nodes and all nodes with a path to them, in topological order if there is no cycle.
+   * The `roots` given to `findComponents`, and all nodes that have a path to a root. They are in
+   * topological order if there is no cycle.
    */
   readonly order: Int32Array;
   /**
@@ -15,17 +16,21 @@ interface Components {
   readonly hasCycle: boolean;
 }
 
-/** The rank of a node whose component is complete. */
+/** In `findComponents`, marks a node whose strongly connected component is complete. */
 const DONE = 0x7fff_ffff;
 
-/** Finds paths through the fewest transactions, by breadth-first search along incoming edges. */
+/**
+ * Finds shortest paths, where length is the number of transactions on a path. It searches
+ * breadth-first, backwards from the target.
+ */
 export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
   /**
-   * For each node, the number of the last search that reached it. `#edges` and `#targets` hold the
-   * next edge and the next node on its path.
+   * Each call of `find` has a number. For each node, `#searches` holds the number of the last call
+   * that reached it. `#edges` and `#targets` hold the next edge and the next node on the path from
+   * that node to the goal.
    */
   readonly #searches: Int32Array;
   readonly #edges: Int32Array;
@@ -39,12 +44,15 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
-  /** Whether the last `find` discovered a path from `node` to `to`. */
+  /** Whether the last call of `find` discovered a path from `node` to the goal of that call. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }
 
-  /** Returns the edges of a shortest non-empty path, or null if there is none within the limits. */
+  /**
+   * Returns the edges of a shortest non-empty path from `from` to `to`. Returns null if every path
+   * is longer than `maxLength`, or has a node that `isAllowed` rejects.
+   */
   find(
     from: number,
     to: number,
@@ -54,7 +62,7 @@ export class Paths {
     const graph = this.#graph;
     this.#search += 1;
     // `now` is the current BFS level, and `next` the following one. Both hold (edge, target) pairs.
-    // Helper edges have length 0, so they stay in the current level.
+    // An `ONWARD` edge is not a dependency, so it has length 0 and stays in the current level.
     let [now, next]: [number[], number[]] = [[], []];
     const expand = (node: number) => {
       for (let edge = graph.firstEdgeTo(node); edge >= 0; edge = graph.nextEdge(edge)) {
@@ -89,7 +97,8 @@ export class Paths {
 }
 
 /**
- * Returns the edges of a cycle through the fewest transactions. On a tie, the earlier root wins.
+ * Returns the edges of the cycle with the fewest transactions. It searches from each node in
+ * `roots` in turn. Among equally short cycles, the first one found wins.
  *
  * @param componentIds the result of `findComponents`. This function modifies it.
  */
@@ -113,7 +122,10 @@ export function findShortestCycle(
   );
 }
 
-/** Among parallel edges, returns the one whose kind shows the worst anomaly: ww, then wr, rw … */
+/**
+ * Several edges may connect the same two nodes as `edge`. Returns the one whose kind shows the
+ * worst anomaly: ww is worse than wr, and wr is worse than rw.
+ */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
   let worst = edge;
   for (let other = graph.firstEdgeTo(to); other >= 0; other = graph.nextEdge(other)) {

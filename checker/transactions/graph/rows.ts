@@ -1,7 +1,7 @@
 // These helpers replace `filter` and `sort` of typed arrays, which are slow and use much more
 // memory.
 
-/** Returns the rows below `count` that match. */
+/** Returns the row numbers from 0 to `count - 1` for which `matches` is true. */
 export function findRows(count: number, matches: (row: number) => boolean): Int32Array {
   const rows = new Int32Array(count);
   let length = 0;

@@ -7,11 +7,14 @@ import type { NodeOrder } from './node-order.ts';
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
-  /** The conflict that rules out the opposite order. Null if this choice is a guess. */
+  /** The cycle that rules out putting `late` first. Null if this choice is only a guess. */
   readonly reason: Conflict | null;
 }
 
-/** A cycle that the search ran into, together with the earlier conflicts and guesses behind it. */
+/**
+ * A cycle that the search found. Some of its edges come from a `Choice`. If such a choice was
+ * forced, `reasons` has the earlier conflict that forced it.
+ */
 interface Conflict {
   readonly edges: readonly Edge[];
   readonly reasons: readonly Conflict[];
@@ -20,10 +23,12 @@ interface Conflict {
 }
 
 /**
- * Searches for an order of the writes whose order no read reveals. The problem is NP-complete, but
- * ordering transactions by return time is usually almost right. So the search starts from that
- * order, and adds edges only between chains of versions that overlap in it. On a cycle, it
- * backjumps to the last guess that the cycle depends on.
+ * Orders the writes that no read has ordered. Reads link the versions of a key into chains, and the
+ * chains of one key must follow each other without overlap.
+ *
+ * The problem is NP-complete, but sorting the transactions by return time is usually almost right.
+ * So the search starts from that order. Where two chains overlap, it guesses which comes first, and
+ * adds edges for that guess. On a cycle, it reverses the last guess that the cycle depends on.
  */
 export class WriteOrders {
   readonly #graph: Graph;
@@ -40,14 +45,14 @@ export class WriteOrders {
   }
 
   /**
-   * Changes the order until no two chains of a key overlap.
+   * Reorders the transactions until no two chains of versions of the same key overlap.
    *
    * @param keys the chains of each key
-   * @returns a cycle if there is no such order
+   * @returns a cycle if there is no such order, or `late` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // At first, make only forced choices. Guesses on unrelated keys could cause much backtracking
-    // before a simple violation is found.
+    // At first, order two chains only if the opposite order gives a cycle. Guessing too early could
+    // cause much backtracking on unrelated keys before a simple violation is found.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -108,8 +113,10 @@ export class WriteOrders {
   }
 
   /**
-   * Guesses that `early` precedes `late`. On a cycle, backjumps and reverses the last guess
-   * involved. Returns a conflict if a cycle depends on no guess.
+   * Guesses that `early` precedes `late`. If that gives a cycle, goes back to the latest guess that
+   * the cycle depends on, and reverses that guess.
+   *
+   * @returns null on success, or a cycle that depends on no guess and so proves a violation
    */
   #separate(early: Chain, late: Chain): Conflict | null {
     let conflict = this.#choose({ early, late, reason: null });
@@ -162,9 +169,9 @@ export class WriteOrders {
   }
 
   /**
-   * Builds the violation after both orders of two chains gave a cycle. It shows the cycle of the
-   * order tried first, which is easier to follow. The edges of all cycles involved go into
-   * `support`.
+   * Builds the violation when two chains give a cycle in either order. The result's `edges` are the
+   * cycle from the order that was tried first, because that cycle is easier to follow. Its
+   * `support` has the edges of every cycle that the proof needs.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

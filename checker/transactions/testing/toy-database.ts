@@ -13,16 +13,19 @@ export interface Plan {
   readonly lag: number;
   /**
    * Which transactions get stale snapshots:
-   * - `readers`: read-only transactions. The database is serializable.
-   * - `checked`: all, and a write conflict aborts. The database has snapshot isolation.
-   * - `unchecked`: all, and nothing aborts.
-   * - `steps`: all, with a new snapshot for each read.
+   * - `readers`: only read-only transactions. The database is serializable.
+   * - `checked`: all transactions. A write conflict aborts one, which gives snapshot isolation.
+   * - `unchecked`: all transactions. Write conflicts are ignored.
+   * - `steps`: all transactions. Each read gets a new snapshot.
    */
   readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
   readonly unknownPercent: number;
 }
 
-/** A retired key is freed once its slot has had this many newer keys. By then, nothing uses it. */
+/**
+ * A key is replaced by a new one after `writesPerKey` writes. Its data is freed after this many
+ * further replacements, when no running transaction uses it any more.
+ */
 const KEPT_GENERATIONS = 1000;
 
 interface Running {
@@ -69,7 +72,10 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
 class ToyDatabase {
   readonly #chance: Chance;
   readonly #plan: Plan;
-  /** For each key slot, the number of writes generated so far, including those of replaced keys. */
+  /**
+   * Each of the `plan.keys` slots holds one key at a time. This counts the writes generated for
+   * each slot, over all keys that the slot has held.
+   */
   readonly #drawn: number[] = [];
   readonly #writes = new Map<Json, { readonly value: Json; readonly commit: number }[]>();
   #commits = 0;

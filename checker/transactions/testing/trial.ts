@@ -13,9 +13,10 @@ const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (k
 
 /**
  * Compares the checker with brute force on one small history, at every consistency level. Also
- * verifies that the culprits remain a violation if all other outcomes are unknown.
+ * verifies each counterexample: its transactions must still be a violation when the outcomes of all
+ * other transactions are changed to unknown.
  *
- * @returns for each level, the name of the anomaly or else the verdict
+ * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree
  */
 export function tryTransactions(seed: number): readonly string[] {

@@ -103,8 +103,8 @@ export class ListReads {
   }
 
   /**
-   * Reports a wrong read. If the list has an unwritten, aborted or duplicate element, reports that
-   * instead, because it is the likely cause.
+   * Reports a wrong read of a list. One element may be the likely cause: nobody appended it, its
+   * transaction aborted, or it appears twice. If so, reports that element instead.
    */
   #wrong(
     name: WrongRead['name'],

@@ -11,11 +11,12 @@ import { Version, Writes } from './writes.ts';
 const NOTHING: readonly Json[] = [];
 
 /**
- * Records the readers of each version of a key, and the version order that their reads imply.
+ * Records which transactions read each version of a key. Also links the versions whose order
+ * follows from those reads.
  *
- * @param hasSnapshots whether a transaction reads from one snapshot and may not overwrite newer
- *   data
- * @returns an anomaly that this key shows by itself, or null
+ * @param hasSnapshots true if each transaction reads from one snapshot, and may not overwrite data
+ *   that is newer than its snapshot
+ * @returns an anomaly that involves only this key, or null
  */
 export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null {
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
@@ -111,8 +112,9 @@ function findRegisterVersion(
 }
 
 /**
- * If a transaction read a version and then wrote the key, its write is the next version. Adds these
- * links. Returns a lost update if two transactions updated the same version.
+ * Links each version to its successor: if a transaction read a version and then wrote the key, its
+ * write is the next version. If two transactions did that with the same version, returns the cycle
+ * of this lost update.
  */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;
@@ -133,10 +135,11 @@ function addUpdates(writes: Writes): Cycle | null {
 }
 
 /**
- * Finds the transactions with an unknown outcome that must have committed, because their writes
- * were read. The other unknown ones are treated as aborted, which can never cause a violation.
+ * Finds the crashed (`info`) transactions that must have committed, because another transaction
+ * read their writes. That reader is the "witness". All other crashed transactions are treated as
+ * aborted, which can never cause a violation.
  *
- * @returns a map from the row of each such writer to the row of a reader
+ * @returns a map from the row of each such crashed transaction to the row of its witness
  */
 export function findWitnesses(history: Transactions): ReadonlyMap<number, number> {
   const { table, firstSteps, keyNumbers } = history;

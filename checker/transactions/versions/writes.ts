@@ -15,7 +15,7 @@ export class Version {
   readonly values: Json[];
   /** The transactions that read exactly this version. */
   readonly readers: number[] = [];
-  /** A transaction whose read shows these writes; -1 if there is none. */
+  /** A transaction that read a value from this version; -1 if there is none. */
   seenBy = -1;
   /** The adjacent versions, if reads reveal them. */
   previous: Version | null = null;
@@ -31,7 +31,7 @@ export class Version {
     next.previous = this;
   }
 
-  /** Returns this version and all that are known to follow it directly. */
+  /** Returns this version, its `next`, the `next` of that, and so on. */
   chain(): Version[] {
     const chain: Version[] = [this];
     for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
@@ -119,7 +119,10 @@ export class Writes {
     return `. ${this.history.formatName(writer.row)} wrote the ${typeof twin} ${valueText(twin)}, so the client may have changed its type`;
   }
 
-  /** Records the writer of a value. A value is not a duplicate if its other write failed. */
+  /**
+   * Records which version wrote `value`. If the value was written before, sets `repeated` instead.
+   * Writes of failed transactions do not count as repetitions.
+   */
   #add(value: Json, version: Version): void {
     const isTaken =
       this.findWriter(value) !== undefined ||
