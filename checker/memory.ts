@@ -1,6 +1,6 @@
 /**
- * The memory budget that all searches of a check share. It tracks estimates of the searches' own
- * data. The history does not count.
+ * The memory budget that all searches of a check share. Each search reserves the estimated size of
+ * its own data. The memory that the history takes is not counted.
  */
 export class Memory {
   readonly limitBytes: number;

@@ -2,13 +2,13 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** The smallest increment of `justAfter`, in nanoseconds. It applies at time 0. */
+/** The smallest time that `justAfter` returns, in nanoseconds. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
- * Checks that the events of a history are consistent. Either all events have a time or none does,
- * and likewise for recorders and keys. Indices must increase and times must not decrease, unless
- * the caller can sort the operations by time.
+ * Checks that the events of a history are consistent. Each of the fields `time`, `recorder` and
+ * `key` must be set on all events or on none. Indices must increase and times must not decrease,
+ * unless the caller can sort the operations by time.
  */
 export class EventOrder {
   /** True once an index or a time has decreased. From then on, only times order the events. */
@@ -18,8 +18,9 @@ export class EventOrder {
   /** The line of the last event, from 1. */
   line = 0;
   /**
-   * The timestamp of the last event: its time, or its index in an untimed history. With a single
-   * recorder, a call that has the same time as the preceding return gets a slightly later one.
+   * The timestamp of the last event: its time, or its index if the history has no times. If events
+   * have no `recorder`, their order breaks ties: a call at the same time as the preceding return
+   * gets a slightly later timestamp.
    */
   at = 0;
   #lastReturnAt = -1;
@@ -98,7 +99,10 @@ export class EventOrder {
     return at;
   }
 
-  /** Rejects times above 2^53. They are rounded, which can hide a violation in a merged history. */
+  /**
+   * Rejects times above 2^53, because JavaScript rounds them. Rounding can make a return and a
+   * later call look concurrent, which can hide a violation.
+   */
   #requireExact(event: HistoryEvent, time: number): number {
     if (time <= Number.MAX_SAFE_INTEGER) return time;
     const problem = `time ${time} is above 2^53 and has lost its last digits`;

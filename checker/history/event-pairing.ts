@@ -11,12 +11,12 @@ const RETIRED = -1;
 
 /**
  * Pairs invocations with completions, event by event, and refuses events that contradict earlier
- * ones. Subclasses store the operations, each in a row that they choose.
+ * ones. A subclass stores the operations, and identifies each by a number: its `row`.
  */
 export abstract class EventPairing {
   readonly #order: EventOrder;
   readonly #processes: Processes = new Processes();
-  /** The event index of each process's `info`. A process must not be used after its `info`. */
+  /** Maps a process to the index of its `info` event. The process must not be used after that. */
   readonly #infos = new Map<number, number>();
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
@@ -55,7 +55,9 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
-  /** The names of the named processes. The name at index `i` has the process number `~i`. */
+  /**
+   * The processes that have a name instead of a number. The name at index `i` is stored as `~i`.
+   */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }
@@ -66,7 +68,7 @@ export abstract class EventPairing {
     this.#pair(event);
   }
 
-  /** Like `add`, but trusts that a reader has checked the event's shape. */
+  /** Like `add`, for an event whose fields are already known to have the right types. */
   addShaped(event: HistoryEvent): void {
     this.#order.checkShaped(event);
     this.#pair(event);
@@ -134,17 +136,23 @@ function describeTarget(f: string, key: string | null): string {
 }
 
 /**
- * Tracks the pending operation of each process, and which processes are retired (after an `info`).
- * It uses a typed array for speed, because every event needs a lookup.
+ * Tracks the pending operation of each process. After an `info`, a process is marked as retired: it
+ * must not be used again. Every event needs a lookup, so this class uses a typed array for speed.
  */
 export class Processes {
-  /** The result of `getRow` for a process that has no pending operation and is not retired. */
+  /** What `getRow` returns for a process that may invoke a new operation. */
   static readonly FREE = -1;
-  /** By process: 0 if it is free, RETIRED, or the row of its pending operation plus 1. */
+  /**
+   * One entry per process. It is `row + 1` while an operation is pending, RETIRED after an `info`,
+   * and otherwise 0.
+   */
   #table: Int32Array = new Int32Array(FIRST_SIZE);
   readonly #others = new Map<number, number>();
 
-  /** Returns the row of the pending operation, FREE, or a lower number for a retired process. */
+  /**
+   * Returns the row of the process's pending operation. If it has none, returns FREE. If the
+   * process ended with an `info`, returns a number below FREE.
+   */
   getRow(process: number): number {
     return this.#get(process) - 1;
   }

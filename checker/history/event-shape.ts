@@ -31,7 +31,7 @@ export function findShapeProblem(event: unknown): string | null {
   return value === undefined || isSmall(value) ? null : findValueProblem(value);
 }
 
-/** The fast path: true for a non-negative 32-bit integer. */
+/** True for a non-negative 32-bit integer. This quick test covers nearly all valid indices. */
 function isSmallIndex(value: unknown): boolean {
   return typeof value === 'number' && (value | 0) === value && value >= 0;
 }
@@ -75,7 +75,7 @@ function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }
 
-/** The fast path for cas values: true for a pair of 32-bit integers or nulls. */
+/** True for a pair of 32-bit integers or nulls. This quick test covers most cas arguments. */
 function isPairOfSmall(value: object): boolean {
   if (!Array.isArray(value) || value.length !== 2) return false;
   const [a, b] = [value[0] as unknown, value[1] as unknown];
@@ -112,7 +112,7 @@ function stringify(value: unknown): string {
   try {
     return JSON.stringify(value) ?? typeof value;
   } catch {
-    // The value contains itself, is nested too deeply, or is not JSON.
+    // `JSON.stringify` failed: the value is circular, is nested too deeply, or is not JSON.
     if (typeof value !== 'object') return typeof value;
     return `${Array.isArray(value) ? 'a list' : 'an object'} that has no text`;
   }

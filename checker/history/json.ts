@@ -4,8 +4,9 @@ import type { Json } from './event.ts';
 export type JsonKey = string | number | boolean | null;
 
 /**
- * Returns the key of a JSON value. Numbers, booleans and null are their own keys. A string gets a
- * leading quote, so the string `[1]` differs from the list `[1]`.
+ * Converts a JSON value to a key for a `Map` or `Set`. Numbers, booleans and null stay as they are.
+ * Lists and objects become JSON text. A string gets a leading quote, so that the string `[1]`
+ * differs from the list `[1]`.
  */
 export function jsonKey(value: Json): JsonKey {
   if (typeof value === 'string') return `"${value}`;
@@ -46,7 +47,9 @@ export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** True for a plain object, even from another realm. False for an instance of a class. */
+/**
+ * True for a plain object, even one from an iframe or a `vm` context. False for a class instance.
+ */
 export function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;

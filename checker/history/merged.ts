@@ -11,26 +11,25 @@ const STEP_AFTER_ZERO = 1e-9;
 /** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
 
-/** A history of some of the clients, such as one file of several. */
+/** One of the histories to merge, such as the file of one client. */
 export interface HistoryPart {
   readonly history: Paired;
-  /**
-   * The offset of this part's clock from the merged history's clock, in nanoseconds. Default: 0.
-   */
+  /** The nanoseconds to add to this part's times when merging. Default: 0. */
   readonly startsAt?: number;
   /** The number of events in all earlier parts. Default: 0. */
   readonly eventsBefore?: number;
   /**
-   * If set, this part's processes are distinct from those of earlier parts. On a clash, process 0
-   * is renamed to `0 of NAME`.
+   * If the part has a name, its processes are distinct from those of earlier parts. For example, if
+   * an earlier part also has a process 0, this part's process 0 becomes `0 of <name>`.
    */
   readonly name?: string;
 }
 
 /**
- * Merges parts that share a clock into one history, or sorts a single unsorted part. Only times
- * order the operations, so a return and a call in the same nanosecond are concurrent. An
- * operation's id is the position of its invocation in the concatenated parts.
+ * Merges several histories (`parts`) that share a clock, or sorts a single unsorted history.
+ * Operations are ordered by time alone, so a return and a call in the same nanosecond are
+ * concurrent. For ids, the events are numbered through all parts, one part after another. Each
+ * operation gets the number of its invocation.
  *
  * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
@@ -72,8 +71,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
 
 /**
  * Restores the recorded time of an event. `EventOrder` adds a tiny amount to a call that has the
- * same time as the preceding return. This removes that amount, but keeps real fractions such as
- * those of `performance.now()`.
+ * same time as the preceding return. This function removes that amount. It keeps fractions that
+ * were really recorded, such as those from `performance.now()`.
  */
 function restoreTime(at: number): number {
   const whole = Math.floor(at);
@@ -161,7 +160,8 @@ function shiftToZero({ callsAt, returnsAt }: Columns): number {
 
 /** Returns the row numbers, sorted by time. */
 function sortRowsByTime(times: Float64Array): Int32Array {
-  // A plain array sorts faster than a typed array here, because its sort exploits sorted runs.
+  // Rows are mostly in order already. The sort of a plain array exploits that, so it is faster here
+  // than the sort of a typed array.
   const rows = Array.from(times, (_, row) => row);
   return Int32Array.from(rows.sort((a, b) => (times[a] as number) - (times[b] as number)));
 }

@@ -15,25 +15,30 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  *     a: write 1 [10, 20]     b: read [20, 30] saw null     c: read [21, 30] saw null
  *
  * The answer of b is possible: a and b touch at 20, so b may have happened first. The answer of c
- * is not, because a had returned before c was called. The same rule holds within one process, and
- * for operations that take no time.
+ * is impossible, because a had returned before c was called. The same rule holds within one
+ * process, and for operations that take no time.
  *
- * With a single recorder, the clock may be coarse: a call that follows a return with the same time
- * gets a slightly larger `callAt`. With several recorders (`HistoryEvent.recorder`), a coarse clock
- * can hide a violation, but never adds one. If a returned at 1.2 ms and c was called at 1.7 ms,
- * both are at 1 in whole milliseconds, and c's null is valid.
+ * A coarse clock gives many events the same time. If one program recorded all events, their order
+ * breaks the tie: a call that follows a return gets a slightly larger `callAt`. If several programs
+ * did (`HistoryEvent.recorder`), ties stay concurrent. That can hide a violation, but never adds
+ * one. Suppose a returned at 1.2 ms and c was called at 1.7 ms. A millisecond clock records both as
+ * 1, so c may read null.
  */
 export interface Operation {
-  /** The index of the `invoke` event, unless `partOf` is set. Ids are unique within an object. */
+  /**
+   * The index of the `invoke` event. A sub-operation (see `partOf`) may have a negative id instead.
+   * No two operations on the same object share an id.
+   */
   readonly id: number;
   /**
-   * Set only during a check, for a sub-operation that a model's `expand` made: the id of the
-   * recorded operation, and the position among its sub-operations, from 0.
+   * During a check, a model's `expand` may split an operation into sub-operations, such as a drain
+   * into dequeues. Only sub-operations have this field. `id` is the id of the original operation,
+   * and `index` counts its sub-operations from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
   readonly f: string;
-  /** The object; null if the history's events have no keys. */
+  /** The key of the object that the operation acts on; null if the history has no keys. */
   readonly key: string | null;
   /** The value of the `invoke`. */
   readonly input: Json | undefined;
@@ -42,7 +47,10 @@ export interface Operation {
   readonly outcome: Outcome;
   /** In nanoseconds, or the event's index if the history has no times. */
   readonly callAt: number;
-  /** Like `callAt`; Infinity for `info` and for an operation that was still open at the end. */
+  /**
+   * When the operation returned, in the unit of `callAt`. It is Infinity if the outcome is `info`,
+   * or if the history ended before the operation did.
+   */
   readonly returnAt: number;
   /**
    * The error of a `fail`. It may reveal the object's state, as `empty` does: see
@@ -50,17 +58,19 @@ export interface Operation {
    */
   readonly error?: string | undefined;
   /**
-   * The operation's position in the replicated log, as reported by the node that answered. For a
-   * read that was not logged: the entry that it waited for. This is only a hint.
+   * The operation's position in the replicated log, as reported by the node that answered. A read
+   * that is not in the log has the position of the entry that it waited for. The checker uses these
+   * positions only as a hint for which order to try.
    */
   readonly logIndex?: number | undefined;
-  /** The term of that entry, or of the leader that answered the read. */
+  /** The term of the log entry at `logIndex`. For a read, the term of the leader that answered. */
   readonly term?: number | undefined;
 }
 
 /**
- * The outcome and output of an operation as a model interprets them. `f` and `input` are set if the
- * model treats it as a different operation, such as a failed cas as a read.
+ * What an operation means to a model: its outcome and its output. The model also sets `f` and
+ * `input` if it treats the operation as a different one. For example, it may treat a failed cas as
+ * a read.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;

@@ -3,15 +3,18 @@ import type { ClockKind } from './operation.ts';
 import type { OperationTable } from './table/table.ts';
 
 /**
- * A history whose events are paired into operations, which is the first step of `check`. Pass it
- * to `check` instead of the events to save their memory, or to check one history several times.
+ * A history whose events are already paired into operations. `check` accepts it instead of events,
+ * and then skips the pairing. Use it to save memory, or to check one history several times.
  */
 export interface Paired {
   readonly table: OperationTable;
   readonly clock: ClockKind;
   /** The events of the nemesis, for reports. The check ignores them. */
   readonly notes?: readonly Note[];
-  /** When the client gave up on each `info` operation, by its id. The check ignores it. */
+  /**
+   * Maps the id of each `info` operation to the time at which its client stopped waiting. The check
+   * ignores these times.
+   */
   readonly givenUpAt?: ReadonlyMap<number, number>;
 }
 

@@ -35,7 +35,7 @@ export class Pairing extends EventPairing {
   }
 
   /**
-   * The operations so far. Do not add events after this.
+   * Returns the history as operations. Do not add more events afterwards.
    *
    * @throws HistoryError if the events were unsorted, and the times of a process are inconsistent
    */

@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * True if `step`, from a transaction's `ok`, matches `asked`, the same step in its `invoke`. A read
- * that was invoked with a null key matches any key.
+ * True if a step in a transaction's `ok` (`step`) matches the corresponding step in its `invoke`
+ * (`asked`). A read that was invoked with a null key matches any key.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
@@ -54,8 +54,8 @@ export function stripAnswers(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * True only if `asked` is exactly `stripAnswers(steps)`. Objects and lists in a step are compared
- * by identity.
+ * True if `asked` equals `steps` with every read result set to null. Nested objects and lists are
+ * compared with `Object.is`, so equal copies of them give false.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;

@@ -1,12 +1,14 @@
 /**
- * A recorded operation can stand for several: a drain is a series of dequeues. The checker orders
- * these sub-operations, and results name the recorded operation.
+ * One operation of a history can stand for several sub-operations. For example, draining a queue is
+ * a series of dequeues. The checker orders the sub-operations, but its results refer to the
+ * original, which is called the recorded operation.
  *
- * The first sub-operation keeps the recorded id. The others get negative ids, which no event has.
+ * The first sub-operation keeps the id of the recorded operation. The others get negative ids,
+ * which no event has.
  */
 import type { Operation } from './operation.ts';
 
-/** Extra ids count down from -2, because `models/state-operations.ts` reserves -1. */
+/** New ids for sub-operations count down from -2. `models/state-operations.ts` reserves -1. */
 const FIRST_EXTRA_ID = -2;
 
 /** Gives ids to the sub-operations on one object. */
@@ -23,7 +25,10 @@ export class SubOperationIds {
   }
 }
 
-/** Copies the operation as a sub-operation that follows it. The new id is not used in `others`. */
+/**
+ * Returns a copy of `operation` that is marked as the next sub-operation after it. The copy gets an
+ * id that none of `others` has.
+ */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
   return {
@@ -33,22 +38,27 @@ export function createSuccessor(operation: Operation, others: readonly Operation
   };
 }
 
-/** True if the id is the index of an event. False for every sub-operation after the first. */
+/**
+ * True if the id is the index of an event. When an operation is split into sub-operations, only the
+ * first keeps such an id; the others get negative ids.
+ */
 export function isRecordedId(id: number): boolean {
   return id >= 0;
 }
 
-/** Returns the id of the recorded operation, which is the one that users see. */
+/** Returns the id that users see. For a sub-operation, that is the id of the whole operation. */
 export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
 
-/** Returns the index of a sub-operation within its recorded operation; 0 for other operations. */
+/** Returns 0 for the first sub-operation, 1 for the second, and so on. A whole operation has 0. */
 export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }
 
-/** Sorts by recorded id, and the sub-operations of one recorded operation in their order. */
+/**
+ * Compares by the id that users see. Sub-operations that share that id are compared by position.
+ */
 export function compareRecorded(a: Operation, b: Operation): number {
   return recordedId(a) - recordedId(b) || partIndex(a) - partIndex(b);
 }

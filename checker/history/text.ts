@@ -56,8 +56,8 @@ export function readText({ output, error }: Operation, value: string = valueText
 }
 
 /**
- * Returns a function that formats moments: `1.204 s`, or `event 12` if the history has no times. It
- * shows as many decimals as the given moments need to differ.
+ * Returns a function that formats a time as `1.204 s`, or as `event 12` if the history has no
+ * times. The function prints enough decimals to distinguish all the times in `moments`.
  */
 export function momentText(clock: ClockKind, moments: readonly number[]): (at: number) => string {
   if (clock === 'index') return (at) => `event ${at}`;
@@ -68,7 +68,7 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${seconds(at, digits)} s`;
 }
 
-/** Formats an error. One that is already a JSON list or object is not quoted again. */
+/** Formats an error for a message. It adds quotes, unless the error is a JSON list or object. */
 function formatError(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);

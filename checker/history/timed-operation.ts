@@ -6,8 +6,8 @@ import type { Paired } from './paired.ts';
 import { Pairing } from './pairing.ts';
 
 /**
- * An operation with the times of its call and its return: for tests that record operations, not
- * events. What `toOperations` returns has this shape too.
+ * An operation with the times of its call and its return. Use it in tests that record whole
+ * operations instead of events. The operations that `toOperations` returns have this shape too.
  *
  * All times must come from one clock, in nanoseconds. Operation a happened before operation b if
  * `a.returnAt < b.callAt`; at equal times they are concurrent.
@@ -15,7 +15,7 @@ import { Pairing } from './pairing.ts';
 export interface TimedOperation {
   /** What was done: `read`, `write`, `cas`, … */
   readonly f: string;
-  /** The object it is about. Leave it out if there is only one. */
+  /** The object that the operation acts on. Leave it out if there is only one object. */
   readonly key?: string | null | undefined;
   /** The argument: the value of a write, `[from, to]` of a cas. */
   readonly input?: Json | undefined;
@@ -26,7 +26,8 @@ export interface TimedOperation {
   /** When the operation returned. Leave it out if the outcome is unknown, as after a timeout. */
   readonly returnAt?: number | undefined;
   /**
-   * Default: `info` without a `returnAt`; otherwise derived from `error`, or `ok` if there is none.
+   * The default is `info` if `returnAt` is missing. Otherwise it is inferred from `error`, and is
+   * `ok` if there is no error.
    */
   readonly outcome?: Outcome | undefined;
   /**
@@ -34,7 +35,7 @@ export interface TimedOperation {
    * After an unrecognized error, the outcome is unknown.
    */
   readonly error?: string | undefined;
-  /** The client, which does one operation at a time. Default: each operation has its own. */
+  /** The client, which runs one operation at a time. Default: a new client for each operation. */
   readonly process?: number | string | undefined;
 }
 
@@ -46,7 +47,7 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** True if the operation began at `at`: for every call, and for a return that took no time. */
+  /** True for every call. True for a return only if its operation took no time. */
   readonly isNew: boolean;
 }
 
@@ -118,7 +119,8 @@ function isTime(time: unknown): time is number {
 }
 
 /**
- * Builds a history from timed operations, which may be unsorted. Ids are indices into the list.
+ * Builds a history from timed operations, which may be unsorted. Each operation's id is its index
+ * in `operations`.
  *
  * @throws HistoryError if an operation does not have the right shape, or contradicts another
  */

@@ -8,7 +8,7 @@ const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t'
 
 /**
  * Escapes unprintable characters as JSON does (`\n`, `\u001b`), so that the text stays on one line.
- * JSON text keeps its meaning.
+ * An escaped JSON string still parses to the same value.
  */
 export function visible(text: string): string {
   return text.replace(HIDDEN, (character) => SHORT[character] ?? escapeCharacter(character));

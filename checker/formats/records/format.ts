@@ -17,7 +17,8 @@ import { END_OF_OBJECT } from './unsupported-forms.ts';
  * - `edn`: the EDN of Jepsen and Knossos, as one list of maps or as one map after another.
  *   Porcupine's kv files have this format too.
  * - `jepsen-log`: a Jepsen log, such as Porcupine's etcd files, or a `history.txt`.
- * - `log`: any other log or table: JSON after a prefix, logfmt, printed objects, CSV.
+ * - `log`: any other log or table: JSON after a log prefix, logfmt, CSV, or objects in the syntax
+ *   of a programming language, such as Python's `{'f': 'read'}`.
  */
 export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log';
 
@@ -69,8 +70,8 @@ export function detectFormat(
 }
 
 /**
- * Whether a line indicates the `log` format: a table header, an event in logfmt, a printed object,
- * or JSON after a log prefix.
+ * Whether a line indicates the `log` format. It does if it is a table header, an event in logfmt,
+ * JSON after a log prefix, or a JavaScript or Python object such as `{'f': 'read'}`.
  */
 function isLog(text: string, countsJson: boolean): boolean {
   if (PRINTED.test(text) || hasEventFields(parseHeader(text)?.columns ?? [])) return true;

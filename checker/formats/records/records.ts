@@ -6,9 +6,12 @@ export interface FileRecord {
   readonly object: object | null;
   /** The record's first line, counted from 1. */
   readonly line: number;
-  /** The log prefix before the object. */
+  /** The text before the object on its line, such as a date and a log level. */
   readonly text?: string;
-  /** Text between logfmt pairs, which suggests that a value with spaces was not quoted. */
+  /**
+   * Text that belongs to no logfmt pair, like `b` in `value=a b f=read`. It suggests that a value
+   * with spaces was not quoted.
+   */
   readonly stray?: string;
 }
 
@@ -16,7 +19,7 @@ export interface FileRecord {
 export interface Truncation {
   /** What `--allow-truncated` would drop: the last line or the last event. */
   readonly what: 'line' | 'event';
-  /** Counts from 1. */
+  /** The number of the line on which the incomplete part begins, from 1. */
   readonly line: number;
   readonly problem: string;
 }
@@ -27,7 +30,8 @@ export interface RecordReader {
   readonly expected: string;
   /**
    * @returns the records that end on this line
-   * @throws SyntaxError if this line is malformed, or FileFormatError if an earlier line is
+   * @throws SyntaxError if this line is malformed
+   * @throws FileFormatError if an earlier line turns out to be malformed
    */
   add(line: Line): readonly FileRecord[];
   /**

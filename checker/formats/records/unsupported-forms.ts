@@ -7,7 +7,10 @@ const TYPE = `["']?:?invoke["']?`;
 /** How many characters at the start of a file are matched against the patterns. */
 const MAX_SEARCHED_LENGTH = 4_000;
 
-/** Matches the tail of an object that began in another file. Skipping it would lose an event. */
+/**
+ * Matches the end of an object that began in another file, such as `"value":1}`. Skipping such a
+ * line would lose an event.
+ */
 export const END_OF_OBJECT: RegExp = /^[^{\n]*\}/;
 
 const FORMS: readonly Form[] = [
@@ -72,10 +75,11 @@ const FORMS: readonly Form[] = [
 ];
 
 /**
- * Builds the error message for a file without events, if its kind can be recognized.
+ * Builds the error message for a file that has no events because its format is unsupported, such as
+ * YAML or an SQL dump.
  *
  * @param all the start of the file
- * @returns null if no pattern matches
+ * @returns null if the file resembles none of `FORMS`
  */
 export function describeUnsupportedForm(all: string): string | null {
   const text = all.slice(0, MAX_SEARCHED_LENGTH);

@@ -11,8 +11,8 @@ import type { CheckFilesOptions, FileResult } from '../index.ts';
 export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
 
 /**
- * Deletes `folder`. Each test file must register this itself: test files may share this module, so
- * an `afterAll` in it would run only for the first file.
+ * Deletes `folder`. Each test file must call `afterAll(removeFiles)` itself. Test files may share
+ * one instance of this module, so an `afterAll` here would run only for the first file.
  */
 export function removeFiles(): void {
   rmSync(folder, { recursive: true, force: true });

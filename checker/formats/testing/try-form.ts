@@ -125,7 +125,10 @@ export async function tryForm(chance: Chance, folder: string): Promise<void> {
   });
 }
 
-/** Formats one record per event. The events have a recorder, so only their times order them. */
+/**
+ * Converts each event to a record without `index`. The events have `recorder` set, so the checker
+ * orders them by time alone.
+ */
 function toEventLines(
   events: readonly HistoryEvent[],
   timeName: string,

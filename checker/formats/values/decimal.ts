@@ -1,11 +1,11 @@
 /** Captures the sign, integer part, fraction and exponent. */
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
-/** A number that would need more zeros than this keeps its exponent. */
+/** The most zeros that `normalizeDecimal` writes out. `1e500` needs more, so it stays `1e500`. */
 const MAX_ZEROS = 400;
 
 /**
- * Rewrites a decimal number without an exponent or redundant zeros, so that equal numbers have
- * equal text. Nothing is rounded.
+ * Returns a decimal number in its plain form, so that equal numbers have equal text: `1.50e2`
+ * becomes `150`. Nothing is rounded.
  */
 export function normalizeDecimal(number: string): string {
   const [, sign = '', whole = '', fraction = '', exponent = '0'] = DECIMAL.exec(number) ?? [];

@@ -7,7 +7,7 @@ import {
   toSeconds,
 } from './time-units.ts';
 
-/** The unit is decided after the time has changed this many times. */
+/** How many non-zero gaps between events to observe before deciding the unit of their times. */
 const MIN_STEPS = 8;
 /** The largest plausible average gap between events, even for one client with long timeouts. */
 const MAX_STEP_S = 100;
@@ -32,20 +32,22 @@ export interface ClockStart {
 }
 
 /**
- * Detects the unit of a file's times, and converts them to nanoseconds.
+ * Detects the unit of a file's times, and converts the times to nanoseconds.
  *
- * Dates and large numbers count from 1970. They are made relative to the first event, so that
- * JavaScript does not round them. Small numbers with a fraction are seconds since the start of the
- * test, and all others are nanoseconds since the start.
+ * Dates and large numbers count from 1970. The first event's time is subtracted from them, so that
+ * JavaScript does not round the nanoseconds. Small numbers count from the start of the test: in
+ * seconds if they have a fraction, and otherwise in nanoseconds.
  *
  * Some numbers are ambiguous: 1,500,000,000 may be 1.5 s in nanoseconds, or a date in 2017 in
- * seconds. The gaps between the first events decide that, or the times of related files.
+ * seconds. Then the unit is guessed from the gaps between the first events, or from the start times
+ * of other files of the same history.
  */
 export class EventTimes {
-  /** Null until the unit is known, and if events have no times. */
+  /** The unit of the times. Null while it is undecided, or if the events have no times. */
   unit: TimeUnit | null = null;
   /**
-   * The first event's time in nanoseconds, if all times are made relative to it. Otherwise null.
+   * The first event's time in nanoseconds, which `convert` subtracts from every time. It is null if
+   * the times are already nanoseconds since the start of the test.
    */
   origin: bigint | null = null;
   /** Whether the unit has been decided. */
@@ -64,14 +66,15 @@ export class EventTimes {
     this.#clockStarts = clockStarts;
   }
 
-  /** Null if the times seem to be nanoseconds since the start of the test. */
+  /** The first event's time. Null if the times seem to be nanoseconds since the test started. */
   get clockStart(): ClockStart | null {
     if (this.origin === null) return null;
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
   }
 
   /**
-   * Whether times are dates without a zone. They are read as UTC, which matters only for merging.
+   * Whether the times are dates without a time zone. Such dates are read as UTC. If that is wrong,
+   * it matters only when files are merged.
    */
   get isLocal(): boolean {
     return this.unit === 'iso' && !hasZone(String(this.#first));
@@ -113,7 +116,10 @@ export class EventTimes {
     if (this.#steps === MIN_STEPS) this.end();
   }
 
-  /** Decides the unit from the times seen so far. Call this after the last event at the latest. */
+  /**
+   * Decides the unit from the times seen so far. Call this after the last event, because a short
+   * file may end before `observe` has decided.
+   */
   end(): void {
     if (this.isKnown || this.#first === undefined) return;
     const unit = detectUnitSince1970(this.#first);

@@ -1,6 +1,9 @@
 import { normalizeDecimal } from './decimal.ts';
 
-/** Matches a timestamp property with too many digits for a double. This case gets a fast path. */
+/**
+ * Matches a timestamp property with too many digits for a double. Such timestamps are common, so
+ * they are quoted first, which is faster than examining every number.
+ */
 const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;
 /** Matches text that may contain a number with many digits or an exponent. */
@@ -9,9 +12,9 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Unlike JSON, a table allows leading zeros in a number. */
 const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** Numbers with fewer characters are always exact, unless they have an exponent. */
+/** A number shorter than this is never rounded, unless it has an exponent. */
 const MIN_INEXACT_LENGTH = 16;
-/** Every double can be printed with this many significant digits. */
+/** This many significant digits are enough to identify any double. */
 const MAX_DIGITS = 17;
 /** A decimal with up to this many digits survives a round trip through a double. */
 const EXACT_DIGITS = 15;
@@ -28,7 +31,10 @@ export function parseExactJson(text: string): unknown {
   return JSON.parse(MAYBE_LONG.test(timed) ? timed.replace(STRING_OR_NUMBER, quoteLong) : timed);
 }
 
-/** Quotes a timestamp that would lose digits. Trailing zeros in its fraction do not count. */
+/**
+ * Puts a timestamp in quotes if `JSON.parse` may round it. Losing zeros at the end of a fraction
+ * does not count as rounding.
+ */
 function quoteTime(property: string, name: string, time: string): string {
   const plain = time.includes('.') ? normalizeDecimal(time) : time;
   return plain.length > EXACT_DIGITS + 1 ? `${name}"${plain}"` : property;
@@ -55,8 +61,9 @@ export function parseVerbatimNumber(text: string): number | string {
 }
 
 /**
- * Like `JSON.parse`, but applies `parseVerbatimNumber` to each number. That way, `1.10` is the same
- * value inside the cas argument `[1.10,2]` as in a cell of its own.
+ * Like `JSON.parse`, but a number in an unusual spelling, such as `1.10`, becomes a string.
+ * `parseVerbatimNumber` does the same to a whole table cell. So the `1.10` in the cas argument
+ * `[1.10,2]` equals the cell `1.10`.
  *
  * @throws SyntaxError if the text is not JSON
  */

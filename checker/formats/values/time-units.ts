@@ -16,7 +16,10 @@ const [EARLIEST, LATEST] = [1.4e9, 2.2e9];
 const NUMBER = /^\d+(?:\.\d+)?$/;
 const DATE =
   /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|[+-]\d\d(?::?\d\d)?))?$/i;
-/** Go prints the zone's name and a monotonic clock reading after the offset. */
+/**
+ * Matches what Go prints after a date's UTC offset: the zone's name and a monotonic clock reading,
+ * such as ` CET m=+0.25`.
+ */
 const AFTER_ZONE = /(?<=[+-]\d{4}) (?:[A-Z]{3,5}|[+-]\d\d(?:\d\d)?)(?: m=[+-][\d.]+)?$/;
 
 /** Whether the text is a number or a date. */
@@ -29,7 +32,10 @@ export function hasZone(date: string): boolean {
   return matchDate(date)[4] !== undefined;
 }
 
-/** Guesses the unit of a time since 1970 from its size. Returns null if it fits no unit. */
+/**
+ * Guesses the unit of a Unix timestamp from its magnitude. Returns null if no unit gives a
+ * plausible date.
+ */
 export function detectUnitSince1970(time: RawTime): TimeUnit | null {
   const number = Number(time);
   if (Number.isNaN(number)) return 'iso';

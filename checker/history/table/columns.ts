@@ -2,7 +2,10 @@ import type { Json } from '../event.ts';
 import type { Operation } from '../operation.ts';
 import { type Step, stripAnswers } from '../steps.ts';
 
-/** Replaces a transaction's input when it can be rebuilt from the output, to save memory. */
+/**
+ * A marker that is stored instead of a transaction's input, to save memory. It means that the input
+ * equals the output with every read result set to null.
+ */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
 /**
@@ -12,9 +15,12 @@ export const IN_OUTPUT: unique symbol = Symbol('the output without its answers')
 export interface Columns {
   /** The `index` of the invocation. */
   readonly ids: Float64Array;
-  /** A process number, or `~i` for the name at `i` in `Names.processes`. */
+  /**
+   * A numbered process is stored as its number. A named process is stored as `~i`, where `i` is the
+   * index of its name in `Names.processes`.
+   */
   readonly processes: Float64Array;
-  /** Nanoseconds or indices, as in `Operation`. */
+  /** The times of calls and returns in nanoseconds, or event indices if there are no times. */
   readonly callsAt: Float64Array;
   readonly returnsAt: Float64Array;
   /** The invocation's position in the history, from 0. */
@@ -30,7 +36,9 @@ export interface Columns {
   readonly outputs: (Json | undefined)[];
   /** The errors of failed operations. The array ends at the last row that has an error. */
   readonly errors: (string | undefined)[];
-  /** `logIndices` and `terms` end at the last row that has a value. */
+  /**
+   * `logIndices` and `terms` can be shorter than the other columns: each ends at its last value.
+   */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }
@@ -55,7 +63,7 @@ export function allocateColumns(rows: number, old?: Columns): Columns {
   const double = (number: number) => new Float64Array(memory, 8 * rows * number, rows);
   const integer = (number: number) =>
     new Int32Array(memory, rows * (8 * DOUBLES + 4 * number), rows);
-  // Avoids object spread, which creates slower objects.
+  // Each property is listed, because an object built with `...` is slower to access.
   const columns = {
     ids: double(0),
     processes: double(1),

@@ -1,6 +1,9 @@
 const MAX_SCANNED_NAMES = 4;
 
-/** Numbers names from 0. The first few are found by a scan, which is faster than a `Map`. */
+/**
+ * Assigns a number to each name, starting at 0. A lookup first scans the first few names, which is
+ * faster than using the `Map`.
+ */
 export class NameNumbers<T> {
   /** The names, by their numbers. */
   readonly all: T[];
@@ -28,8 +31,9 @@ export class NameNumbers<T> {
 }
 
 /**
- * Returns V8's interned copy of a string, by using it as a property name. V8 compares interned
- * strings by pointer, but a substring of an input line character by character.
+ * Returns V8's interned copy of a string, by using the string as a property name. Interned strings
+ * are fast to compare, because V8 compares their pointers. A substring of an input line would be
+ * compared character by character.
  */
 function internString<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;

@@ -2,15 +2,16 @@ import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * Ids are looked up in an array if their range is at most this many times the number of operations.
- * Otherwise a `Map` is used. With one object the factor is 2: each operation has two events.
+ * Limits the size of the lookup array, which needs an entry for every number from the smallest id
+ * to the largest. Sparser ids go into a `Map`. A history of a single key needs about 2 entries per
+ * operation, because ids are event indices and an operation has two events.
  */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function indexById(ids: Float64Array): (id: number) => number {
   const [min, max] = findRange(ids);
-  // The negated comparison also sends NaN to the `Map`.
+  // This is `!(… < …)` instead of `>=`, so that the `Map` is also used if the range is NaN.
   if (!(max - min < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
     for (let position = 0; position < ids.length; position++)
@@ -25,7 +26,10 @@ export function indexById(ids: Float64Array): (id: number) => number {
   return (id) => (table[id - min] ?? 0) - 1;
 }
 
-/** Returns the operations with these ids in call order, without creating objects for the rest. */
+/**
+ * Returns the operations that have these ids, sorted by call time. It creates `Operation` objects
+ * only for them.
+ */
 export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
   const findPosition = indexById(rows.ids.subarray(0, rows.length));
   return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;

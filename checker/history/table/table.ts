@@ -10,7 +10,7 @@ export class OperationTable implements Rows {
   readonly length: number;
   readonly #columns: Columns;
   readonly #names: Names;
-  /** The rows of the selected operations; null for all. */
+  /** For a selection, the row in `#columns` of each operation. Null if the table has all rows. */
   readonly #positions: Int32Array | null;
   #list: readonly Operation[] | null = null;
   #ids: Float64Array | null = null;
@@ -59,7 +59,7 @@ export class OperationTable implements Rows {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
-  /** True for a transaction whose output is known to have the same steps as its input. */
+  /** True for a transaction whose input was not stored, because its output has the same steps. */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
   }
@@ -71,9 +71,10 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Returns a table of the same operations as a model interprets them.
+   * Applies a model's `interpret` to each operation, and returns a table of the results.
    *
-   * @param onlyErrors true if `interpret` only affects failures and the answers `false` and 0
+   * @param onlyErrors if true, `interpret` is called only for operations that failed, or that
+   *   answered `false` or 0
    */
   interpret(interpret: (operation: Operation) => Meaning, onlyErrors = false): OperationTable {
     const { outcomes, outputs } = this.#columns;
@@ -103,7 +104,10 @@ export class OperationTable implements Rows {
     return new OperationTable(this.length, own, all, this.#positions);
   }
 
-  /** Returns a copy with new ids. Each id also becomes the operation's position in the history. */
+  /**
+   * Returns a copy with new ids. The ids also replace `eventPositions`, so error messages report an
+   * operation at line `id + 1`.
+   */
   withIds(ids: readonly number[]): OperationTable {
     const columns = {
       ...this.#columns,
@@ -171,7 +175,7 @@ function decodeProcess(process: number, names: readonly string[]): number | stri
 
 /** Copies the columns that a model's `interpret` can change, and shares the others. */
 function copyMeanings(columns: Columns): Columns {
-  // Avoids object spread, which creates slower objects.
+  // Each property is listed, because an object built with `...` is slower to access.
   return {
     ids: columns.ids,
     processes: columns.processes,

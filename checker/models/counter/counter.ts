@@ -61,9 +61,9 @@ function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof 
 }
 
 /**
- * Returns the possible initial values; null if there are more than `max`. They are derived from the
- * first read to return: its result, minus all adds that precede it, minus any subset of the adds
- * that overlap it.
+ * Returns the values that the counter may have started with, or null if there are more than `max`.
+ * Take the read that returned first. Subtract from its result all adds that returned before it was
+ * called. Then subtract any subset of the adds that overlap it: each subset gives one candidate.
  */
 function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
@@ -74,7 +74,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // If there is only one read, it can be ordered before every add that overlaps it.
+    // An overlapping add may come before or after the read. If the history has no other read,
+    // "after" always works, so the add gives no new candidates.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
@@ -100,7 +101,8 @@ function validateCounterOperation(operation: Operation): string | null {
     return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = rejectDifferentAnswer(operation);
-  // Some stores return the sum before the add and others the sum after it, so neither is checked.
+  // An add must not answer with the counter's value. Some stores return the old value and others
+  // the new one, so the checker could not verify it.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }

@@ -45,9 +45,9 @@ export class EdnKinds {
   readonly #kinds = new Map<string, EdnKind>();
 
   /**
-   * Remembers the type of a text, and returns the text.
+   * Remembers that the JSON string `text` came from the EDN type `kind`. Returns `text`.
    *
-   * @throws SyntaxError if the same text had a different type before
+   * @throws SyntaxError if the same string came from a different type before
    */
   record(text: string, kind: EdnKind): string {
     const known = this.#kinds.get(text);
@@ -79,9 +79,11 @@ export function readAtom(atom: string): Atom | null {
 }
 
 /**
- * Converts an EDN number to JSON, or returns null if the atom is not a number. Numbers that JSON
- * cannot represent distinctly become strings: integers from 2^53 up, `1.0` (which differs from `1`
- * in EDN), decimals like `0.1M`, and ratios like `1/3`. Equal numbers give equal strings.
+ * Converts an EDN number to JSON, or returns null if the atom is not a number.
+ *
+ * Some numbers become strings, so that they stay distinct from other numbers: integers from 2^53
+ * up, floats like `1.0` (in EDN, 1.0 is not 1), decimals like `0.1M`, and ratios like `1/3`. Equal
+ * numbers give equal strings.
  */
 function parseNumber(atom: string): number | string | null {
   if (INTEGER.test(atom)) {

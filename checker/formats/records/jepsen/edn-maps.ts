@@ -19,7 +19,7 @@ export class EdnMapSplitter {
   #list: { readonly line: number; readonly end: string } | null = null;
   #depth = 0;
   #inString = false;
-  /** The number of upcoming forms that `#_` discards. */
+  /** How many of the next forms to skip. In EDN, each `#_` comments out one form. */
   #discards = 0;
   #mapLine = 0;
   #mapText = '';

@@ -53,7 +53,7 @@ export function toRecord(map: Json): object {
   }
   // Elle's examples omit :process if the transactions run one after another.
   if (process === undefined && (f === TXN || areSteps(value))) record.process = 0;
-  // A composed nemesis has operations like [:clock :start].
+  // With a composed nemesis, `f` can be a list, such as [:clock :start].
   if (Array.isArray(f)) record.f = nameOf(f);
   if (key !== null) record.key = nameOf(key);
   return record;

@@ -4,7 +4,10 @@ import { EdnKinds } from './edn-atom.ts';
 import { toRecord } from './edn-records.ts';
 import { parseFirstEdn } from './parse-edn.ts';
 
-/** Matches a log line up to its level. A date and a thread name may come first. */
+/**
+ * Matches the start of a log line, up to a level such as `INFO`. A date and a thread name may come
+ * before the level.
+ */
 const LOGGED = /^(?:\S+\s+){0,6}?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\s/;
 /**
  * Matches the logger name before an operation: `jepsen.util`, or `jepsen.print` since Jepsen
@@ -55,7 +58,10 @@ export class JepsenLogRecords implements RecordReader {
     return this.#cut;
   }
 
-  /** Returns the operation's text, or null for other messages and for continuation lines. */
+  /**
+   * Returns the part of a line that describes an operation. Returns null for any other log message,
+   * and for the later lines of a multi-line error.
+   */
   #extractOperation(text: string): string | null {
     if (LOGGED.test(text)) {
       this.#isLog = true;

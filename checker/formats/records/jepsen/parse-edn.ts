@@ -24,11 +24,12 @@ const TAG = /^#[a-zA-Z]/;
  * - Some numbers become strings: see `readAtom`.
  * - Tags and metadata are ignored.
  *
- * Different values that would become the same string are refused. In an operation's map this
- * applies only to `:value` and `:key`, because nothing else is compared. A set still equals the
- * sorted list of its elements, and a map's key `1` equals its key `"1"`.
+ * Different values can become the same string, like `:x` and `":x"`. The parser refuses such a
+ * collision. In an operation's map it checks only `:value` and `:key`, because the checker compares
+ * nothing else. Two collisions are allowed: the set `#{1 2}` equals the list `[1 2]`, and the map
+ * key `1` equals the map key `"1"`.
  *
- * @param kinds the types of the strings seen earlier in the same file
+ * @param kinds the EDN types of the strings seen earlier in the same file
  * @throws SyntaxError if the text is not exactly one form
  */
 export function parseEdn(text: string, kinds: EdnKinds = new EdnKinds()): Json {
@@ -48,7 +49,10 @@ export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; res
 
 class Parser {
   readonly #text: string;
-  /** The EDN type of each string so far. Null inside a value that the checker never compares. */
+  /**
+   * Remembers which EDN type each JSON string came from. It is null while the parser is inside a
+   * value that the checker never compares.
+   */
   #kinds: EdnKinds | null;
   #at = 0;
   #depth = 0;
@@ -71,7 +75,7 @@ class Parser {
   }
 
   form(): Json {
-    // The operation's own map adds one level.
+    // MAX_DEPTH limits the values inside an operation's map. The map itself is one more level.
     if (this.#depth > MAX_DEPTH + 1) {
       throw new LimitError(`expected forms and tags nested ${MAX_DEPTH} deep at most`);
     }
@@ -137,14 +141,14 @@ class Parser {
         this.#at += 1;
         return true;
       }
-      // Skip discarded forms here, because the closing bracket may follow one.
+      // `#_` comments out the next form. Skip both here, because the closing bracket may follow.
       if (!this.#text.startsWith('#_', this.#at)) return false;
       this.#at += 2;
       this.#discard();
     }
   }
 
-  /** Skips the next form, without recording the types of its strings. */
+  /** Skips the next form. Its strings are not added to `#kinds`, because they are never used. */
   #discard(): void {
     const kinds = this.#kinds;
     this.#kinds = null;
@@ -189,7 +193,8 @@ class Parser {
   }
 
   /**
-   * Refuses an invalid token, unless it is in a value that is never compared, such as an exception.
+   * Throws for an invalid token. But inside a value that the checker never compares, such as a
+   * logged exception, it returns the token as a string.
    */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;

@@ -41,8 +41,8 @@ interface Step {
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
 /**
- * Request types that are skipped because they name no key. A lease's expiry is added when a put
- * uses the lease.
+ * These request types name no key, so they are skipped. Leases still count: each put with a lease
+ * also produces a delete, which stands for the lease's expiry.
  */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
@@ -69,7 +69,7 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
   const known = accesses.filter(({ f }) => f === 'write' || !isLost);
   const times = isLost ? { callAt: Call } : { callAt: Call, returnAt: Return };
   const operations: TimedOperation[] = known.map((access, at) => {
-    // A process runs one operation at a time, so each further operation gets its own process.
+    // One request can yield several concurrent operations, and each needs its own process.
     return { ...access, ...times, process: at === 0 ? ClientId : `${ClientId}.${at}` };
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
@@ -83,7 +83,10 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
   return [...operations, ...leased.map((key) => ({ ...expiry, key }))];
 }
 
-/** Returns the executed steps with their results. If the answer was lost, returns both branches. */
+/**
+ * Returns the steps that a request executed, with their results. If a transaction's answer was
+ * lost, either branch may have run, so this returns the steps of both.
+ */
 function listExecutedSteps(
   { Input, Output }: EtcdRecord,
   isLost: boolean,
@@ -110,7 +113,7 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // Skip empty values: a keys-only request returns them whatever the key holds.
+  // Skip empty values: a request for keys only returns "" instead of each key's real value.
   return found.filter(({ output }) => output !== '');
 }
 

@@ -7,20 +7,23 @@ interface JsonObject {
 
 /** Matches strings and brackets. Single quotes are for objects printed by Python or JavaScript. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|[{}[\]]/g;
-/** Matches the name of the property that holds the event list in a wrapper object. */
+/** Matches the name before the list of events in a file like `{"events":[…]}`. */
 const LIST_NAME = /"(?:events|operations|history)"\s*:\s*$/;
 const MAX_NAME_LENGTH = 40;
 const MAX_SHOWN_LENGTH = 40;
 
 /**
- * Splits JSON text into the objects of a history. They may follow each other or be in a list, span
- * several lines, and be wrapped in an outer object. This class only tracks brackets and strings,
- * and leaves parsing to `JSON.parse`.
+ * Splits JSON text into the objects of a history. The objects may follow each other, be in a list,
+ * or be in a list inside a wrapper object: `{"events":[…]}`. An object may span several lines. This
+ * class only tracks brackets and strings, and leaves parsing to `JSON.parse`.
  */
 export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
-  /** The bracket depth at which event objects start. Null after the list in a wrapper has ended. */
+  /**
+   * How many brackets enclose each event: 0 in JSON Lines, 1 in a list, 2 in `{"events":[…]}`. In
+   * the last case, it is null from the end of the list to the end of the outer object.
+   */
   #outside: number | null = 0;
   #listLine = 0;
   /** The object being read, if it is not complete yet. */
@@ -83,11 +86,12 @@ export class JsonObjects {
   }
 
   /**
-   * Handles an opening bracket inside an object. Returns true if it starts a wrapper's event list.
+   * Handles an opening bracket inside an object. Returns true if the bracket starts a list of
+   * events, as in `{"events":[`.
    */
   #opensList(token: string, earlier: string, before: string): boolean {
     this.#depth += 1;
-    // A more deeply nested bracket is part of a value, and cannot start the event list.
+    // Only a direct property of the object can be the list of events. Deeper brackets are values.
     if (this.#outside === null || this.#depth !== this.#outside + 2) return false;
     const last = (earlier.slice(-MAX_NAME_LENGTH) + before.slice(-MAX_NAME_LENGTH)).trimEnd();
     if (token === '{' && !last.endsWith(':')) throw new SyntaxError('an object without its end');

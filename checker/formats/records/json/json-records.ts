@@ -5,7 +5,9 @@ import { type FileRecord, type RecordReader, reportCutLine, type Truncation } fr
 import { convertEtcdRecord, isEtcdRecord } from './etcd-record.ts';
 import { JsonObjects } from './json-objects.ts';
 
-/** Finds Python's `NaN` or `Infinity` in the input that a `JSON.parse` error quotes. */
+/**
+ * Matches `NaN` or `Infinity` in an error message of `JSON.parse`. Python writes both into JSON.
+ */
 const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 
 /** Reads JSON Lines, and JSON objects in any other layout. */

@@ -27,7 +27,10 @@ const VALUES = ['value', 'input', 'output'];
 /** These models have only numeric values, so `5.0` always equals 5. */
 const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
-/** Parses a cell that the checker never compares, such as a time, into JSON, null or a string. */
+/**
+ * Parses a cell into a JSON value; other text stays a string. `5.0` becomes 5, so this is only for
+ * cells whose spelling does not matter, such as times.
+ */
 function parseCell(cell: string, hasDecimalCommas = false): unknown {
   const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
   if (PLACEHOLDERS.has(text)) return null;
@@ -35,9 +38,12 @@ function parseCell(cell: string, hasDecimalCommas = false): unknown {
 }
 
 /**
- * Parses table cells and logfmt values, which carry no type. Keys stay strings. Values are parsed
- * so that two different texts never become the same number. Other fields, such as times, become
- * numbers if possible.
+ * Parses table cells and logfmt values, which are text without a type. The result depends on the
+ * column:
+ *
+ * - A key stays a string.
+ * - An operation's value becomes a number only in its plain spelling: `1.1` does, `1.10` does not.
+ * - Other fields, such as times, become numbers if possible.
  */
 export class CellParser {
   /** Assumptions made while parsing, to be shown to the user. */
@@ -50,7 +56,8 @@ export class CellParser {
 
   /**
    * @param model the name of the model that will check the history
-   * @param hasFloats whether to read `5.0` as 5, because a first pass found both forms
+   * @param hasFloats whether to read `5.0` as 5. Set it if an earlier pass over the file found
+   *   `5.0` in one column and `5` in another.
    */
   constructor({ paths }: Reading = DEFAULT_READING, model?: string, hasFloats = false) {
     this.#paths = paths;
@@ -60,9 +67,9 @@ export class CellParser {
   }
 
   /**
-   * Whether one value column writes integers only as `5.0`, and another only as `5`. Both then mean
-   * the same number: pandas writes floats in any column with missing values. Read this after the
-   * last row.
+   * True if one column of values writes all its integers like `5.0`, and another writes them like
+   * `5`. Then `5.0` means 5: pandas writes floats in any column that has empty cells. The result is
+   * final only after the last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

@@ -10,9 +10,11 @@ import { findPrinted, findPrintedStart, isPrintedWith } from './printed-object.t
 import { type Header, isBeforeTable, parseHeader, Table } from './table.ts';
 import { flattenEnum } from './typed-values.ts';
 
-/** How many lines of other text, such as a title, may come before the first event. */
+/** How many unrelated lines, such as a title, may come before the first event. */
 export const MAX_PREAMBLE_LINES = 100;
-/** How many wrapper objects may enclose a list of records. */
+/**
+ * How deep a list of records may be nested in objects. In `{"data":{"rows":[…]}}` the depth is 2.
+ */
 const MAX_WRAPPER_DEPTH = 5;
 /** Matches a line that starts with a JSON object, or with a list of objects. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
@@ -22,8 +24,9 @@ const OPEN_END = /[{[,]\s*$/;
 const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
 /**
- * Reads records from logs and tables: JSON with or without a log prefix, printed objects, logfmt,
- * and CSV or TSV rows.
+ * Reads records from logs and tables. A record is a JSON object (with or without a log prefix), a
+ * logfmt line, a CSV or TSV row, or an object in the syntax of a programming language, such as
+ * Python's `{'f': 'read'}`.
  */
 export class LogRecords implements RecordReader {
   #table: Table | null = null;
@@ -38,8 +41,9 @@ export class LogRecords implements RecordReader {
   readonly #paths: readonly string[];
 
   /**
-   * @param isHeader decides whether a row of names is the header of a table of events
-   * @param paths the paths of `f`, `type` and `callAt`, used to recognize a damaged event
+   * @param isHeader decides whether a row of column names starts a table of events
+   * @param paths where the file's records keep the fields `f`, `type` and `callAt`. A line that
+   *   cannot be parsed but mentions these fields counts as a damaged event.
    */
   constructor(
     isHeader: (header: Header) => boolean,
@@ -130,7 +134,11 @@ export class LogRecords implements RecordReader {
     });
   }
 
-  /** Returns an empty record for a line of plain text. Throws if it looks like a damaged event. */
+  /**
+   * Returns a record without an object, for a line of plain text.
+   *
+   * @throws SyntaxError if the line looks like a damaged event
+   */
   #asText(text: string, line: number): FileRecord {
     const [f = '', ...others] = this.#paths.map(getLastName);
     const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));
@@ -141,7 +149,10 @@ export class LogRecords implements RecordReader {
   }
 }
 
-/** Stores the text around a record in the field `@text`, because it may report a failure. */
+/**
+ * Adds the rest of the object's log line to the object, as the field `@text`. That text may say
+ * that the operation failed.
+ */
 function keepText(object: object | null, around: string): void {
   const isMore = /[a-z]{2}/i.test(around) || (around.includes(':') && !findDate(around));
   if (object !== null && isMore) Object.assign(object, { '@text': around.trim() });
@@ -153,7 +164,9 @@ function find(text: string, from: number): ObjectInText | null {
   return { ...found, object: flattenEnum(found.object, text) };
 }
 
-/** Finds the objects in nested lists, for a record that only wraps other records. */
+/**
+ * Returns the records inside a wrapper object: the items of the list in `{"data":{"rows":[…]}}`.
+ */
 export function findListedObjects(object: object, depth = 0): object[] {
   const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
   if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;

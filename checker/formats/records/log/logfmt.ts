@@ -9,7 +9,10 @@ export interface Pairs {
   readonly properties: Readonly<Record<string, unknown>>;
   /** The offset of the first pair. */
   readonly from: number;
-  /** Text between pairs, which suggests that a value with spaces was not quoted. */
+  /**
+   * Text that belongs to no pair, like `b` in `value=a b f=read`. It suggests that a value with
+   * spaces was not quoted.
+   */
   readonly stray: string | null;
 }
 
@@ -36,7 +39,9 @@ export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
   return { properties: { ...properties }, from, stray };
 }
 
-/** Parses a quoted value as a list if it is one. Any other quoted value stays a string. */
+/**
+ * Parses a value that was in quotes. `[1,2]` becomes a list; anything but a list stays a string.
+ */
 function parseQuotedList(text: string, name: string, cells: CellParser): unknown {
   const value = text.startsWith('[') ? cells.read(text, name) : text;
   return Array.isArray(value) ? value : text;

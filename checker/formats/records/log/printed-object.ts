@@ -29,14 +29,18 @@ const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 ]);
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0' };
 
-/** Returns the offset of the first printed object, even an incomplete one, or null. */
+/**
+ * Returns the offset at which the first object like `{ f: 'read' }` or `Event(f='read')` begins, or
+ * null if there is none. The object may be incomplete.
+ */
 export function findPrintedStart(text: string): number | null {
   BEGINNING.lastIndex = 0;
   return BEGINNING.exec(text)?.index ?? null;
 }
 
 /**
- * Whether the text contains a printed object, even an incomplete one, with all these properties.
+ * Whether the text contains an object like `{ f: 'read' }` that has a property for each of `names`.
+ * The object may be incomplete.
  */
 export function isPrintedWith(text: string, names: readonly string[]): boolean {
   const begin = findPrintedStart(text);
@@ -48,8 +52,9 @@ export function isPrintedWith(text: string, names: readonly string[]): boolean {
 }
 
 /**
- * Finds the next printed object. Formats with unquoted strings, as in Go and Java, are not
- * supported, because the end of a value is ambiguous.
+ * Finds and parses the next object in the syntax of a programming language, like `{ f: 'read' }`.
+ * Go and Java print strings without quotes, so the end of a value is ambiguous. Their output is not
+ * supported.
  */
 export function findPrinted(text: string, start: number): ObjectInText | null {
   BEGINNING.lastIndex = start;
@@ -76,7 +81,7 @@ class Parser {
   }
 
   value(depth: number): unknown {
-    // The record itself adds one level.
+    // MAX_DEPTH limits the values inside a record. The record itself is one more level.
     if (depth > MAX_DEPTH + 1) throw new LimitError(TOO_DEEP);
     this.#take(SPACE);
     const next = this.#text.charAt(this.at);

@@ -45,11 +45,11 @@ export function parseHeader(line: string): Header | null {
 
 /** Reads the rows of CSV or TSV. */
 export class Table {
-  /** The first line of a row whose quoted cell is still open; null if there is none. */
+  /** A quoted cell can span lines. While one is open, this is the line on which its row began. */
   openLine: number | null = null;
   #open = '';
   readonly #header: Header;
-  /** The number of columns, up to the last one that has a name. */
+  /** The number of columns, not counting unnamed columns at the end. */
   readonly #width: number;
   readonly #cells: CellParser;
 

@@ -3,14 +3,18 @@ import { parseExactJson } from '../../values/exact-json.ts';
 
 type Properties = Readonly<Record<string, unknown>>;
 
-/** Matches text that may contain typed wrappers from MongoDB, OpenTelemetry, Rust or Protobuf. */
+/**
+ * Matches text that may contain a value wrapped in an object, such as `{"$numberLong":"5"}`.
+ * MongoDB, OpenTelemetry, Rust and Protobuf write such wrappers.
+ */
 const TYPED =
   /"(?:\$(?:date|number\w+|oid)|(?:string|int|double|bool|array|kvlist|bytes)Value)"\s*:|"nanos(?:_since_epoch)?"\s*:\s*\d+\s*\}/;
 const NAMES = /^(?:f|op|operation|action|command|cmd|kind)$/;
 /** Matches an operation serialized as a Rust enum: `"op":{"Write":{"key":"x","value":7}}`. */
 const TAGGED = /"(?:f|op|operation|action|command|cmd|kind)"\s*:\s*\{\s*"[A-Z]\w*"\s*:/;
 /**
- * For each wrapper property of MongoDB and OpenTelemetry, a function that extracts the plain value.
+ * MongoDB and OpenTelemetry wrap values in objects, such as `{"intValue":"5"}`. This maps the
+ * wrapper's property name to a function that returns the plain value.
  */
 const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
   ...['$date', '$oid', 'stringValue', 'boolValue', 'bytesValue'].map(
@@ -39,7 +43,8 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // Wrappers can triple the nesting depth. A value that is deeper still is refused later.
+  // Wrappers like `{"arrayValue":{"values":[…]}}` take three levels for each level of the value.
+  // So the limit here is 3 * MAX_DEPTH. A deeper value stays wrapped, and is refused later.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
