@@ -52,7 +52,10 @@ export function addRuntimeChecks(model: Model): Model {
   };
 }
 
-/** Calls model code and wraps any error in a `ModelError`. `from` names the call in the message. */
+/**
+ * Runs `action`, which calls the custom model. Any error becomes a `ModelError`. `from` returns a
+ * description of the call for the error message.
+ */
 function attempt<T>(model: string, from: () => string, action: () => T): T {
   try {
     return action();
@@ -122,8 +125,8 @@ class NotJson {
  * @throws NotJson if a part of it is not a JSON value
  */
 function copyState(state: unknown): Json {
-  // Infinity is allowed as the whole state, because a maximum often starts at -Infinity. Inside a
-  // list or object it is rejected, because `jsonKey` would turn it into null.
+  // The state itself may be infinite: a model that tracks a maximum often starts at -Infinity.
+  // Infinity inside a list or object is rejected, because `jsonKey` would turn it into null.
   if (state === Number.POSITIVE_INFINITY || state === Number.NEGATIVE_INFINITY) return state;
   return copyValue(state);
 }

@@ -8,8 +8,9 @@ export function fixesValue({ f, outcome }: Operation): boolean {
 }
 
 /**
- * Returns the operations that can depend on the initial value. The value is known once the first
- * `fixesValue` operation returns, so operations that are called later are left out.
+ * Returns the operations that can depend on the initial value. Once a read or write has succeeded
+ * (see `fixesValue`), the initial value no longer matters. Operations that are called after that
+ * are left out.
  */
 export function takeUntilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
@@ -18,11 +19,12 @@ export function takeUntilValueIsKnown(operations: readonly Operation[]): readonl
 }
 
 /**
- * Returns candidates for a key's value before these operations:
+ * Returns the values that a key may have had before these operations. A value counts as "seen" if a
+ * read returned it or a cas compared with it. The result has:
  *
- * - null, and every value that a read returned or a cas compared with
- * - the prefixes from which appends can build one of these values, if it is a list
- * - a string and a list that equal none of these values
+ * - null, and every seen value
+ * - each prefix of a seen list, if there are enough appends to complete it
+ * - one string and one list that were not seen; they stand for all other values
  */
 export function listStartValues(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
@@ -38,10 +40,11 @@ export function listStartValues(operations: readonly Operation[]): readonly Json
 }
 
 /**
- * Returns the prefixes from which appends can produce one of the `seen` lists, plus one list that
- * is too long to be a prefix of any.
+ * Returns the lists that an object may have started with, given that reads saw the lists `seen`.
+ * These are the prefixes of each seen list that lack at most `appended` elements. The result ends
+ * with an extra list that is longer than all seen lists. It stands for every other start.
  *
- * @param appended the maximum number of appended elements
+ * @param appended the maximum number of elements that were appended
  */
 export function listPrefixStates(
   seen: readonly (readonly Json[])[],

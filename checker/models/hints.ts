@@ -7,8 +7,8 @@ import type { StateOperations } from './state-operations.ts';
  * Optional hints that make a model faster to check, or enable extra features. A custom model needs
  * none of them. A wrong hint can cause a wrong verdict.
  *
- * A built-in model must have `firstWrong` and `states`: the tests of all models require them. It
- * can omit `states` only if its `testing.ts` lists no state other than the initial one.
+ * The tests require two hints of each built-in model: `firstWrong` and `states`. A model may omit
+ * `states` if its `testing.ts` lists only the initial state.
  */
 export interface ModelHints<S = Json> {
   // Reading a history
@@ -16,20 +16,24 @@ export interface ModelHints<S = Json> {
   /** The values of `f` that the model supports. Used to suggest other models in error messages. */
   readonly operationNames?: readonly string[];
 
-  /** True if `interpret` changes only operations that failed, or returned `false` or 0. */
+  /**
+   * True if `interpret` changes only unsuccessful operations: those that failed, and those that
+   * returned `false` or 0.
+   */
   readonly interpretsOnlyErrors?: boolean;
 
   /**
-   * Splits a compound operation, such as a drain, into sub-operations; null for an ordinary one.
-   * The sub-operations take effect in the returned order, within the compound operation's interval.
-   * The checker assigns their ids.
+   * Splits a compound operation into sub-operations: the drain of a queue becomes several dequeues.
+   * They take effect in the returned order, within the compound operation's interval. The checker
+   * assigns their ids. Returns null for an ordinary operation.
    */
   expand?(operation: Operation): readonly Operation[] | null;
 
   // Verifying an order
 
   /**
-   * A second implementation of the object, which verifies the orders that were found with `step`.
+   * Verifies an order that was found with `step`. It must implement the object a second time,
+   * without `step`, so that a bug in `step` cannot go unnoticed.
    *
    * @param order can be iterated more than once, but need not be an array
    * @param value the initial value that was passed to `init`
@@ -46,8 +50,8 @@ export interface ModelHints<S = Json> {
   // Searching faster
 
   /**
-   * True if `step` depends only on an operation's f, input, output and outcome. Otherwise `step`
-   * may also use the process and the key, but never the times or the id.
+   * True if `step` uses only these fields of an operation: `f`, `input`, `output` and `outcome`. If
+   * false, `step` may also use `process` and `key`. It must never use the times or the id.
    */
   readonly onlyValuesCount?: boolean;
 
@@ -59,11 +63,12 @@ export interface ModelHints<S = Json> {
   relevant?(operations: readonly Operation[]): readonly Operation[];
 
   /**
-   * Rewrites the operations into a form that is easier to search; null if there is none. Their
-   * values may change, but their ids and their valid orders must stay the same.
+   * Rewrites the operations so that they are easier to search. The rewrite may change their values,
+   * but must keep their ids. It must not change which orders are valid.
    *
-   * @param operations as for `relevant`
+   * @param operations the operations on one object, except failed operations and unanswered reads
    * @param initial the state before the first operation
+   * @returns null if the operations cannot be simplified
    */
   simplify?(operations: readonly Operation[], initial: S): Simplified | null;
 
@@ -71,16 +76,19 @@ export interface ModelHints<S = Json> {
   readonly growth?: Growth<S>;
 
   /**
-   * For an object that holds many values, such as a set: projects an operation onto the given
-   * values, or returns null if it involves none of them. Every projection of a linearizable history
-   * must be linearizable. Every operation except `read` must affect only the value in its input.
+   * For an object that holds many values, such as a set: reduces an operation to the part that
+   * concerns `values`. With the values {1}, a read of `[1, 2]` becomes a read of `[1]`, and
+   * `add(2)` becomes null.
+   *
+   * A linearizable history must stay linearizable when it is reduced in this way. Every operation
+   * except `read` must affect only the value in its input.
    */
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * For a register-like object: describes the value that each operation requires and sets. Null if
-   * some operation does not fit this pattern. A cas that failed its comparison neither requires nor
-   * sets a value.
+   * For a register-like object: tells which value each operation requires, and which value it sets.
+   * A cas that failed its comparison does neither. Returns null if some operation cannot be
+   * described in this way, such as an append.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -97,8 +105,9 @@ export interface ModelHints<S = Json> {
   objectionToInitial?(value: Json): string | null;
 
   /**
-   * Enables `withInitialValues(model, 'any')`. Returns representative initial values: if the
-   * operations are linearizable from any value, they must be linearizable from one of these.
+   * Enables `withInitialValues(model, 'any')`. Returns the initial values that are worth trying. If
+   * some initial value makes the operations linearizable, one of the returned values must do so
+   * too.
    *
    * @returns null if more than `max` would be needed
    */
@@ -107,7 +116,7 @@ export interface ModelHints<S = Json> {
   /** Set by `withInitialValue`. */
   readonly initialValue?: Json;
 
-  /** Set by `withInitialValues`, by key. */
+  /** The initial value of each key. Set by `withInitialValues`. */
   readonly initialValues?: Readonly<Record<string, Json>>;
 
   /** Set by `withInitialValues(model, 'any')`: the object may start with any value. */
@@ -123,16 +132,17 @@ export interface Growth<S = Json> {
   replaces(operation: Operation): boolean;
   /** Returns the new state, for an operation that `replaces` the state. */
   becomes(operation: Operation): S;
-  /** True if appends alone can turn the state into the result of the read `seen`. */
+  /** True if appends alone can turn `state` into the value that the read `seen` returned. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
-   * Whether `leadsTo` still holds after the operation, without computing the next state. Called
-   * only if `leadsTo` holds before the operation, and the operation does not replace the state.
+   * True if `leadsTo(next, seen)` holds, where `next` is the state after `operation`. This saves
+   * computing `next`. Called only if `leadsTo(state, seen)` holds and `operation` does not replace
+   * the state.
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
-   * Returns representative start states. Whatever the state was before these operations, one of the
-   * returned states allows the same orders.
+   * Returns the states to try if the state before `operations` is unknown. If an order is valid
+   * from some state, it must also be valid from one of the returned states.
    */
   startsFor(operations: readonly Operation[]): readonly S[];
 }
@@ -144,8 +154,8 @@ export interface Holding {
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
   /**
-   * True if an operation may depend on this value although `asksFor` never returns it. Default:
-   * false.
+   * True if an operation may depend on `value` without requiring exactly that value. For example,
+   * an append depends on any list. Default: false.
    */
   isNeeded?(value: Json): boolean;
 }
@@ -153,11 +163,11 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The return time of the last answer that the rewrite relied on. */
+  /** `simplify` draws conclusions from recorded answers. This is when the last of them came. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
-  /** Returns the given ids, plus the ids of the operations that their rewrite relied on. */
+  /** Returns `ids`, plus the id of each operation that `simplify` used to rewrite one of them. */
   withSources(ids: readonly number[]): readonly number[];
 }
 
@@ -166,15 +176,18 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The latest return time of any operation whose answer made the look-ahead refuse a step. */
+  /**
+   * The look-ahead refuses a step because the step contradicts some operation's answer. This is the
+   * latest return time of those operations so far.
+   */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;
-  /** Must be called when an operation is linearized (1), and when that is undone (-1). */
+  /** Call with `change` 1 when operation `index` is linearized, and with -1 to undo that. */
   count(index: number, change: 1 | -1): void;
   /**
-   * Returns false only if linearizing this operation now, which leads to the state `next`, leaves
-   * the remaining operations without a valid order. Called before `count`.
+   * Whether the search may linearize operation `index` now. `next` is the state after it. Return
+   * false only if the remaining operations would have no valid order. Called before `count`.
    */
   allows(next: S, index: number): boolean;
 }

@@ -36,7 +36,7 @@ export const models: readonly Model[] = [
 /** Every model that `--model` accepts: `models`, plus presets that imitate other checkers. */
 export const namedModels: readonly Model[] = [...models, ...presets];
 
-/** The variants of built-in models that `withInitialValue` and `withInitialValues` created. */
+/** The models that `withInitialValue` and `withInitialValues` have returned. */
 const initialValueVariants = new WeakSet<Model>();
 
 /** True for a built-in model. Compares identity, because a custom model may reuse a name. */
@@ -127,7 +127,11 @@ export function modelOfKey(model: Model, key: string | null): Model {
 }
 
 /**
- * Returns the built-in model that `model` is a variant of. Throws if it lacks the hint `needed`.
+ * Returns the built-in model behind `model`, without any initial value that was chosen for it.
+ *
+ * @param needed the hint that the model must have
+ * @param lack the words after `model 'x' has` in the error message
+ * @throws RangeError if the model is not built in, or lacks the hint
  */
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;

@@ -11,9 +11,9 @@ export interface Violation {
   /** Every operation on the object, including failed ones, in the order of their calls. */
   readonly operations: readonly Operation[];
   readonly clock: ClockKind;
-  /** The first operation, by time of return, that no order explains. */
+  /** The earliest answer that no order can explain belongs to this operation. */
   readonly violatingOperation: Operation;
-  /** The value that the object starts with, if its model has one and it is not `null`. */
+  /** The object's initial value. Absent if it is `null`, or if the model has no initial value. */
   readonly initialValue?: Json;
 }
 
@@ -37,9 +37,9 @@ export interface Model<S = Json> extends ModelHints<S> {
   init(value?: Json): S;
 
   /**
-   * Returns the state after the operation, or REFUSED if the operation cannot give its recorded
-   * answer in this state. An `info` operation has no answer: refuse it only if it would have no
-   * effect.
+   * Returns the state after the operation. Returns REFUSED if the operation cannot give its
+   * recorded answer in this state. An `info` operation has no answer to check, so refuse it only if
+   * it would have no effect in this state.
    */
   step(state: S, operation: Operation): S | typeof REFUSED;
 
@@ -50,7 +50,8 @@ export interface Model<S = Json> extends ModelHints<S> {
   readonly perKey: boolean;
 
   /**
-   * Returns a `Map` key for the state. Two states must have the same key exactly if they are equal.
+   * Returns a `Map` key for the state. Equal states must get the same key, and different states
+   * must get different keys.
    */
   keyOf(state: S): JsonKey;
 

@@ -17,8 +17,8 @@ export function rejectMissingAnswer({ f, outcome, output }: Operation): string |
 
 /**
  * Rejects a read that was invoked with an argument, because the argument probably names the object
- * to read. Two kinds of argument are allowed: a copy of the result, and a zero value such as 0 or
- * "".
+ * to read, and so belongs in `key`. The argument is allowed if it equals the read's result, or is a
+ * zero value such as 0 or "".
  */
 export function rejectReadArgument({ f, input, output, outcome }: Operation): string | null {
   if (outcome !== 'ok' || isZeroValue(input)) return null;
@@ -40,13 +40,13 @@ export function rejectTransaction({ f, input }: Operation): string | null {
   return `expected the value of ${f} to be about one object, got ${JSON.stringify(input)}; ${MULTI_OBJECT_ADVICE}`;
 }
 
-/** True for a value that languages log for an unset field: null, 0, "", false or []. */
+/** True for null, 0, "", false and []. Clients often log such a value for an unset field. */
 export function isZeroValue(value: Json | undefined): value is undefined | null {
   if (isList(value)) return value.length === 0;
   return value === undefined || value === null || value === 0 || value === '' || value === false;
 }
 
-/** True if a list or object contains null, the placeholder for a result that is not known yet. */
+/** True if a list or object contains null. In an invocation, null stands for a future result. */
 function containsNull(value: Json): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).includes(null);
 }
@@ -73,13 +73,14 @@ export function rejectArgument({ f, input }: Operation): string | null {
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
 }
 
-/** True if the answer is a plain acknowledgement. Go clients log "" for an unset answer. */
+/** True if the answer only says "done". That includes "", which Go clients log for no answer. */
 export function isConfirmation(answer: Json): boolean {
   return answer === true || answer === 'OK' || answer === 'ok' || answer === '';
 }
 
 /**
- * Rejects the value of an `ok` unless it is absent, a copy of the argument, or an acknowledgement.
+ * Checks the answer of an operation that has no result, such as a write. The answer must be absent,
+ * repeat the argument, or be an acknowledgement such as "OK".
  *
  * @param isCounted also accepts 1, for stores that return the number of changed elements
  */
@@ -93,7 +94,7 @@ export function rejectDifferentAnswer(
   return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 
-/** Returns advice for an answer that the model cannot check. */
+/** Returns the advice that ends the error message when a model rejects `answer`. */
 export function adviseOnAnswer(answer: Json): string {
   return answer === false ? 'write fail if it did not happen' : 'leave out other answers';
 }

@@ -2,8 +2,8 @@ import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Implements `Model.restrict` for sets and lists: filters a read's result, and keeps any other
- * operation only if its argument is one of the values.
+ * Implements `Model.restrict` for sets and lists. A read keeps only the given `values` in its
+ * result. Any other operation is kept if its argument is in `values`, and else becomes null.
  */
 export function restrictToValues(
   operation: Operation,

@@ -2,12 +2,12 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Expresses states as operations, because `Model.firstWrong` always starts from a new object. To
- * verify that an order leads from state a to state b, pass it `reach(a)`, then the order, then
- * `confirm(b)`.
+ * Lets `Model.firstWrong` verify that an order leads from state `a` to state `b`. `firstWrong`
+ * takes only operations and starts from a new object, so both states are expressed as operations.
+ * Pass it `reach(a)`, then the order, then `confirm(b)`.
  */
 export interface StateOperations {
-  /** Returns operations that bring a new object into the state. */
+  /** Returns operations that take a newly created object to `state`. */
   reach(state: Json): Operation[];
   /** Returns operations whose answers are valid in this state and in no other. */
   confirm(state: Json): Operation[];

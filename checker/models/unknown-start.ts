@@ -5,7 +5,8 @@ import type { Model, Violation } from './model.ts';
 import { operation } from './state-operations.ts';
 
 /**
- * The default limit on candidate initial values. The search may allow more if it has the memory.
+ * How many initial values to try, by default, if the real one is unknown. The search may try more
+ * if it has the memory.
  */
 const MAX_INITIAL_VALUES = 1_000;
 
@@ -69,7 +70,8 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // A cas that failed its comparison fits any value but the expected one, such as `[input]`.
+  // A cas that failed its comparison needs any value except the one that it expected. Wrapping its
+  // input in a list gives such a value.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

@@ -16,7 +16,7 @@ export interface ObjectHistory {
   readonly operations: readonly Operation[];
 }
 
-/** Formats the object's name and the times within one sentence of an explanation. */
+/** Helpers for writing one sentence of an explanation. They name the object and format times. */
 export interface Wording {
   /** The object's key, or a noun such as `the queue` if the history has no keys. */
   readonly where: string;
@@ -54,7 +54,10 @@ export function createWording(
   return { where: keyText(key, noun), at, when };
 }
 
-/** Like `createWording`, for a sentence about the violating operation and `others`. */
+/**
+ * Calls `createWording` for a sentence about the violating operation. `others` are the other
+ * operations and times that the sentence mentions.
+ */
 export function wordViolation(
   { clock, violatingOperation }: Violation,
   noun: string,
@@ -81,8 +84,8 @@ export function summarizeList(list: readonly Json[], relevant: readonly Json[]):
 }
 
 /**
- * Returns a phrase such as `7 was never written`. Adds advice if the value was written with another
- * type, because database drivers often return numbers as strings.
+ * Returns a phrase such as `7 was never written`. If the string "7" was written instead, or the
+ * other way round, the phrase points that out. Database drivers often return numbers as strings.
  *
  * @param operations all operations on the object
  */

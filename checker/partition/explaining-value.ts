@@ -8,12 +8,13 @@ import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
 import { splitIntoObjects } from './objects.ts';
 
-/** The step limit of the search, which then takes far less than a second. */
+/** The search stops after this many steps, which take far less than a second. */
 const MAX_STEPS = 200_000;
 const MEMORY_BYTES = 64 * 1024 ** 2;
 
 /**
- * Finds an initial value that would make the object linearizable up to the violating answer.
+ * Tests whether a violation could be due to a wrong initial value. Returns an initial value with
+ * which the object is linearizable up to and including the violating operation's answer.
  *
  * @param name the name of the model that found the violation
  * @returns undefined if there is no such value, or if the search runs out of steps

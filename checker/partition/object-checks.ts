@@ -35,7 +35,7 @@ export class ObjectChecks {
     this.#rounds = new RoundRobin(partitions, { nowMs, endMs: startMs + timeLimitMs, atViolation });
   }
 
-  /** The objects that are still undecided after their first turn: candidates for worker threads. */
+  /** The objects that are still undecided after one time slice. Worker threads may take them. */
   get hard(): readonly Partition[] {
     return this.#rounds.hard;
   }
@@ -46,7 +46,7 @@ export class ObjectChecks {
     this.stopIf(this.#rounds.hasRefuted);
   }
 
-  /** Stops the check if there is a violation, in any thread, and `stopAtViolation` is set. */
+  /** Stops the check if `stopAtViolation` is set and this or another thread found a violation. */
   stopIf(hasViolation: boolean): void {
     this.isStopped ||= this.limits.stopAtViolation && hasViolation;
   }

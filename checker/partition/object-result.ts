@@ -9,7 +9,7 @@ import { replay } from '../replay.ts';
 import type { PartitionResult } from '../result.ts';
 import { hasSearch, type Partition, type Phase } from './partition.ts';
 
-/** The limits of a check, for its results and messages. */
+/** The limits of a check. They bound the work on a counterexample, and appear in messages. */
 interface ResultLimits extends CounterexampleLimits {
   readonly timeLimitMs: number;
   /** Whether the check stopped early because an object has a violation. */
@@ -17,7 +17,8 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * Starts the timer for minimizing. Returns `canContinue` for {@link CounterexampleLimits}.
+ * Starts the timer for minimizing counterexamples. The returned function is true until the given
+ * share (0 to 1) of the available time has passed.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */
@@ -32,11 +33,11 @@ export function limitMinimizing(
 }
 
 /**
- * Turns the decision about an object into its result. Replays a linearization, and minimizes and
- * explains a violation.
+ * Builds the result for one object. If a linearization was found, it is verified by replaying it.
+ * If a violation was found, it is minimized and explained.
  *
- * @throws Error if the decision is wrong: a linearization fails its replay, or the search finds an
- *   order for an engine's culprits. Both are bugs in this checker, and never become a verdict.
+ * @throws Error if a linearization fails its replay, or if the search can order the operations that
+ *   an engine blamed for a violation. Both are bugs in this checker, and must not become a verdict.
  */
 export function buildObjectResult(partition: Partition, limits: ResultLimits): PartitionResult {
   const { subject, rows, phase } = partition;

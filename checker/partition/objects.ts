@@ -14,17 +14,20 @@ interface ObjectRows {
   readonly key: string | null;
   /** All operations, including failed ones. */
   readonly rows: Rows;
-  /** The operations that a linearization may need: see `isCandidate`. */
+  /** `rows` without failed operations and unanswered reads. */
   readonly candidates: Rows;
 }
 
-/** Each operation's object, and whether it is a candidate: one that a linearization may need. */
+/**
+ * Tells for each operation which object it belongs to, and whether it is a candidate. A candidate
+ * is an operation that may appear in a linearization: see `isCandidate`.
+ */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];
   /** For each operation, the index of its key in `keys`. Null if there is only one key. */
   readonly objects: Int32Array | null;
-  /** For each operation, 1 if it is a candidate and else 0. Null if all are candidates. */
+  /** For each operation: 0 if it failed or is an unanswered read, else 1. Null if all are 1. */
   readonly isCandidate: Uint8Array | null;
   /** The operations after the model's `interpret`. */
   readonly rows: Rows;
@@ -85,8 +88,8 @@ export function isCandidate(operation: Operation, model: Model): boolean {
 function classify(table: OperationTable, model: Model): Classification {
   const rows = interpretAll(model, table);
   const numbers = new Map<string | null, number>();
-  // Both arrays are created only when needed: often there is one object, and every operation is a
-  // candidate.
+  // Both arrays stay null until they are needed. Many histories have only one object, and no
+  // operation to leave out.
   let objects: Int32Array | null = null;
   let candidates: Uint8Array | null = null;
   let lastKey: string | null | undefined;
@@ -115,8 +118,9 @@ function classify(table: OperationTable, model: Model): Classification {
 }
 
 /**
- * Applies the model's `interpret` to every operation. Custom models get plain objects, because they
- * may keep or copy them. Built-in models get cheaper views of the table.
+ * Applies the model's `interpret` to every operation. A custom model gets each operation as a plain
+ * object, because it may keep or copy the operation. A built-in model gets a view of the table's
+ * row, which is cheaper.
  */
 function interpretAll(model: Model, table: OperationTable): Rows {
   if (!isBuiltIn(model)) {

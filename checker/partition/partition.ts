@@ -20,8 +20,8 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
- * The minimum number of search steps per turn for confirming an engine's violation. One turn is
- * then usually enough, so the reported violation does not depend on the machine's speed.
+ * The search that confirms an engine's violation gets at least this many steps per time slice. One
+ * slice is then usually enough, so the reported violation does not depend on the machine's speed.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -34,7 +34,7 @@ interface CheckContext {
 }
 
 /**
- * The state of the check of one object.
+ * How far the check of one object has got. Each arrow is a possible change of `kind`:
  *
  *     waiting ──an engine decides──▶ ordered or verifying
  *        │
@@ -57,7 +57,7 @@ interface Searching {
   readonly shortcuts: Shortcuts;
 }
 
-/** An engine found a violation, and the search must confirm it on the operations involved. */
+/** An engine found a violation. The search must confirm that the culprits have no valid order. */
 interface Verifying {
   readonly kind: 'verifying';
   readonly search: Search;
@@ -66,7 +66,10 @@ interface Verifying {
   readonly culprits: readonly Operation[];
 }
 
-/** A short run of operations (a window) has no linearization. Its search has already ended. */
+/**
+ * A shortcut found a window: a short run of operations that has no linearization from any start
+ * state. `search` is the finished search that confirmed this.
+ */
 interface InWindow {
   readonly kind: 'window';
   readonly search: Search;
@@ -106,7 +109,7 @@ export class Partition {
     return hasSearch(this.#phase) && this.#phase.search.status === 'refuted';
   }
 
-  /** Runs about this many steps of the search. Returns true if there is more to do. */
+  /** Runs the search for roughly `steps` steps. Returns true if there is more to do. */
   advance(steps: number): boolean {
     const phase = this.#phase;
     switch (phase.kind) {
@@ -150,7 +153,10 @@ export class Partition {
     return true;
   }
 
-  /** Switches to the shortcut's smaller proof of the violation, if a search confirms it. */
+  /**
+   * Called after the search has found a violation. If `shortcut` proves a violation with fewer
+   * operations, and a new search confirms it, the object switches to that proof.
+   */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
     const phase = this.#followShortcut(shortcut);
@@ -164,7 +170,8 @@ export class Partition {
     if (shortcut.kind === 'values') return this.#followDecision('one value', shortcut.decision);
     const { window, orderedUntil } = shortcut;
     const search = new Search(window.model, window.operations, this.context.memory);
-    // Run this short search now. If time ran out before the next turn, the violation would be lost.
+    // Finish this short search now. If it waited for the object's next time slice, the time limit
+    // could end the check first, and the violation would not be reported.
     search.run(Number.POSITIVE_INFINITY);
     return { kind: 'window', search, window, orderedUntil };
   }
@@ -193,7 +200,7 @@ export function createPartitions(history: Paired, context: CheckContext): Partit
   });
 }
 
-/** The input of an engine. It creates the array of operations only on first use. */
+/** The operations on one object, as engines receive them. `operations` is built on first use. */
 class RowSubject implements Subject {
   readonly key: string | null;
   readonly clock: ClockKind;
@@ -205,8 +212,8 @@ class RowSubject implements Subject {
     this.#rows = rows;
   }
 
-  // These are getters on the prototype, so that `{ ...subject, operations }` does not copy the old
-  // rows.
+  // Callers replace the operations with `{ ...subject, operations }`. Such a copy must not keep the
+  // original `rows`. These two are getters because a spread skips the getters of a class.
   get rows(): Rows {
     return this.#rows;
   }

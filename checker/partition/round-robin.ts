@@ -1,15 +1,15 @@
 import type { Partition } from './partition.ts';
 
 /**
- * The target duration of a time slice. It is much longer than reading the clock takes, and much
- * shorter than any time limit.
+ * The target duration of a time slice. A slice is long enough that reading the clock costs little,
+ * and short enough that a time limit is barely exceeded.
  */
 const SLICE_MS = { min: 1, max: 4 };
 /** The initial and the maximum number of search steps per slice. */
 const FIRST_SLICE_STEPS = 50;
 const MAX_SLICE_STEPS = 1_000_000;
 
-/** The conditions on which the rounds stop. */
+/** The conditions that stop `RoundRobin` before all partitions are decided. */
 export interface StopConditions {
   readonly nowMs: () => number;
   /** The deadline, on the clock of `nowMs`. */
@@ -19,18 +19,19 @@ export interface StopConditions {
 }
 
 /**
- * Gives every partition a slice of work in turn, until all are decided or time runs out. So a hard
- * object does not delay an easy one. The steps per slice adapt to the measured time, because a step
- * of one model may take a thousand times as long as a step of another.
+ * Gives each partition a short time slice in turn, so that a hard partition does not delay an easy
+ * one. A round gives one slice to every undecided partition. Rounds repeat until all partitions are
+ * decided or time runs out.
  *
- * A slice touches only its own partition, so the overhead is linear in the number of partitions.
+ * The number of search steps per slice adapts to the measured time, because a step can take a
+ * thousand times longer in one model than in another.
  */
 export class RoundRobin {
   /** True once a partition is known to have a violation. */
   hasRefuted = false;
   readonly #partitions: readonly Partition[];
   readonly #end: StopConditions;
-  /** The partitions of this round, and how many of them had their slice. */
+  /** The partitions of this round. The first `#served` of them have had their time slice. */
   #round: readonly Partition[];
   #served = 0;
   /** The partitions for the next round: they had their slice and are still undecided. */
@@ -43,8 +44,8 @@ export class RoundRobin {
   }
 
   /**
-   * The partitions that are still undecided. Empty during the first round, and when the rounds are
-   * about to stop at a violation.
+   * The partitions that are still undecided after their first time slice. The list is empty until
+   * the first round has ended. It is also empty if the check is about to stop at a violation.
    */
   get hard(): readonly Partition[] {
     const isFirstRound = this.#round === this.#partitions;

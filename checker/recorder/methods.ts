@@ -16,7 +16,7 @@ const look = (values: number): Method => ({ values, returns: 'value', isPure: tr
 const change = (values: number): Method => ({ values, returns: 'nothing', isPure: false });
 const transact: Method = { values: 1, returns: 'value', isPure: false };
 
-/** The operations of the built-in models, and transactions. */
+/** The methods that are recorded by default: those of the built-in models, and transactions. */
 export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['read', look(0)],
   ['get', look(0)],
@@ -35,7 +35,10 @@ export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Metho
   ['transact', transact],
 ]);
 
-/** A method of a custom model. Its name implies nothing, so all arguments and results are kept. */
+/**
+ * How to record a method of a custom model. Its meaning is unknown, so all its arguments and its
+ * result are recorded.
+ */
 export const ownMethod: Method = {
   values: Number.POSITIVE_INFINITY,
   returns: 'value',
@@ -49,8 +52,8 @@ export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
- * Converts the arguments of a call (the key, then the values) to event fields. A call with no extra
- * argument before its values has no key, as in `enqueue(5)`.
+ * Converts the arguments of a call to event fields. The first argument is the key, as in
+ * `enqueue('q', 5)`. A built-in method may be called without the key, as in `enqueue(5)`.
  *
  * @returns null if the call is not to be recorded, like a `transact` that takes a function
  */

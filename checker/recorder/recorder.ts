@@ -49,15 +49,16 @@ export class Recorder implements Iterable<RecordedEvent> {
   /**
    * Returns a proxy of the client that records its calls. Use it instead of the client.
    *
-   * @param methods the methods to record. Default: those that the built-in models know. Name
-   *   methods only for a model of your own: the first argument is the key, the others are the
-   *   input, and the result is the output.
+   * @param methods the names of the methods to record. Pass this only for a custom model. Each
+   *   method's first argument is then recorded as the key, its other arguments as the input, and
+   *   its result as the output. Default: the methods of the built-in models.
    */
   wrap<Client extends object>(client: Client, methods?: readonly string[]): Client {
     const known =
       methods === undefined ? builtInMethods : new Map(methods.map((name) => [name, ownMethod]));
     const idle: number[] = [];
-    // Proxy an empty object: if the client were the target and frozen, `get` could not wrap it.
+    // The proxy's target is an empty object, not the client. The client may be frozen, and a proxy
+    // must not replace the methods of a frozen target.
     return new Proxy<Client>(Object.create(Object.getPrototypeOf(client)), {
       get: (_, name) => {
         const property: unknown = Reflect.get(client, name);
@@ -82,8 +83,9 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Runs and records one call. A process runs one operation at a time and is retired after an
-   * `info`. So each call takes one of the client's idle processes, or a new one if none is idle.
+   * Runs and records one call. In a history, a process runs one operation at a time, and is never
+   * used again after an `info`. So the call takes a process number from `idle`, or gets a new
+   * number if `idle` is empty.
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;
@@ -93,7 +95,8 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // If a read's answer is not JSON, record `ok` without a value. The check then rejects it.
+      // If a read did return, the error means that its answer is not JSON. Record `ok` without a
+      // value, so that the check rejects the history instead of ignoring the read.
       end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };

@@ -7,10 +7,10 @@ import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
 const NOUN = 'the counter';
 
 /**
- * Explains why a read of a counter is impossible. Each explanation is a proof from the operations'
- * intervals alone.
+ * Explains why a read of a counter is impossible. It tries no orders: it argues only from the
+ * operations' values and their call and return times.
  *
- * @returns null if the intervals alone prove nothing
+ * @returns null if that is not enough to prove the violation
  */
 export function explainCounter(violation: Violation): string | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
@@ -41,7 +41,7 @@ function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: strin
   return isMultiple ? null : `${everyAdd} adds a multiple of ${divisor}`;
 }
 
-/** Explains a sum that is smaller or larger than the adds allow at the time of the read. */
+/** Explains a read that is too low or too high. `sum` is its result minus the initial value. */
 function explainRange(read: Operation, sum: number, adds: readonly Operation[]): string | null {
   const inCallOrder = [...adds, read].sort((a, b) => a.callAt - b.callAt);
   const [min, max] = computeSumRanges(inCallOrder).get(read.id) ?? [sum, sum];
@@ -56,8 +56,9 @@ function explainRange(read: Operation, sum: number, adds: readonly Operation[]):
 }
 
 /**
- * Explains a conflict with an earlier read. If all adds have the same sign, the counter never moves
- * backwards, and a read must include every add that ran entirely between the two reads.
+ * Explains a read that contradicts an earlier read. This applies only if all adds have the same
+ * sign, so that the counter moves in one direction. The later read must then have moved on from the
+ * earlier one by at least the adds that ran entirely between them.
  */
 function explainEarlierRead(
   violation: Violation,
@@ -78,7 +79,8 @@ function explainEarlierRead(
     return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
   }
 
-  // Visit the earlier reads, latest first, and sum the adds that were called after each returned.
+  // Visit the earlier reads, latest first. For each one, `added` is the sum of the adds that ran
+  // entirely between it and `read`.
   const finished = adds.filter(isBefore);
   let [count, added] = [0, 0];
   for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {

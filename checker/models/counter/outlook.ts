@@ -3,15 +3,16 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** The maximum number of subset sums to track. With more sums, the look-ahead allows the add. */
+/** `#canAddUpTo` tracks at most this many subset sums. With more, it gives up and returns true. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
  * Creates the search's look-ahead for a counter. If all adds have the same sign, the counter is
- * monotonic, so the reads take effect in the order of their results. An add is then refused if it
- * overshoots the next read, or if no subset of the remaining adds can make up the difference.
+ * monotonic, so the reads take effect in the order of their results. The look-ahead refuses an add
+ * that takes the counter past the next read's result. It also refuses an add if no subset of the
+ * remaining adds can then reach that result exactly.
  *
- * @returns null if the adds have both signs, unless there is exactly one read
+ * @returns null if there are both positive and negative adds, unless there is exactly one read
  */
 export function createCounterOutlook(operations: readonly Operation[]): Outlook | null {
   const amounts = operations.map(({ f, input }) => (f === 'add' ? Number(input) : 0));
@@ -35,8 +36,8 @@ class CounterOutlook implements Outlook {
   readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
   /**
-   * Cursors: all of `#reads` before `#firstRead`, and all adds before index `#firstAdd`, are
-   * already linearized.
+   * Positions from which to scan for the next read and the next add. The reads before
+   * `#reads[#firstRead]` are already linearized, and so are the adds before index `#firstAdd`.
    */
   #firstRead = 0;
   #firstAdd = 0;
@@ -72,8 +73,9 @@ class CounterOutlook implements Outlook {
   }
 
   /**
-   * True if some of the remaining adds may sum to `missing`. Only adds that were called before the
-   * read returned count, and the add at index `without` is excluded.
+   * False if no subset of the remaining adds sums to `missing`. The subset may only use adds that
+   * began no later than `returnAt`, when the read returned. The add at index `without` is
+   * excluded.
    */
   #canAddUpTo(missing: number, { returnAt }: Operation, without: number): boolean {
     const sums = [0];

@@ -5,9 +5,12 @@ import type { Outlook } from '../hints.ts';
 export type SumRange = readonly [min: number, max: number];
 
 /**
- * Computes the range of values that each read can return, for a counter that starts at 0. The
- * minimum counts the positive adds that precede the read and the negative adds that were called
- * before it returned. For the maximum, swap positive and negative.
+ * Computes the range of values that each read can return, for a counter that starts at 0. An add is
+ * certainly included if it returned before the read was called. It is possibly included if it
+ * overlaps the read. So a read's range is:
+ *
+ * - minimum: all certain adds, plus the possible adds that are negative
+ * - maximum: all certain adds, plus the possible adds that are positive
  *
  * @param operations in call order, without failed operations
  * @returns the range of each read, by its id
@@ -45,7 +48,7 @@ class Sums {
   }
 }
 
-/** True if the read's result is outside its range, for a counter that starts at `start`. */
+/** True if the read's result, minus the counter's initial value `start`, is outside `range`. */
 export function isImpossible(
   { output }: Operation,
   range: SumRange | undefined,

@@ -15,7 +15,7 @@ export const tests: TestingModule['tests'] = {
         return holder === process ? changeTo({ holder: null, token }) : mismatch(state, 'not-held');
       }
       if (holder !== null) return mismatch(state, 'locked');
-      // Any larger number is a possible token.
+      // Accept the recorded token if it exceeds the previous one, no matter by how much.
       const isLarger = 'output' in request && Number(request.output) > token;
       const next = isLarger ? Number(request.output) : Math.max(token, 0) + 1;
       return answer(JSON.stringify({ holder: process, token: next }), next);

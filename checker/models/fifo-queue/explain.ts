@@ -15,9 +15,9 @@ const NOUN = 'the queue';
 const MAX_NAMED_ITEMS = 5;
 
 /**
- * One item that passed through the queue. The four times bound when its enqueue and its dequeue
- * take effect. These bounds can be tighter than the operations' intervals, because an item is
- * enqueued before it is dequeued.
+ * One item that passed through the queue. Its enqueue takes effect between `enqueueFrom` and
+ * `enqueueTo`, and its dequeue between `dequeueFrom` and `dequeueTo`. These ranges can be narrower
+ * than the operations' intervals, because an item is enqueued before it is dequeued.
  */
 export interface QueueItem {
   readonly enqueue: Operation;
@@ -32,7 +32,7 @@ export interface QueueItem {
 /** The reason why a queue history is not linearizable, as found by the queue engine. */
 export type QueueConflict = ImpossibleDequeue | WrongOrder | NeverEmpty | LeftOver | Lost;
 
-/** A dequeue whose result is impossible, judging only by the operations on the same value. */
+/** The enqueues and dequeues of a single value already show that a dequeue is impossible. */
 export interface ImpossibleDequeue {
   readonly kind: 'never enqueued' | 'too often' | 'too early';
   readonly value: Json;
@@ -56,19 +56,19 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * Set only if `dequeue` is the last step of a drain: an item that the drain took, and that was
-   * enqueued after the drain began. The drain can have found the queue empty only after that
-   * enqueue.
+   * Null unless `dequeue` is the last step of a drain. Then it can be an item that was enqueued
+   * during the drain and taken by it. The drain must have found the queue empty after this item was
+   * enqueued.
    */
   readonly after: Item | null;
 }
 
-/** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
+/** A dequeue found the queue empty, but more items had been enqueued than dequeues could take. */
 interface LeftOver {
   readonly kind: 'left over';
   readonly dequeue: Operation;
   readonly values: readonly Json[];
-  /** The dequeue, and the operations that enqueued these values or may have taken them. */
+  /** `dequeue`, the enqueues of `values`, and the other dequeues that may have taken `values`. */
   readonly culprits: readonly Operation[];
 }
 

@@ -66,8 +66,9 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A crashed dequeue has no output and takes any value. When only a prefix of the history is
-  // checked, a dequeue that returns later counts as crashed but keeps its output, which must match.
+  // A crashed dequeue has no output, so it may take any value. The exception arises when a prefix
+  // of the history is checked. A dequeue that returns after the prefix counts as crashed, but it
+  // still has its output, and must take that value.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -110,17 +111,18 @@ function validateDrain(operation: Operation): string | null {
 }
 
 /**
- * Drops crashed enqueues of values that no dequeue returned. Removing such an enqueue keeps an
- * order valid. If a crashed dequeue took its value, that dequeue leaves the order too.
+ * Drops each crashed enqueue whose value no dequeue returned. A valid order stays valid without
+ * such an enqueue. If a crashed dequeue took the value, the order can omit that dequeue as well.
  *
- * Crashed dequeues are always kept, even if answered dequeues account for every value. The checker
- * also examines prefixes of the history, and a prefix may need a crashed dequeue to take a value.
+ * This function never drops a crashed dequeue, even if answered dequeues returned every value. The
+ * checker also checks prefixes of the history, where a crashed dequeue may have to take a value.
  */
 function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // In a prefix of the history, a drain that is still pending may already have taken values.
+    // A crashed dequeue can have an output too: it may be part of a drain that returns after the
+    // prefix of the history that is being checked.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }

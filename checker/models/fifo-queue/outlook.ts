@@ -10,22 +10,24 @@ const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
   /**
-   * The deadlines (see `QueueOutlook`) of the dequeues that returned this value, as indexes into
-   * `Deadlines`. The value's n-th enqueue meets its n-th deadline.
+   * The deadlines for enqueuing this value: the return times of the dequeues that returned it. They
+   * are stored as indexes into `Deadlines`, earliest first. The first enqueue of the value meets
+   * the first deadline, the second enqueue meets the second, and so on.
    */
   readonly deadlines: number[];
   /** How many times the value has been enqueued so far. */
   enqueued: number;
   /**
-   * How many dequeues that returned this value were called no later than the first unmet deadline.
+   * The number of dequeues that returned this value. Counts only those that began no later than the
+   * first unmet deadline (see `QueueOutlook`).
    */
   takers: number;
   /**
-   * How many copies of the value crashed dequeues may take: the number of its enqueues minus the
-   * number of its answered dequeues, over the whole history.
+   * How many copies of this value are left over for crashed dequeues. For example, if the whole
+   * history enqueues it 3 times and 2 dequeues return it, 1 copy is spare.
    */
   spare: number;
-  /** How many copies of the value crashed dequeues have taken so far. */
+  /** How many copies of this value were taken by crashed dequeues in the order built so far. */
   lost: number;
   /** The time at which the last answered dequeue of this value returned. */
   lastAt: number;
@@ -37,15 +39,15 @@ export function createQueueOutlook(operations: readonly Operation[]): Outlook {
 }
 
 /**
- * Refuses an enqueue if its item could not be dequeued in time.
+ * Refuses an enqueue if its item would block a later dequeue.
  *
- * The return of every answered dequeue is a deadline: by then its value must have been enqueued, or
- * the queue must have been empty if it returned null. A deadline is met once that has happened in
- * the order built so far.
+ * Each answered dequeue sets a deadline: its return time. If it returned 5, then 5 must be enqueued
+ * by that time. If it returned null, the queue must be found empty by that time. The deadline is
+ * "met" once the order built so far contains that step.
  *
- * The queue is FIFO, so every item enqueued so far must leave the queue before the first unmet
- * deadline. Each item thus needs a dequeue that was called by then: either one that returned its
- * value, or a crashed one.
+ * Take the first unmet deadline, say for the value 5. Every item enqueued so far is ahead of 5, so
+ * it must leave the queue by that deadline. So each item needs a dequeue that was called by then.
+ * That dequeue must either have returned the item's value, or have crashed.
  */
 class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
@@ -53,20 +55,19 @@ class QueueOutlook implements Outlook {
   readonly #operations: readonly Operation[];
   readonly #valueByIndex: readonly (QueueValue | null)[];
   readonly #deadlines: Deadlines;
-  /** The deadline of each answered dequeue, by the dequeue's index. */
+  /** Maps the index of each answered dequeue to the index of its return time in `#deadlines`. */
   readonly #deadlineByIndex = new Map<number, number>();
-  /** The indexes of the dequeues that may take a value, in call order. */
+  /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
   /**
-   * `#called` counts the `#takers` that were called no later than the first unmet deadline.
-   * `#crashed` counts the crashed ones among them.
+   * `#called` is the number of `#takers` that began no later than the first unmet deadline (see
+   * the class comment). `#crashed` is how many of those crashed.
    */
   #called = 0;
   #crashed = 0;
   /**
-   * The number of enqueued items that only crashed dequeues can take in time. It is the sum of
-   * `max(0, enqueued - takers)` over all values. It depends only on these counters, so backtracking
-   * restores it exactly.
+   * The number of enqueued items that need a crashed dequeue, because no answered dequeue was
+   * called early enough to take them. Each `QueueValue` contributes `max(0, enqueued - takers)`.
    */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
@@ -143,7 +144,7 @@ class QueueOutlook implements Outlook {
     this.#countCalled();
   }
 
-  /** Updates the counts of the dequeues that were called no later than the first unmet deadline. */
+  /** Updates `#called` and the counts that depend on it, after `#deadlines.first` has moved. */
   #countCalled(): void {
     const { first } = this.#deadlines;
     while (this.#called < this.#takers.length && this.#getCallTime(this.#called) <= first) {
@@ -178,9 +179,11 @@ class QueueOutlook implements Outlook {
 }
 
 /**
- * Finds dequeues that reported an empty queue although too few other dequeues ran to have emptied
- * it. Returns the earliest of their return times, or null. The queue engine has an independent
- * version of this test, `findLeftOver`.
+ * Finds dequeues that wrongly reported an empty queue: more items had been enqueued than the other
+ * dequeues could have taken. The queue engine implements the same test separately, in
+ * `findLeftOver`.
+ *
+ * @returns the earliest return time of such a dequeue, or null if there is none
  */
 function findWrongEmpty(operations: readonly Operation[]): number | null {
   const empties = operations.filter(foundEmpty);
@@ -203,7 +206,10 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
   return wrong.length === 0 ? null : Math.min(...wrong.map(({ returnAt }) => returnAt));
 }
 
-/** Returns, for each operation, the counters of the value that it enqueues or dequeues, or null. */
+/**
+ * Returns each operation's `QueueValue`. Operations on the same value share one. A dequeue gets
+ * null if it crashed or found the queue empty.
+ */
 function collectValues(operations: readonly Operation[]): readonly (QueueValue | null)[] {
   const values = new Map<JsonKey, QueueValue>();
   return operations.map((operation) => {
@@ -250,7 +256,7 @@ class Deadlines {
     return this.#times[this.#first] ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Marks a deadline as met (1), or as not met again (-1). */
+  /** Marks a deadline as met if `change` is 1, and undoes that if `change` is -1. */
   meet(deadline: number, change: 1 | -1): void {
     this.#isMet[deadline] = change === 1;
     if (change === -1) this.#first = Math.min(this.#first, deadline);

@@ -6,15 +6,16 @@ import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
- * The `f` of a rewritten append whose value is never read. It sets the state to `[]`, which here
- * stands for "some list that is never read".
+ * `rewriteAppendsAsCas` gives an append this name (`f`) if no operation observed its value. Such an
+ * append sets the state to `[]`, which is a placeholder for "some list that is never read".
  */
 export const UNREAD_APPEND = 'append unread';
 
 /** An append whose value appears in a list that a read or cas observed. */
 interface ObservedAppend {
   /**
-   * The key's value before the append, shortened as in `rewriteAppendsAsCas`; null if it had none.
+   * The key's value before the append; null if it had none. A list that ends with an appended
+   * element is shortened to that element: `[1, 2]` is stored as `[2]`.
    */
   readonly before: Json;
   /**
@@ -25,10 +26,10 @@ interface ObservedAppend {
 }
 
 /**
- * Rewrites the history of a key with unique appends as a register history, which has far fewer
- * states. With unique appends, each list can be built in only one way, so its last element serves
- * as a short name. An observed append becomes a cas: if a read returned `[1, 2, 3]`, `append(3)` is
- * `cas([2], [3])`.
+ * Rewrites the history of a key as a register history, which has far fewer states. This requires
+ * that no value is appended twice. Then each list can be built in only one way, so its last element
+ * identifies it: `[1, 2, 3]` is shortened to `[3]`. If a read returned `[1, 2, 3]`, then
+ * `append(3)` becomes `cas([2], [3])`.
  *
  * @param initial the value before the first operation
  * @returns null if nothing was appended, or a list can have been built in several ways
@@ -48,7 +49,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // If this list contradicts another answer, return `[last, last]`, which no operation writes.
+    // If another answer shows these elements in a different order, this list is impossible. Nothing
+    // writes `[last, last]`, so the rewritten operation is impossible too.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -83,8 +85,9 @@ function collectStates(
 }
 
 /**
- * Extends `ids` with the operations that their rewrite relied on: for each list element involved,
- * its append and the first operation that observed it.
+ * Returns `ids`, plus the ids of the operations that were used to rewrite them. Each list element
+ * that they append or observe adds two operations: the append of that element, and the first
+ * operation that observed it.
  */
 function withSources(
   ids: readonly number[],
@@ -131,7 +134,10 @@ function collectUniqueAppends(
   return isClear && appended.size > 0 ? appended : null;
 }
 
-/** Finds the list that each append extended, according to the first operation that observed it. */
+/**
+ * For each appended value, finds the list that it was appended to. The first operation that
+ * observed the value decides: a read of `[1, 2]` shows that 2 was appended to `[1]`.
+ */
 function findObservedAppends(
   operations: readonly Operation[],
   appended: ReadonlySet<JsonKey>,
@@ -149,8 +155,8 @@ function findObservedAppends(
 }
 
 /**
- * True if the operation reads or compares with a list that the rewrite cannot represent: `[]`, or a
- * list with an appended element that no `ok` operation observed.
+ * True if the operation observes a list that `rewriteAppendsAsCas` cannot represent. There are two
+ * such cases: the list is empty, or it has an appended element that no `ok` operation observed.
  */
 function mayCompare(
   operation: Operation,
@@ -170,9 +176,9 @@ function getObservedValue(operation: Operation): Json | undefined {
 }
 
 /**
- * Pairs each appended element of a list with the list before that element, shortened as in
- * `rewriteAppendsAsCas`. If all were appended, `[1, 2, 3]` gives `[1, null]`, `[2, [1]]` and
- * `[3, [2]]`.
+ * Returns a pair `[element, list before it]` for each appended element of `list`. A list that ends
+ * with an appended element is shortened to that element. For example, if 1, 2 and 3 were appended,
+ * `[1, 2, 3]` gives the pairs `[1, null]`, `[2, [1]]` and `[3, [2]]`.
  */
 function listAppends(
   list: Json | undefined,
@@ -187,7 +193,10 @@ function listAppends(
   });
 }
 
-/** True if an unobserved append may depend on this value: an append requires a list or null. */
+/**
+ * True for null and for non-empty lists. An append can only extend a list or null, so a write of
+ * such a value may be needed even if nothing reads it.
+ */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
@@ -199,7 +208,7 @@ export function dropUnobservedKvWrites(operations: readonly Operation[]): readon
   return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** The `holding` hint for operations that `rewriteAppendsAsCas` has rewritten. */
+/** Tells which value each operation requires and sets, after `rewriteAppendsAsCas`. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** Whether an append may have happened. */

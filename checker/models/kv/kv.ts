@@ -113,8 +113,8 @@ function validateKvOperation(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of a key, to verify orders. It holds a value as JSON text, and a list as
- * the texts of its elements.
+ * A second implementation of `kv`, to verify orders. It stores the key's value as JSON text. A list
+ * can also be stored as an array, with the JSON text of each element.
  *
  * @param initial the value before the first operation
  * @returns the first operation of the order whose answer is impossible, or null
@@ -147,7 +147,7 @@ function holds(held: string | readonly string[], value: unknown): boolean {
   return held.every((text, index) => text === toJsonText(value[index]));
 }
 
-/** The texts of a list's elements; null if the value is not a list. */
+/** Returns the JSON text of each element of the list `held`; null if `held` is not a list. */
 function toElementTexts(held: string | string[]): string[] | null {
   if (typeof held !== 'string') return held;
   const value: unknown = JSON.parse(held);

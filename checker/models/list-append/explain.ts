@@ -31,10 +31,10 @@ export type ListConflict =
 /** The reads require an order that contradicts real time. */
 export interface Inversion {
   readonly kind: 'inverted';
-  /** The reads put this operation before `second`, but it was called after `second` returned. */
+  /** The reads put `first` before `second`, but `first` was called after `second` returned. */
   readonly first: Operation;
   readonly second: Operation;
-  /** If both are appends: the read that shows their order. */
+  /** The read that shows the order of `first` and `second`, if both are appends. */
   readonly read: Operation | null;
 }
 

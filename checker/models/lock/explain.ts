@@ -2,7 +2,10 @@ import type { Operation } from '../../history/operation.ts';
 import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 
-/** Like `explainHolding`, but shows both critical sections if a plain lock was held twice. */
+/**
+ * Explains a violation of a plain lock. If two processes held the lock at once, it shows both
+ * critical sections. Otherwise it falls back to `explainHolding`.
+ */
 export function explainLock(violation: Violation): string | null {
   return explainOverlap(violation) ?? explainHolding(violation);
 }
@@ -111,7 +114,8 @@ function explainAcquire(
 }
 
 /**
- * Returns each process's acquires minus its releases, counting only those that pass the filters.
+ * Counts each process's acquires minus its releases. `countsAcquire` and `countsRelease` select the
+ * operations to count.
  */
 function countHeld(
   operations: readonly Operation[],

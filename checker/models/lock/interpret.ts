@@ -29,9 +29,11 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Validates a lock operation. The answer may be any value except `false`, such as a token. An
- * argument is rejected, because it might name a lock. An argument is allowed only if the answer is
- * an object, as in `"a1"` answered with `{"uid":"a1","fence":3}`.
+ * Validates a lock operation. Its answer may be a token or any other value, but not `false`.
+ *
+ * An argument is usually rejected, because it might name the lock, and that name belongs in `key`.
+ * The argument is allowed if the answer is an object: `acquire("a1")` may return
+ * `{"uid":"a1","fence":3}`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

@@ -54,9 +54,9 @@ export function createOperationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Drops each crashed acquire that no release by the same process can follow. Such an acquire only
- * blocks other processes, so any valid order is also valid without it. Nothing is dropped if the
- * history has refused operations, because a crashed acquire may explain a refusal.
+ * Drops a crashed acquire if its process has no release that could come after it. Such an acquire
+ * only blocks other processes, so any valid order is also valid without it. Nothing is dropped if
+ * the history has a refused operation, because a crashed acquire may be the reason for the refusal.
  */
 export function dropUnreleasedCrashedAcquires(
   operations: readonly Operation[],

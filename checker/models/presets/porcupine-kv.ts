@@ -71,7 +71,8 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // The remaining cases also handle the operations that `rewriteTextsAsRegister` creates.
+  // Besides `put`, this handles the two operations that `rewriteTextsAsRegister` turns appends
+  // into: `UNREAD_APPEND` and `cas`.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;

@@ -21,9 +21,11 @@ const etcdLog: Model = {
 };
 
 /**
- * The register of the Knossos tests. It differs from `cas-register`: it is initially 0; a failed
- * cas did not happen, so it constrains nothing; and a read that returned nil has no answer, so it
- * constrains nothing.
+ * The register of the Knossos tests. It differs from `cas-register` in three ways:
+ *
+ * - It is initially 0.
+ * - A failed cas is ignored.
+ * - A read that returned nil counts as unanswered, and is ignored too.
  */
 const knossosCasRegister: Model = {
   ...casRegister,

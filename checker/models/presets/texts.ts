@@ -6,7 +6,7 @@ import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
 /** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
-/** `toTextKey` puts this before the key of a list, so that it cannot equal the key of a string. */
+/** `toTextKey` starts the `Map` key of a list with this prefix, to distinguish it from a string. */
 const LIST_KEY_PREFIX = '\0';
 
 /**
@@ -52,14 +52,15 @@ export function rewriteTextsAsRegister(
 }
 
 /**
- * Converts the string of a put to `[[text]]`, or to null if it is empty. In a split result such as
- * `[["a"], "b"]`, the inner brackets mark "a" as put, while "b" was appended.
+ * Converts the string of a put to the list form that `TextSplitter` uses: "a" becomes `[["a"]]`,
+ * and "" becomes null. The inner brackets mark a part that was put. For example, `[["a"], "b"]`
+ * means that "a" was put and then "b" was appended.
  */
 function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
 
-/** Undoes `toPutPart`: converts a value without appended parts back to its original string. */
+/** Undoes `toPutPart`: `[["a"]]` becomes "a", and null becomes "". Other lists stay as they are. */
 function restoreText(value: Json): Json {
   const [first, ...more] = isList(value) ? value : [''];
   return isList(first) && more.length === 0 ? (first[0] ?? '') : (value ?? '');
@@ -72,7 +73,7 @@ function restoreTexts(operation: Operation): Operation {
   return { ...operation, input: restoreText(input ?? null) };
 }
 
-/** Strings grouped by length, to look up which of them occur at an offset of a longer string. */
+/** Strings grouped by length. This makes it fast to find those that occur at a given offset. */
 type TextsByLength = Map<number, Set<string>>;
 
 /** Splits the result of a get into the strings that were put and appended. */
@@ -90,8 +91,9 @@ class TextSplitter {
   }
 
   /**
-   * Returns the parts of a string, or `several` if the split is ambiguous. If no split exists, it
-   * returns a value that no operation writes, so the get is impossible.
+   * Splits `text`, the result of a get, into the strings that were put and appended. Returns
+   * `several` if there is more than one way to split it. If there is no way, it returns a value
+   * that no operation writes, which makes the get impossible.
    */
   split(text: string): Json | 'several' {
     const known = this.#known.get(text);
@@ -103,7 +105,10 @@ class TextSplitter {
 
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
-    /** Maps the end offset of a part to its start offset, or to `several` if that is ambiguous. */
+    /**
+     * For each offset up to which `text` can be split: the offset at which the last part starts.
+     * The entry is `several` if there is more than one such split.
+     */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {
       for (const [length, some] of texts) {

@@ -54,8 +54,8 @@ function repeat(state: Json, f: string): Operation[] {
 }
 
 /**
- * A second implementation of the reentrant lock, to verify orders: a stack of the acquires that
- * were not released.
+ * A second implementation of the reentrant lock, to verify orders. It keeps a stack of the acquires
+ * that have not been released.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

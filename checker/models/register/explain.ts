@@ -23,10 +23,10 @@ interface Change {
 }
 
 /**
- * Explains why a register cannot have given the violating operation's answer. Each explanation is a
- * proof from the operations' intervals alone, so it never applies to a linearizable history.
+ * Explains why a register cannot have given the violating operation's answer. It tries no orders:
+ * it argues only from the operations' values and their call and return times.
  *
- * @returns null if the intervals alone prove nothing
+ * @returns null if that is not enough to prove the violation
  */
 export function explainRegister(violation: Violation): string | null {
   const { violatingOperation, initialValue = null } = violation;
@@ -68,12 +68,15 @@ function explainUnwritten(violation: Violation, value: Json, later: Operation | 
 }
 
 /**
- * Explains an operation that observed a stale value. The proof is an earlier operation after which
- * the register held a different value. That operation must have come after every write of the stale
- * value. This is certain in two cases: it was called after all these writes returned, or it is a
- * cas from the stale value, which was written only once.
+ * Explains a stale read or cas: it observed `value`, although `value` had been overwritten.
  *
- * @param sources the operations that may have set the value before the violating operation returned
+ * The proof is an earlier operation that left a different value in the register. That operation
+ * must have taken effect after every write of `value`. This is certain in two cases:
+ *
+ * - It was called after all writes of `value` had returned.
+ * - It is a cas that replaced `value`, and `value` was written only once.
+ *
+ * @param sources the operations that may have set `value` before the violating operation returned
  */
 function explainReplaced(
   violation: Violation,
@@ -107,7 +110,10 @@ function explainReplaced(
   return `${describeAnswer(violatingOperation, say)}, but ${gone} at ${say.at(proof.returnAt)}, and nothing ${again}${until}`;
 }
 
-/** Explains a violation in which more cas from a value succeeded than that value was written. */
+/**
+ * Explains a value that was replaced by a successful cas more often than it was written. For
+ * example, 1 was written once, but both `cas(1, 2)` and `cas(1, 3)` succeeded.
+ */
 function explainExcessCas(
   { operations, clock, violatingOperation, initialValue = null }: Violation,
   value: Json,

@@ -8,9 +8,7 @@ export function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
 }
 
-/**
- * True for reads, for a cas whose comparison failed, and for a cas from a value to the same value.
- */
+/** True for a read, a cas whose comparison failed, and a no-op cas such as `cas(1, 1)`. */
 export function neverChangesRegister({ f, input, outcome }: Operation): boolean {
   if (isRead(f) || outcome === 'mismatch') return true;
   return f === 'cas' && isList(input) && sameJson(input[0] ?? null, input[1] ?? null);
@@ -21,7 +19,7 @@ export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
 
-/** The `holding` hint for registers, and for `kv` keys without appends. */
+/** Tells which value each operation requires and sets. For registers, and `kv` without appends. */
 export const registerHolding: Holding = {
   asksFor: (operation) => {
     const { f, output, outcome } = operation;

@@ -21,7 +21,7 @@ import { dropUnobservedWrites } from './relevance.ts';
 const WITHOUT_CAS = ['read', 'write'];
 const WITH_CAS = [...WITHOUT_CAS, 'cas'];
 
-/** The parts that both registers share; they differ in the operations that they accept. */
+/** The properties that the models `register` and `cas-register` share. */
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
   onlyValuesCount: true,
@@ -96,7 +96,8 @@ function validateRegisterOperation(operation: Operation, known: readonly string[
 
 /**
  * Creates a register's `interpret`. Any operation that failed with `not-found` becomes a read of
- * null. A write that failed with `exists` becomes a cas from null whose comparison failed.
+ * null. A write that failed with `exists` found a value other than null, so it becomes a
+ * `cas(null, value)` with the outcome `mismatch`.
  *
  * @param read the name of the model's read operation: `read` or `get`
  * @param hasCas true if the model supports `cas`

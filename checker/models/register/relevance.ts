@@ -35,8 +35,8 @@ interface CrashedWrites {
 }
 
 /**
- * Groups crashed operations by the value they set. Leaves out those that must be kept: a cas may
- * have failed because of them, or `isNeeded` is true for their value.
+ * Groups crashed operations by the value that they set, as candidates for dropping. An operation is
+ * left out if it may have made a cas fail, or if `isNeeded` is true for its value.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],
@@ -63,8 +63,8 @@ function groupCrashedByValue(
 }
 
 /**
- * Returns the crashed operations whose value has no observer. This cascades: a dropped cas no
- * longer observes the value that it compares with.
+ * Returns the crashed operations whose value nobody observes, so that they can be dropped. One drop
+ * can lead to another: if a crashed `cas(1, 2)` is dropped, the value 1 loses an observer.
  */
 function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();

@@ -6,10 +6,11 @@ import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 
 /**
- * Explains a revision that is older than one seen earlier, or that was also seen with a different
- * value. Each explanation is a proof from the operations' intervals alone.
+ * Explains an impossible revision. Either a newer revision had already been seen, or the same
+ * revision was also seen with a different value. This function tries no orders: it argues only from
+ * the operations' values and their call and return times.
  *
- * @returns null if the intervals alone prove nothing
+ * @returns null if that is not enough to prove the violation
  */
 export function explainRevision(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;

@@ -28,7 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get is not pure: it can reveal the revision of a crashed put, which narrows the state.
+  // A get is not pure, because it can change the model's state. After a crashed put the revision is
+  // unknown, and a get makes it known.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
@@ -73,9 +74,9 @@ function stepRevisionKv(
 }
 
 /**
- * Drops unanswered gets, and crashed puts of values that no get returned. If the history has a
- * conditional put, all puts are kept, because the condition may match the revision of any crashed
- * put.
+ * Drops unanswered gets. Also drops each crashed put whose value no get returned, unless some put
+ * is conditional. A conditional put expects a revision, and any crashed put may have created that
+ * revision.
  */
 function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
@@ -106,9 +107,11 @@ function validateRevisionOperation(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of the model, to verify orders. `held` is the value as JSON text, and
- * `min` to `max` is the range of its possible revisions. `last` is a lower bound of the key's
- * latest revision; a delete does not reset it.
+ * A second implementation of the model, to verify orders. It tracks:
+ *
+ * - `held`: the key's value as JSON text
+ * - `min` and `max`: the bounds of the key's current revision
+ * - `last`: a revision that the next put must exceed, even after a delete
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

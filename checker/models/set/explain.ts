@@ -39,7 +39,7 @@ interface OneValue {
   readonly isRemoved: boolean;
 }
 
-/** Two reads each lack a value that the other saw, and nothing was removed. */
+/** Each of two reads saw a value that the other did not see, although nothing was removed. */
 export interface IncomparableReads {
   readonly kind: 'incomparable';
   readonly one: Operation;
@@ -55,7 +55,10 @@ export interface WrongOrder {
   readonly second: Operation;
   readonly firstAdd: Operation;
   readonly secondAdd: Operation;
-  /** A read that saw the value of `firstAdd` but not of `secondAdd`; null if they are one add. */
+  /**
+   * A read that saw the value of `firstAdd` but not the value of `secondAdd`. Null if `firstAdd`
+   * and `secondAdd` are the same operation.
+   */
   readonly between: Operation | null;
 }
 
@@ -114,7 +117,10 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): string
   return `${before}, and after that ${after}, but ${why}`;
 }
 
-/** Describes an operation. A long read is summarized by whether it has the `relevant` values. */
+/**
+ * Describes an operation. For a read with a long result, it gives only the number of values, and
+ * says which of the `relevant` values are among them.
+ */
 function describe(operation: Operation, say: Wording, relevant: readonly Json[] = []): string {
   const { process, f, input, output } = operation;
   const [value, where] = [valueText(input), `${say.where} ${say.when(operation)}`];

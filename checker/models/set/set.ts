@@ -86,7 +86,10 @@ function encodeElement(value: Json): string {
   return typeof key === 'string' ? key : `=${key}`;
 }
 
-/** Undoes `encodeElement` for a whole state: `"abc` is a string, `=5` a number, `[1,2]` a list. */
+/**
+ * Returns the elements of a state by undoing `encodeElement`. For example, the text `"abc` becomes
+ * the string abc, `=5` becomes the number 5, and `[1,2]` becomes a list.
+ */
 function decodeElements(state: Json): Json[] {
   return (isList(state) ? state : []).map((element) => {
     const text = String(element);
@@ -137,8 +140,9 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
 }
 
 /**
- * A second implementation of the set, to verify orders. It maps each element to the number of the
- * last read that returned it, which detects duplicates without allocating a set per read.
+ * A second implementation of the set, to verify orders. Reads are numbered, and each element
+ * remembers the number of the last read that returned it. This detects a read that returns an
+ * element twice, without allocating a `Set` for each read.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

@@ -5,10 +5,10 @@ import type { Violation } from '../model.ts';
 import { type Wording, wordViolation } from '../wording.ts';
 
 /**
- * Explains an impossible version, or an impossible value for a version. Each explanation is a proof
- * from the operations' intervals alone.
+ * Explains an answer with an impossible version, or with the wrong value for its version. It tries
+ * no orders: it argues only from the operations' values and their call and return times.
  *
- * @returns null if the intervals alone prove nothing
+ * @returns null if that is not enough to prove the violation
  */
 export function explainVersion(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;

@@ -98,8 +98,8 @@ function isVersioned(value: Json | undefined): boolean {
 }
 
 /**
- * A second implementation of a versioned key, to verify orders: the JSON text of its value, and its
- * version.
+ * A second implementation of the model, to verify orders. It tracks the key's version, and its
+ * value as JSON text.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
