@@ -28,9 +28,9 @@ export interface CheckOptions {
    */
   readonly stopAtViolation?: boolean;
   /**
-   * How long to spend on minimizing counterexamples, as part of the time limit. Default: 2 seconds.
-   * With 0, they usually have far more operations than necessary. This does not affect which
-   * operation is reported as the violating one.
+   * How long to spend on minimizing counterexamples. This time counts toward the time limit.
+   * Default: 2 seconds. With 0, a counterexample usually has far more operations than necessary,
+   * but it reports the same violating operation.
    */
   readonly minimizingMs?: number;
   /** The clock for the time limit. Default: `performance.now`. */
@@ -168,7 +168,10 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
   return worst;
 }
 
-/** Names the engine, as in `zones`. Several engines get object counts: `zones 30, search 2`. */
+/**
+ * Names the engines that decided the objects. One engine gives just its name: `zones`. With
+ * several, each name is followed by its number of objects: `zones 30, search 2`.
+ */
 export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';
   if (results.every(({ engine }) => engine === first)) return first;

@@ -6,18 +6,19 @@ import { hasNoOrder, MAX_FOR_ALL_ORDERS } from './try-all-orders.ts';
 
 /** The operations of a counterexample, after a second check confirmed that they are a violation. */
 export interface ConfirmedCulprits extends Culprits {
-  /** The method of the second check. */
+  /** What confirmed the violation: `brute force`, `search`, or the name of an engine. */
   readonly refutedBy: string;
 }
 
 /**
- * Checks again that the culprits (the counterexample's operations) have no linearization, by a
- * different method if possible. Small sets go to brute force. Otherwise the search confirms an
- * engine's violation, and an engine confirms the search's. If time runs out, the result falls back
- * to all operations in `among`.
+ * Checks again that the minimized operations (`smallest`) have no linearization, by a different
+ * method if possible. Brute force is used if they are few. Otherwise the search checks what an
+ * engine found, and an engine checks what the search found. If time runs out, the result has all
+ * operations of `among` instead.
  *
- * @param among the operations that `foundBy` refuted
- * @throws Error if the culprits have an order, which is a bug in this checker
+ * @param among the operations before minimizing
+ * @param foundBy the method that found the violation: `search` or the name of an engine
+ * @throws Error if the minimized operations are linearizable, which is a bug in this checker
  */
 export function confirm(
   among: readonly Operation[],

@@ -18,9 +18,15 @@ import { findRefutation } from './refutation.ts';
 import type { RefuteContext } from './refute.ts';
 import { StepBudget } from './step-budget.ts';
 
-/** The memory limit of a search while minimizing. Larger searches make poor counterexamples. */
+/**
+ * The memory limit of each search while minimizing. Operations that need a larger search would make
+ * a counterexample that is too hard to follow.
+ */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/** Minimizing gets this share of its time budget. The rest is for confirming the result. */
+/**
+ * The share of the time for counterexamples that is spent on minimizing them. The rest is for
+ * confirming them.
+ */
 const MINIMIZING_SHARE = 0.7;
 
 /** The limits of a check that also apply to building a counterexample. */
@@ -28,18 +34,18 @@ export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
   /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
-  /** True until this share (0 to 1) of the time for minimizing has passed. */
+  /** True until the fraction `share` (0 to 1) of the time allowed for minimizing has passed. */
   readonly canContinue: (share: number) => boolean;
 }
 
 /**
  * Builds the counterexample of an object that has no linearization. It finds the first wrong
- * answer, minimizes the operations as far as time allows, and confirms that the remaining ones (the
- * culprits) are still a violation.
+ * answer, and removes as many operations as time allows. Then it confirms that the remaining
+ * operations (the culprits) are still a violation.
  *
- * @param phase the partition's phase, whose search ended `refuted`
- * @throws Error if the order before the violation is wrong, or the culprits have an order; both are
- *   bugs in this checker
+ * @param phase the last phase of the object's check. Its search found that no linearization exists.
+ * @throws Error if the linearization up to the first wrong answer fails its replay, or the culprits
+ *   turn out to be linearizable. Both are bugs in this checker.
  */
 export function buildCounterexample(
   partition: Partition,
@@ -55,19 +61,22 @@ export function buildCounterexample(
     const canContinue = () => limits.canContinue(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, canContinue };
   };
-  // Read the clock now, so that the result does not depend on how long minimizing takes.
+  // `hasTime` decides whether the explanation looks for failed operations that may have taken
+  // effect. Read the clock now, so that this does not depend on how long minimizing takes.
   const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
   const objectModel = acceptPendingAnswers(partition.context.model);
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
-  // A window (a short run of operations) has its own model, with a different initial state.
+  // A shortcut may have found the violation in a window, which is a short run of operations. A
+  // window begins in mid-history, so it brings its own model with a different initial state.
   const model = window === undefined ? objectModel : acceptPendingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
-  // The model's `simplify` loses detail, so find the first violation in the original operations.
+  // A shortcut may have found the violation in operations that `Model.simplify` rewrote. Those lack
+  // detail, so look for the first wrong answer in the operations as they were recorded.
   const recorded =
     window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
@@ -141,12 +150,12 @@ function locateViolation(
   return search.mayStopEarly ? findFirstViolation(among, found, context, budget) : found;
 }
 
-/** A counterexample that writes its explanation when it is first read or copied. */
+/** A counterexample whose `explanation` is computed only when that property is first read. */
 class LazyCounterexample implements Counterexample {
   /**
-   * All counterexamples share this getter. A getter in an object literal made checks of many short
-   * histories twice as slow: V8 keeps it, and the operations that it captures, in the object's
-   * hidden class until a full garbage collection.
+   * All counterexamples share this one getter. Creating a getter for each counterexample made
+   * checks of many short histories twice as slow. V8 stores such a getter in the object's hidden
+   * class, so the operations that it captures stay in memory until a full garbage collection.
    */
   static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
     configurable: true,

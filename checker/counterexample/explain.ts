@@ -23,7 +23,7 @@ import { createValueLookup } from './values-used.ts';
 
 /** An explanation lists at most this many operations. */
 const MAX_LISTED_OPERATIONS = 8;
-/** The step limit of a search that runs for an explanation. It takes far less than a second. */
+/** The step limit of each search that an explanation needs. Reaching it takes under a second. */
 const MAX_STEPS = 200_000;
 
 /** What is known about a violation. */
@@ -35,7 +35,10 @@ export interface Findings {
   readonly first: FirstViolation;
   /** True if it is certain that no earlier answer is wrong. */
   readonly isEarliest: boolean;
-  /** True if there is time to test whether a failed operation would explain the violation. */
+  /**
+   * True if there is time to test whether an operation recorded as `fail` may have taken effect and
+   * caused the violation.
+   */
   readonly hasTime: boolean;
 }
 
@@ -45,7 +48,9 @@ interface Reason {
   readonly text: string;
   /** The final punctuation. Default: a period. */
   readonly end?: string;
-  /** True if the text names a range of answers instead of a single wrong one. */
+  /**
+   * True if the text says only that one of several answers is the first wrong one, and not which.
+   */
   readonly isRange?: boolean;
 }
 
@@ -92,9 +97,10 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 }
 
 /**
- * Returns an engine's explanation of the minimized counterexample, or else of the whole history.
- * The counterexample is used only if it has every operation on each value that it mentions.
- * Otherwise the engine might claim that an operation never happened, when minimizing removed it.
+ * Returns an engine's explanation of the violation; null if there is none. It prefers to run the
+ * engines again on the minimized counterexample. That is safe only if minimizing removed whole
+ * values, each with all its operations. Otherwise an engine might call a value "never written" just
+ * because its write was removed. The fallback is the explanation of the whole history.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -151,7 +157,8 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // After an error such as `not-found`, the model may have replaced the operation's name.
+    // The model may have rewritten an operation that failed with an error such as `not-found`. Its
+    // `f` may then differ from the recorded one, so call it just "an operation".
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
@@ -168,7 +175,10 @@ function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
   return summarizeList(output, relevant.map(fromJsonKey));
 }
 
-/** Names the interval that contains the first wrong answer. Used if the budget ran out. */
+/**
+ * Words a violation whose first wrong answer is not known exactly, because the step budget ran out.
+ * The text says that this answer arrived between the return of `earliest` and `latestAt`.
+ */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
   const possible = history.operations.filter((one) => {
@@ -179,7 +189,8 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
 }
 
 /**
- * Explains a violation by how far the search got.
+ * Words a violation by naming the answer at which the search got stuck, and the last answered
+ * operation that the search could still linearize.
  *
  * @param prefix a linearization (as ids) of the history before the violating operation returned
  */

@@ -10,7 +10,7 @@ import type { StepBudget } from './step-budget.ts';
 export interface FirstViolation {
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: Operation;
-  /** A linearization (as ids) of the history before that return. */
+  /** The operation ids of a linearization of the history before `violatingOperation` returned. */
   readonly prefix: readonly number[];
   /**
    * Set if the budget ran out. The first violation then lies somewhere between the return of
@@ -20,8 +20,9 @@ export interface FirstViolation {
 }
 
 /**
- * Finds the first violation by binary search over prefixes of the history. The point where the
- * search got stuck is only a lower bound, because pruning uses later answers.
+ * Finds the first wrong answer, by binary search over prefixes of the history. The linearizability
+ * search may have got stuck before that answer, because it prunes orders by looking at later
+ * answers. So the point where it got stuck is only a lower bound.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search got stuck. If null, the violation is assumed to be near the end.
@@ -37,7 +38,8 @@ export function findFirstViolation(
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.returnAt - b.returnAt || compareRecorded(a, b));
   let prefix = found?.prefix ?? [];
-  // The prefix with `valid` returns is linearizable; the one with `invalid` returns is not.
+  // `valid` and `invalid` are numbers of returns. The history is linearizable up to its first
+  // `valid` returns, but not up to its first `invalid` returns.
   let valid = found === null ? 0 : returned.indexOf(found.violatingOperation);
   let invalid = returned.length;
   let stride = found === null ? 1 : Number.POSITIVE_INFINITY;

@@ -3,9 +3,10 @@ import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
 /**
- * Returns the prefix of the history up to `moment`. Later calls are dropped. A pending operation
- * becomes `info` but keeps its answer: it may have taken effect already, and if so, with that
- * answer. So every prefix of a linearizable history is linearizable.
+ * Returns the history as it was at the time `moment`. Operations that were called later are
+ * dropped. An operation that is still pending becomes `info`, but keeps its eventual output. It may
+ * or may not have taken effect yet, but if it has, it must produce that output. With this rule,
+ * every prefix of a linearizable history is linearizable.
  *
  * @param hasReturned says whether an operation that was called by `moment` has also returned
  */
@@ -31,8 +32,9 @@ export function toPending(operation: Operation): Operation {
 }
 
 /**
- * Adapts a model to `takePrefix`, whose `info` operations can have an answer. Built-in models
- * check that answer. Custom models do not expect one, so they see such an operation as `ok`.
+ * Wraps a custom model so that it can check a history prefix. `takePrefix` turns pending operations
+ * into `info`, but keeps their outputs. A custom model expects no output on an `info` operation, so
+ * the wrapper passes it on as `ok`. Built-in models check such outputs, and need no wrapper.
  */
 export function acceptPendingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;

@@ -5,7 +5,10 @@ import { listUnits, removeUnits, type Unit } from './units.ts';
 /** A few operations that have no linearization by themselves. */
 export interface Culprits {
   readonly operations: readonly Operation[];
-  /** True if it is known that removing any one `Unit` makes the operations linearizable. */
+  /**
+   * True if the operations are known to be minimal: they become linearizable if any one removable
+   * group of them (see `Unit`) is removed.
+   */
   readonly minimal: boolean;
 }
 
@@ -37,7 +40,10 @@ interface Pass {
   readonly isUnsure: boolean;
 }
 
-/** Tries once to remove each run of `size` units. A `Unit` is a removable set of operations. */
+/**
+ * Goes once through the removable groups of operations (see `Unit`), and tries to remove `size`
+ * groups at a time. A removal is kept if the remaining operations still have no linearization.
+ */
 function runPass(operations: readonly Operation[], size: number, context: RefuteContext): Pass {
   let smallest = operations;
   let isUnsure = false;

@@ -35,7 +35,10 @@ export function reduceToWindow(
   return operations;
 }
 
-/** Removes the operations that share no value with those in `window`, where that is safe. */
+/**
+ * Shrinks `operations` to those in `window` and those that use the same values. Any other operation
+ * stays only if removing it could create a false violation (see `Unit`).
+ */
 function keepOnly(
   operations: readonly Operation[],
   window: ReadonlySet<Operation>,
@@ -51,7 +54,10 @@ function keepOnly(
   return removeUnits(operations, listUnits(operations, model).filter(isFar), model);
 }
 
-/** Returns the values that the window uses, plus their predecessors in any chain of cas. */
+/**
+ * Returns the values that the operations in `window` read or write, plus the values from which a
+ * cas produced them. For example, with `cas(1→2)` and `cas(2→3)`, a read of 3 gives 3, 2 and 1.
+ */
 function collectValues(
   operations: readonly Operation[],
   window: ReadonlySet<Operation>,

@@ -11,29 +11,39 @@ import { takePrefix } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
-/** Only this many operations are searched for an earlier violation, to limit allocations. */
+/**
+ * The search for an earlier violation covers only this many operations from the start of the
+ * history, to limit memory use.
+ */
 const MAX_OPERATIONS = 1_000_000;
-/** After a linearizable prefix, the next prefix to try is at most this many times as long. */
+/**
+ * Limits how fast `findEarliest` lengthens the history prefixes that it checks. Each is at most
+ * this many times as long as the longest prefix that is known to be linearizable.
+ */
 const PREFIX_GROWTH = 4;
 
 /** A set of operations that has no linearization, and how that was found. */
 interface Refutation {
-  /** In call order. Their outputs may be reduced to the values that the violation is about. */
+  /**
+   * The operations in call order. A read of a set or list may have been reduced to the elements
+   * that show the violation.
+   */
   readonly operations: readonly Operation[];
   /** The search that proved that the operations have no linearization. */
   readonly search: Search;
   /** Set if an engine found the violation. */
   readonly violation?: EngineViolation;
-  /** Set if the window shortcut found the violation. */
+  /** Set if a shortcut found the violation in a window, which is a short run of operations. */
   readonly window?: RefutedWindow;
   /** True if the full history may have an earlier violation than these operations show. */
   readonly mayBeLate?: boolean;
 }
 
 /**
- * Finds the earliest violation that the budget allows.
+ * Returns operations that show the object's earliest violation. If the budget runs out, they may
+ * show a later violation.
  *
- * @param phase a phase whose search ended `refuted`
+ * @param phase the last phase of the object's check. Its search found that no linearization exists.
  */
 export function findRefutation(
   partition: Partition,
@@ -52,15 +62,16 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // The refuted window may be later than the search got, so an earlier violation may lie between.
+  // The history is known to be linearizable only up to `orderedUntil`. If the window's violation
+  // comes after that time, an earlier violation may lie between the two.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * Looks for the shortest non-linearizable prefix of the history, because the violation in `found`
- * may not be the first. It usually is, so the prefix that ends just before it is checked first. If
- * that check does not settle it, prefixes are tried from short to long.
+ * Looks for the shortest non-linearizable prefix of the history. `found` is a known violation, and
+ * usually the first one. So the first check covers the history up to just before that violation.
+ * Unless this prefix proves linearizable, shorter prefixes are then checked, from short to long.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -88,7 +99,8 @@ function findEarliest(
     const next = mayTryLast
       ? wrong - 1
       : Math.min((right + wrong) >> 1, (right + 1) * PREFIX_GROWTH);
-    // The first prefix is the longest. It gets half the budget, to leave steps for the others.
+    // The first iteration checks the longest prefix. It gets only half the budget, so that steps
+    // remain for the shorter prefixes.
     const share = mayTryLast ? budget.half() : budget;
     const refuted = refutePrefix(moments[next] as number, all, context, share);
     if (refuted === null && !mayTryLast) return { ...earliest, mayBeLate: true };

@@ -13,18 +13,27 @@ export interface RefuteContext {
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
-  /** True if no engine could decide the object. Small subsets then go straight to the search. */
+  /**
+   * True if no engine could decide the whole object. Small subsets of its operations then skip the
+   * engines and go straight to the search.
+   */
   readonly isSearched?: boolean;
   readonly cache?: StepCache | undefined;
   /** Returns true while there is time left. */
   readonly canContinue: () => boolean;
 }
 
-/** If no engine could decide the object, subsets up to this size skip the engines. */
+/**
+ * If no engine could decide the whole object, a subset of at most this many operations goes
+ * straight to the search.
+ */
 const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */
 const STEPS_PER_SLICE = 2_000;
-/** The default step limit of a search. Harder subsets make poor counterexamples. */
+/**
+ * The default step limit of a search. Operations that need more steps would make a counterexample
+ * that is too hard to follow.
+ */
 const MAX_STEPS = 10_000_000;
 
 /**

@@ -1,8 +1,8 @@
 import type { Search } from '../search/search.ts';
 
 /**
- * The budget of an object: a base amount, an amount per operation, and a cap. With built-in models,
- * a million steps take well under a second.
+ * An object's budget is `each` steps, plus `perOperation` steps for each of its operations, but at
+ * most `max`. With built-in models, a million steps take well under a second.
  */
 const STEPS = { each: 1_000_000, perOperation: 30, max: 6_000_000 };
 const STEPS_PER_SLICE = 2_000;
@@ -21,7 +21,10 @@ export class StepBudget {
     this.#hasTime = hasTime;
   }
 
-  /** Spends steps; reading one operation counts as one. Returns false if the budget is used up. */
+  /**
+   * Deducts steps from the budget. Returns false if the steps or the time have run out. Callers
+   * charge one step for each search step, and one for each operation that they scan.
+   */
   take(steps: number): boolean {
     this.#left -= steps;
     return this.#left >= 0 && (this.#whole?.take(steps) ?? this.#hasTime());

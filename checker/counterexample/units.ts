@@ -13,7 +13,10 @@ export type Unit =
   | { readonly kind: 'operation'; readonly operation: Operation }
   | { readonly kind: 'value'; readonly value: JsonKey };
 
-/** Lists the removable units. Values come first, because they remove the most operations. */
+/**
+ * Lists the groups of operations that can be removed (see `Unit`). The units that cover a whole
+ * value come first, because they remove the most operations.
+ */
 export function listUnits(operations: readonly Operation[], model: Model): Unit[] {
   const valuesUsed = createValueLookup(model, operations);
   const required = new Set<JsonKey>();
@@ -54,7 +57,10 @@ export function removeUnits(
   return operations.filter((operation) => !dropped.has(operation));
 }
 
-/** Drops all operations on the values. After `cas(1→2)`, dropping 1 also drops 2. */
+/**
+ * Adds to `dropped` every operation that reads or writes one of `values`. This spreads through cas:
+ * if the history has `cas(1→2)`, dropping the value 1 also drops the value 2.
+ */
 function dropOnValues(
   operations: readonly Operation[],
   values: Set<JsonKey>,

@@ -11,16 +11,19 @@ import { isRefuted, type RefuteContext } from './refute.ts';
 const MAX_NAMED_OPERATIONS = 3;
 /** The maximum number of failed cas operations that are tested as possible client retries. */
 const MAX_RETRY_CANDIDATES = 16;
-/** In a longer history, only the counterexample is rechecked, and client retries are ignored. */
+/**
+ * If an object has more operations than this, `suggestFailedOperations` saves time. It rechecks
+ * only the counterexample instead of the whole history, and does not look for client retries.
+ */
 const MAX_OPERATIONS = 20_000;
-/** How many batches of steps one search may run. They take far less than a second. */
+/** How many batches of steps one search may run. Running them all takes well under a second. */
 const MAX_SLICES = 25;
 
 /**
  * Looks for operations that were recorded as `fail` but would explain the violation if they had
- * taken effect. Recorders often write `fail` after a timeout. A retried cas is similar: the first
- * attempt succeeds, and the retry reports a mismatch. If there are several candidates, the latest
- * ones are named.
+ * taken effect. This has two common causes. A recorder writes `fail` after a timeout. Or a client
+ * retries a cas whose first attempt succeeded, and records only the retry's mismatch. If there are
+ * several candidates, the latest ones are named.
  *
  * @param operations all operations on the object, in call order
  * @returns a clause that starts with "unless"; null if no failed operation explains the violation
@@ -59,8 +62,11 @@ export function suggestFailedOperations(
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
 /**
- * Finds the latest retried operation whose first attempt explains the violation. Returns it
- * together with the operations of `lost` that the explanation also needs.
+ * Finds the latest failed cas that would explain the violation if it were the retry of a successful
+ * attempt. Returns that cas, plus the operations in `lost` that must also have taken effect.
+ *
+ * @param repeated failed cas operations that may be retries, latest first
+ * @param lost failed operations that may have taken effect, latest first
  */
 function findExplainingAttempt(
   repeated: readonly Operation[],
@@ -110,7 +116,10 @@ function toFirstAttempt(operation: Operation): Operation {
   return { ...operation, outcome: 'ok' };
 }
 
-/** Adds a successful first attempt. The recorded answer then belongs to the retry. */
+/**
+ * Treats the failed cas `attempt` as a client's retry. The result has that cas twice: first as a
+ * successful attempt, and then with its recorded answer.
+ */
 function addFirstAttempt(
   operations: readonly Operation[],
   attempt?: Operation,

@@ -16,11 +16,12 @@ export type ValueLookup = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
- * Returns a function that gives the values that an operation uses. This requires independent
- * values: a linearization must stay valid when all operations on one value are removed. After
- * `cas(1→2)`, removing the value 1 also removes 2.
+ * Returns a function that tells which value an operation requires and which it writes. Minimizing
+ * uses it to remove all operations on one value together. That is safe only if the values are
+ * independent: the removal must leave a linearizable history linearizable. A cas links two values,
+ * so with `cas(1→2)`, removing the value 1 must also remove the value 2.
  *
- * @returns null if the values of the model, or of these operations, depend on each other
+ * @returns null if the values may depend on each other in any other way, as in a list
  */
 export function createValueLookup(
   model: Model,

@@ -1,4 +1,7 @@
-/** Counts the leading indexes that match, by binary search. All matches must come first. */
+/**
+ * Counts the indexes from 0 to `length - 1` for which `matches` is true, by binary search.
+ * `matches` must be true up to some index, and false from then on.
+ */
 export function countLeading(length: number, matches: (index: number) => boolean): number {
   let [from, to] = [0, length];
   while (from < to) {

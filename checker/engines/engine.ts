@@ -10,7 +10,7 @@ export interface Subject {
   readonly key: string | null;
   /** The operations in call order, without failed operations and unanswered reads. */
   readonly operations: readonly Operation[];
-  /** The same operations in columnar form, which is faster for engines that can use it. */
+  /** `operations` stored as a table of columns. Some engines read this form faster. */
   readonly rows?: Rows;
   readonly clock: ClockKind;
 }
@@ -32,10 +32,11 @@ export interface ViolationDecision {
   /** The ids of a few operations that are not linearizable even on their own. */
   readonly culprits: readonly number[];
   /**
-   * The set or list elements that suffice to show the violation, if known: see `Model.restrict`.
+   * For a set or list: a few elements that suffice to show the violation, if such are known. The
+   * checker ignores all other elements when it verifies the culprits (see `Model.restrict`).
    */
   readonly values?: readonly JsonKey[];
-  /** Projects a culprit onto `values`. Default: the model's `restrict`. */
+  /** Removes from an operation all elements that are not in `values`. Default: `Model.restrict`. */
   readonly restrict?: Model['restrict'];
   /**
    * How to explain the violation:
@@ -72,8 +73,8 @@ export interface Engine {
 }
 
 /**
- * This many culprits are cheap to verify as they are. With more, their reads are reduced to the
- * elements in `ViolationDecision.values`.
+ * Up to this many culprits are cheap to verify unchanged. If there are more, each read among them
+ * is first reduced to the elements that show the violation (`ViolationDecision.values`).
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 

@@ -11,9 +11,10 @@ import { createWitnessEngine } from './witness.ts';
 
 /**
  * All engines except the search, in the order in which they are tried on each object. To add one,
- * create a folder here and add an entry to this list. The witness engines try the order of the
- * replicated log. They come last because the other engines are at least six times as fast, and also
- * find violations.
+ * create a folder here and add an entry to this list.
+ *
+ * A witness engine tests the order in which the replicated log applied the operations. Witness
+ * engines come last, because they cannot find violations and are at least six times slower.
  */
 export const engines: readonly Engine[] = [
   zones,
@@ -34,9 +35,12 @@ interface EngineDecision {
 /**
  * Tries each engine that supports the model, and returns the first decision.
  *
- * Engines match models by name, but a custom model may reuse a built-in name. So a custom model
- * gets only the witness engine, which verifies its order with the model itself. A built-in model
- * with another initial value also gets `zones`, the only fast engine that supports initial values.
+ * An engine lists its models by name, but the name alone is not trusted:
+ *
+ * - A custom model may reuse a built-in name. It gets only the witness engine, which tests the
+ *   order of the replicated log against the model itself.
+ * - A built-in model may have a non-default initial value. It gets the witness engine and the
+ *   register engine `zones`, because the other engines assume the default.
  *
  * @returns null if no engine can decide this history, which leaves it to the search
  */

@@ -17,9 +17,9 @@ const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
  * log is not trusted: its order counts only if it passes a replay. Otherwise the engine decides
  * nothing.
  *
- * A read that is not in the log reports the index of the entry that it waited for. So at each log
- * index the write comes first, followed by its reads in call order. A crashed operation has no
- * index, and is inserted where an answer needs it.
+ * A read may have no log entry of its own. Its `logIndex` is then that of the entry that it waited
+ * for. So at each log index the write comes first, followed by the reads in call order. A crashed
+ * operation has no log index. It is inserted where an answer would be impossible without it.
  */
 export function createWitnessEngine(model: Model): Engine {
   return {

@@ -2,8 +2,9 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * Each window (see `Windows`) needs exactly one add. For the windows `first` to `last`, too few
- * adds are available, or too many adds must take effect in them.
+ * A violation in which the adds cannot be matched to the counter's increments. Each increment has a
+ * time window (see `Windows`), and needs exactly one add. The windows `first` to `last` either have
+ * too few adds available, or too many adds that fit nowhere else.
  */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
@@ -12,11 +13,12 @@ export interface WrongCount {
 }
 
 /**
- * Chooses which add takes effect n-th, for each n. An add can be the n-th if its interval overlaps
- * window n (see `Windows`). The windows' bounds increase with n, so each add fits a range of
- * consecutive windows. So a greedy choice finds a matching if one exists: each window takes the
- * fitting add that returns first (Glover 1967). Leftover adds take effect after the last read, or
- * never if they crashed.
+ * Chooses the order in which the adds take effect. Each increment of the counter has a time window
+ * (see `Windows`), and needs an add that overlaps this window.
+ *
+ * Each window in turn takes the overlapping unused add that returns first. This greedy choice finds
+ * a matching if one exists, because the windows that an add overlaps are consecutive (Glover 1967).
+ * Leftover adds take effect after the last read, or never if they crashed.
  *
  * @returns indexes into `adds`, in the order in which the adds take effect
  */
@@ -48,8 +50,9 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /**
- * Finds the range of windows that has too many adds. It ends at `last`, and extends backwards while
- * each window's add fits no window after `last`.
+ * Finds a range of time windows (see `Windows`) in which more adds must take effect than there are
+ * windows. The range ends at window `last`. It grows backwards until it meets a window whose add
+ * could move to a window after `last`.
  */
 function findOverfullRange(
   assigned: readonly number[],

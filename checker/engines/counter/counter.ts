@@ -8,11 +8,12 @@ import { buildWindows, type Windows } from './windows.ts';
 
 /**
  * Decides counters whose adds all have the same amount, in O(n log n). The reads determine a time
- * window for the n-th increment, and any add that overlaps this window can fill it.
+ * window for each increment: the first, the second, and so on. Each window needs an add of its own
+ * that overlaps it in time.
  *
- * If the amounts differ, the engine is incomplete. A heuristic finds a linearization for most valid
- * histories. A violation is found only if a read is outside the range of possible sums, or is not a
- * multiple of the GCD of the amounts.
+ * If the amounts differ, the engine decides only some histories. A heuristic finds a linearization
+ * for most valid ones. A violation is found only if a read is outside the range of possible sums,
+ * or is not a multiple of the GCD of the amounts.
  */
 export const counterEngine: Engine = {
   name: 'counter',
@@ -25,7 +26,8 @@ export const counterEngine: Engine = {
     const maxCount = counts.at(-1) ?? 0;
     const last = reads.at(-1);
     if (last !== undefined && maxCount > adds.length) {
-      // Check this before `buildWindows` allocates `maxCount` entries, which can be up to 2^53.
+      // A read saw more adds than the history has. Report this before calling `buildWindows`, which
+      // would allocate `maxCount` entries, and that number can be as large as 2^53.
       return violation(withPossibleAdds([last], adds));
     }
     const windows = buildWindows(operations, maxCount);
@@ -55,13 +57,20 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
   );
 }
 
-/** Finds a window that ends before it begins: a read saw fewer adds than an earlier one. */
+/**
+ * Detects a read that saw fewer adds than an earlier read. In `Windows`, this shows as a time
+ * window that ends before it begins.
+ */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
   return n < 0 ? null : { kind: 'too many', first: n + 1, last: n - 1 };
 }
 
-/** Returns the one or two reads that bound the windows with too few or too many adds. */
+/**
+ * Returns the reads that prove a wrong number of adds. For 'too few', that is the read that saw
+ * more adds than were available. For 'too many', it is the read that missed an add, and possibly an
+ * earlier read that shows how far the counter had got.
+ */
 function findBoundingReads(
   { reads }: AddsAndReads,
   windows: Windows,
@@ -74,7 +83,10 @@ function findBoundingReads(
   return indexes.flatMap((index) => reads[index ?? -1] ?? []);
 }
 
-/** Returns the reads plus every add that they may have seen. Each add affects the sums. */
+/**
+ * Returns the reads, plus every add that was called before the last of them returned. No such add
+ * can be left out, because it changes which sums the reads may return.
+ */
 function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
   const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);
   return [...reads, ...adds.filter(({ callAt }) => callAt <= end)];
@@ -85,8 +97,9 @@ function violation(culprits: readonly Operation[]): Decision {
 }
 
 /**
- * Builds the linearization. Each add takes effect as early as its window allows, and the n-th add
- * is followed by the reads that saw exactly n adds.
+ * Builds the linearization. Each add takes effect as early as its call and its time window (see
+ * `Windows`) allow. The first add is followed by the reads that saw one add, the second by the
+ * reads that saw two, and so on.
  */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,

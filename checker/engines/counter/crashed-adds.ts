@@ -6,7 +6,10 @@ export type UsedAddCounts = ReadonlyMap<number, number>;
 
 /** The maximum number of amounts to try when looking for two adds with a given sum. */
 const MAX_PAIR_ATTEMPTS = 8;
-/** The maximum number of steps when looking for a larger subset with a given sum. */
+/**
+ * The step limit for finding a set of crashed adds with a given sum, if no single add or pair of
+ * adds was found.
+ */
 const MAX_SUBSET_STEPS = 64;
 
 /**
@@ -28,7 +31,11 @@ export class CrashedAdds {
     this.#amounts = [...this.#byAmount.keys()].sort((a, b) => b - a);
   }
 
-  /** Finds unused adds with this sum, called no later than `calledBy`. May miss a solution. */
+  /**
+   * Finds crashed adds whose amounts total `sum`. They must not be in `used`, and must have been
+   * called by the time `calledBy`. This is a heuristic: it may return null although such adds
+   * exist.
+   */
   find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);
     if (single !== null) return [single];

@@ -2,7 +2,11 @@ import type { Operation } from '../../history/operation.ts';
 import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.ts';
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
-/** Limits for extending one order: how many extensions to collect, and how many adds to try. */
+/**
+ * Limits for `extendOrder`, which looks for subsets of adds that raise the counter to its next
+ * value. It stops after finding `MAX_EXTENSIONS` subsets, or trying `MAX_SUBSET_ATTEMPTS` adds.
+ * Both limits apply once without crashed adds, and once with them.
+ */
 const MAX_EXTENSIONS = 16;
 const MAX_SUBSET_ATTEMPTS = 800;
 
@@ -10,9 +14,14 @@ const MAX_SUBSET_ATTEMPTS = 800;
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
-  /** Answered adds that are linearized early: they had not returned by the last `Level.from`. */
+  /**
+   * Answered adds that are already linearized, but were still pending at the earliest time at which
+   * the counter can leave its current value (`Level.from`).
+   */
   readonly ahead: readonly Operation[];
-  /** The crashed adds that are linearized. The next two fields are their sum and their number. */
+  /**
+   * The crashed adds in this order. `usedSum` is their total amount, and `usedCount` their number.
+   */
   readonly used: UsedAddCounts;
   readonly usedSum: number;
   readonly usedCount: number;
@@ -21,14 +30,18 @@ export interface PrefixOrder {
   readonly path: Path | null;
 }
 
-/** The adds that raise the counter to a level. `before` links to those of the previous level. */
+/**
+ * The adds of a partial linearization, as a linked list from last to first. Each node has the adds
+ * that raise the counter from one value that was read to the next (see `Level`).
+ */
 export interface Path {
   readonly adds: readonly Operation[];
   readonly before: Path | null;
 }
 
 /**
- * Returns several ways to append adds to the order so that the counter reaches `levels[number]`.
+ * Extends a partial linearization with adds that raise the counter to the value of
+ * `levels[number]`. Returns several alternative extensions, or none at a dead end.
  */
 export function extendOrder(
   order: PrefixOrder,
@@ -38,8 +51,8 @@ export function extendOrder(
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // Dead end: the order's last operation takes effect after this level had to be reached, or after
-  // the return of an add that is not linearized yet.
+  // Give up if `order` has advanced too far in time. `order.at` must not be past the deadline for
+  // reaching this level's value, nor past the return of an add that is not linearized yet.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
@@ -83,8 +96,9 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Among adds of equal amount, the first to return is the best choice, so skip the others. But
-      // if that add was called after `earliest`, it delays the order, so try the others as well.
+      // Among adds of equal amount, the one that returns first is normally the best choice, so skip
+      // the others. The exception is an add that was called after `earliest`. Choosing it makes the
+      // counter reach this level later, so the others are tried as well.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
@@ -98,8 +112,11 @@ export function extendOrder(
 }
 
 /**
- * False if the order would overshoot a level from `first` on. That happens if its crashed adds
- * (`usedSum`) and its still pending adds (from `ahead`) sum to more than the level's `room`.
+ * False if the adds linearized so far would push the counter above a value that a later read saw.
+ * At each level from index `first` on, pending and crashed adds may contribute at most `room`.
+ *
+ * @param ahead linearized adds that may still be pending at those levels
+ * @param usedSum the total amount of the linearized crashed adds
  */
 function hasRoom(
   ahead: readonly Operation[],

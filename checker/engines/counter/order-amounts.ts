@@ -5,9 +5,15 @@ import { CrashedAdds } from './crashed-adds.ts';
 import { buildLevels, type Level } from './levels.ts';
 import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
 
-/** The beam width: how many partial orders are kept per `Level`, initially and at most. */
+/**
+ * The beam width: how many partial linearizations the beam search keeps at each counter value. It
+ * starts at `first`, and grows up to `max` at dead ends.
+ */
 const BEAM_WIDTH = { first: 2, max: 128 };
-/** The minimum and maximum number of levels to backtrack at a dead end. */
+/**
+ * At a dead end, the beam search goes back by between `min` and `max` levels. A level is a counter
+ * value that some read returned.
+ */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
 /** The beam search gives up after extending `perLevel * levels.length + more` partial orders. */
 const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
@@ -15,10 +21,11 @@ const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 /**
  * Looks for a linearization of a counter whose adds have different amounts, all of the same sign.
  *
- * Such a counter is monotonic, so it passes through the values that were read in sorted order. A
- * subset of the adds must make up the difference between each value and the next. There are many
- * subsets, and most of them work. So this is a beam search that keeps the orders with the fewest
- * crashed adds. At a dead end it backtracks and widens the beam.
+ * Such a counter is monotonic, so sorting the results of the reads gives the order of its values. A
+ * subset of the adds must make up the difference between each value and the next. Usually many
+ * subsets have the right sum, and most of them lead to a linearization. So a beam search is enough.
+ * It keeps the partial orders that use the fewest crashed adds. At a dead end it backtracks and
+ * widens the beam.
  *
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
@@ -45,8 +52,8 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
 function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /**
-   * Entry n has the orders that cover the first n levels. Entries too old for backtracking are
-   * emptied.
+   * `orders[n]` has the partial linearizations that cover the first n entries of `levels`. It is
+   * emptied once backtracking can no longer reach it.
    */
   const orders: (readonly PrefixOrder[])[] = [
     [{ ...start, at: Number.NEGATIVE_INFINITY, path: null }],
@@ -80,8 +87,8 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
 }
 
 /**
- * Keeps up to `width` orders that use the fewest crashed adds, and up to `width` orders that use
- * one crashed add more.
+ * Selects the partial orders that the beam search continues with. If the best order uses k crashed
+ * adds, it keeps up to `width` orders that use k, and up to `width` orders that use k + 1.
  */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(
@@ -112,6 +119,6 @@ function listOrderedIds(
   for (let one: Path | null = path; one !== null; one = one.before) steps.push(one.adds);
   const order = levels.flatMap(({ reads }) => [...(steps.pop() ?? []), ...reads]);
   const isOrdered = new Set(order);
-  // The other adds come after the last read.
+  // Answered adds that are not in `order` yet take effect after the last read.
   return [...order, ...answered.filter((add) => !isOrdered.has(add))].map(({ id }) => id);
 }

@@ -2,10 +2,12 @@ import type { Operation } from '../../history/operation.ts';
 import type { AddsAndReads } from './adds-and-reads.ts';
 
 /**
- * Window n is the time span in which the counter's n-th add can take effect. It opens at the last
- * call of a read that saw fewer than n adds, and closes at the first return of a read that saw n or
- * more. All arrays are indexed by n, which runs from 1 to the largest number of adds that a read
- * saw, plus 1.
+ * The time windows in which the counter's increments can take effect: window 1 for the first
+ * increment, window 2 for the second, and so on. Window n opens when all reads that saw fewer than
+ * n adds have been called. It closes when a read that saw at least n adds returns.
+ *
+ * All arrays are indexed by window number. The last window is for the increments that no read saw.
+ * For example, if the reads saw at most 5 adds, the windows are 1 to 6.
  */
 export interface Windows {
   readonly from: Float64Array;

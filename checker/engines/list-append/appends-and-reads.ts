@@ -22,8 +22,8 @@ export function separateReads(operations: readonly Operation[]): AppendsAndReads
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // Before its first append, a `kv` key is null, not `[]`. This engine treats both as the empty
-      // list, so it cannot judge a get that returned `[]`.
+      // A `kv` key that was never appended to holds null, so a get that returned `[]` may be wrong.
+      // This engine does not distinguish null from `[]`, so it leaves such a history undecided.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

@@ -91,8 +91,8 @@ export function findInversion(
 
 /**
  * Finds an operation that comes before `second` in the order, but was called after `second`
- * returned. It prefers reads, because blaming an append takes an extra read as evidence. Of several
- * candidates, it takes the first to return.
+ * returned. It prefers a read to an append, because proving an append's position in the order would
+ * add another read to the counterexample. Of several candidates, it takes the first to return.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

@@ -22,9 +22,10 @@ import {
 /**
  * Decides lists with unique elements, in O(n log n) plus the total length of all reads.
  *
- * The longest read gives the order of all observed appends. Each read comes right after the last
- * append that it saw, and unobserved appends come after all reads. This fixes the order, apart from
- * interchangeable neighbors, so it only remains to check that order against real time.
+ * The longest read gives the order of all appends that any read saw. Each read comes right after
+ * the last append that it saw. Appends that no read saw come after all reads. This fixes the order,
+ * except among equal reads and among unseen appends. The engine then only has to check that order
+ * against real time.
  */
 export const listAppendEngine: Engine = {
   name: 'list-append',
@@ -49,7 +50,8 @@ function violation(operations: AppendsAndReads, conflict: ListConflict): Decisio
 }
 
 /**
- * Like `restrictToValues`, but also for `kv`, where a get returns null instead of an empty list.
+ * Removes from an operation all list elements that are not in `values`. Unlike `restrictToValues`,
+ * it also handles a `get` of the `kv` model, whose output becomes null if no element remains.
  */
 function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null {
   const isGet = operation.f === 'get';
@@ -59,8 +61,9 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
 }
 
 /**
- * Builds the only possible order: each observed append, followed by the reads that end with its
- * element, and finally the unobserved appends.
+ * Builds the only order that can explain the reads. The appends come in the order of the longest
+ * read. Each is followed by the reads that end with its element. Appends that no read saw come
+ * last.
  */
 function buildOnlyOrder(
   { appends, reads, longest }: AppendsAndReads,

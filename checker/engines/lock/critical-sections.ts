@@ -20,10 +20,11 @@ type CriticalSections =
   | { readonly notAlternating: readonly Operation[] };
 
 /**
- * Pairs the n-th acquire of each process with its n-th release. This loses no linearization,
- * because a process's acquires are identical and sequential. A crashed acquire is included if an
- * answered release needs it, and a crashed release if its process holds the lock. Refused
- * operations are ignored.
+ * Pairs each process's first acquire with its first release, its second with its second, and so on.
+ * No other pairing needs to be tried, because a process's acquires are identical and sequential.
+ *
+ * A crashed acquire is included if an answered release would otherwise have no acquire. A crashed
+ * release is included if its process holds the lock. Refused operations are ignored.
  *
  * @returns null if a process continued after a crashed operation
  */
@@ -83,10 +84,10 @@ type SectionOrder =
   | { readonly conflict: readonly [SectionTimes, SectionTimes] };
 
 /**
- * Orders critical sections by real time. The lock was certainly held from a section's first return
- * to its last call, so no other section can lie strictly inside that span. The span is never
- * negative, because a process runs one operation at a time. Zero-length sections at the same
- * instant can come in any order.
+ * Orders critical sections by real time. A section certainly held the lock during a span that
+ * normally runs from the return of its acquire to the call of its release (see `SectionTimes`). No
+ * other section can lie strictly inside that span. The span never has negative length, because a
+ * process runs one operation at a time. Spans of zero length at one instant can come in any order.
  *
  * Gibbons and Korach use the same test for registers: "Testing shared memories", 1997.
  */

@@ -8,8 +8,9 @@ import type { Hold, RefusedOperations, UnexplainedRefusals } from './hold.ts';
 
 /**
  * Finds a short run of one process's operations in which acquires and releases cannot alternate.
- * The run contains the first double acquire or surplus release, and the neighboring operations that
- * could swap with it (see `touchesPrevious`).
+ * The run contains the first acquire of a lock that the process already holds, or the first release
+ * of a lock that it does not hold. It also contains neighboring operations whose order is ambiguous
+ * because their times touch (see `touchesPrevious`).
  *
  * @returns null if the run alone does not prove the violation
  */
@@ -53,10 +54,12 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 }
 
 /**
- * Returns the indexes at which a process's operations can be split into independent parts. At such
- * an index the process does not hold the lock, and the operation's interval touches neither
- * neighbor's. Two operations touch if one is called the instant the other returns. They can then
- * take effect in either order, so a release could belong to either of two acquires.
+ * Returns the indexes at which one process's operations can be split into independent parts. A part
+ * may begin with an operation if the process does not hold the lock before it, and the operation
+ * touches neither of its neighbors.
+ *
+ * Two operations touch if one is called at the instant when the other returns. They can then take
+ * effect in either order, so a release could belong to either of two acquires.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -74,9 +77,9 @@ function touchesPrevious(own: readonly Operation[], index: number): boolean {
 }
 
 /**
- * Collects the culprits for acquires or releases that were refused without reason. The culprits are
- * the refused operations, the next critical section, and the earlier sections that ended too soon
- * to justify a refusal.
+ * Collects the culprits for acquires or releases that were refused without reason. These are the
+ * refused operations themselves, and the critical section during or before which they ran. For a
+ * refused acquire, earlier sections are added to show that the lock was already free.
  */
 export function collectRefusalCulprits(
   operations: readonly Operation[],
@@ -90,13 +93,15 @@ export function collectRefusalCulprits(
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
   /**
-   * The loop below walks backwards, and blames each section whose `lastCall` is at least `since`.
+   * The loop below goes through the earlier critical sections from last to first. It adds a section
+   * to the culprits if the section certainly held the lock until `since` or later.
    */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // An older section matters only if its release can swap with its process's next acquire.
+      // This section may have ended before `since`. It matters only if its release touches the next
+      // acquire of the same process in time, so that the two can take effect in either order.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -105,7 +110,8 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // The release had to take effect at its call. Blame the operations that forced this.
+    // This section had to end the instant its release was called. Add the operations that forced it
+    // to end so early.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -119,9 +125,9 @@ export function collectRefusalCulprits(
 }
 
 /**
- * Returns the time at which the refusal is proven wrong, which is normally its return. But an
- * acquire that is still pending at that time might justify the refusal. The proof then has to wait
- * until the acquire of the section `next` returns.
+ * Returns the time at which it becomes certain that an operation was wrongly refused. Normally that
+ * is when the operation returns. But an acquire that is still pending then might already hold the
+ * lock. In that case it becomes certain only when the acquire of the section `next` returns.
  */
 function findProofTime(
   operations: readonly Operation[],

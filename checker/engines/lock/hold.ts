@@ -18,14 +18,16 @@ interface Holds {
   readonly holds: readonly Hold[];
 }
 
-/** Refused operations that are impossible however the critical sections are timed. */
+/**
+ * Acquires or releases that were refused, although no timing of the critical sections explains why.
+ */
 export interface UnexplainedRefusals {
   readonly unexplained: readonly Operation[];
   /** The periods in which the lock was held before the refused operations. */
   readonly before: readonly Hold[];
   /**
-   * The critical section in conflict: it begins too late to justify a refused acquire, or ends too
-   * late to justify a refused release.
+   * The critical section that follows those in `before`, if any. Either it begins too late, so a
+   * refused acquire found the lock free. Or it ends too late, so the holder's release was refused.
    */
   readonly next: CriticalSection | null;
 }
@@ -65,8 +67,9 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // Blame the refused acquire `waiting` too if it forced the section to begin early. Without
-      // it, the refused release could have come before the section.
+      // `waiting` is a refused acquire, so it needs the lock to be held. Blame it too if it forced
+      // this section to begin early. With a later start, the refused release could have come before
+      // the section.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -86,10 +89,14 @@ export function findHolds(
 }
 
 /**
- * Picks the critical section for position `at` of the order. Only zero-length sections at the same
- * instant leave a choice. They are sorted by the return of their release, so that the last one can
- * hold the lock longest. But a refused acquire may need the lock held before that instant, by the
- * time `holdBy`. Then the first section that can begin by `holdBy` moves to the front.
+ * Picks the critical section for position `at` of the order. There is a choice only if several
+ * sections can all begin and end at one instant. These are sorted by the return of their release,
+ * so that the last one can hold the lock longest. Normally the first one is picked.
+ *
+ * But a refused acquire may require that the lock is held before that instant. Then the first of
+ * these sections that can begin early enough is moved to position `at`.
+ *
+ * @param holdBy the return time of the next refused acquire: the lock must be held by then
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;
@@ -136,7 +143,7 @@ export class RefusedOperations {
     return this.#firstReturns[countCalledBy(this.#acquires, moment)];
   }
 
-  /** The first refused release of the process that was called after the moment. */
+  /** Returns the first refused release that `process` called after `moment`. */
   releaseAfter(moment: number, process: Operation['process']): Operation | undefined {
     const own = this.#releases.get(process);
     return own?.[countCalledBy(own, moment)];

@@ -5,8 +5,9 @@ import { collectRefusalCulprits, expandToCutPoints, findNonAlternatingRun } from
 import { findHolds, type Hold, RefusedOperations } from './hold.ts';
 
 /**
- * Decides locks, in O(n log n). Critical sections cannot overlap, so they are ordered first. Then
- * their start and end times are chosen so that every refused operation is justified.
+ * Decides locks, in O(n log n). Critical sections cannot overlap, so the engine first orders them.
+ * Then it chooses their start and end times to fit the refused operations. A refused acquire must
+ * find the lock held, and a refused release must come while its process is not the holder.
  */
 export const lockEngine: Engine = { name: 'lock', models: ['lock'], decide };
 
@@ -46,7 +47,8 @@ function violation(culprits: readonly Operation[]): Decision {
 }
 
 /**
- * Builds the linearization. Each refused operation is inserted as early as it is valid.
+ * Builds the linearization. Each refused acquire or release goes to the earliest position at which
+ * the lock would refuse it.
  *
  * @param refused in call order
  */

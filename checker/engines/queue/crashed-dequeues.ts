@@ -16,7 +16,7 @@ interface LostItem {
 /** More items had vanished by some time than the crashed dequeues can account for. */
 export interface TooManyLost {
   readonly lost: readonly LostItem[];
-  /** The crashed dequeues that were called by that time. */
+  /** The crashed dequeues that were called before the last item in `lost` had to be gone. */
   readonly crashed: readonly Operation[];
 }
 
@@ -47,7 +47,10 @@ export function assignCrashedDequeues({
   });
 }
 
-/** Finds the lost items, sorted by the time by which they must have left the queue. */
+/**
+ * Finds the items that no answered dequeue returned, but that must have left the queue. They are
+ * sorted by the time by which they must have left.
+ */
 function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): LostItem[] {
   const firstDequeuedBehind = indexFirstToEnd(
     items.filter(({ dequeue }) => dequeue !== null),
@@ -74,8 +77,8 @@ function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): 
 }
 
 /**
- * Builds a lookup by time. Of the intervals that begin after that time, it returns the one that
- * ends first.
+ * Treats each entry of `list` as a time interval, and returns a lookup function. Given a moment,
+ * that function returns the entry that ends first among those that begin after the moment.
  */
 function indexFirstToEnd<T>(
   list: readonly T[],

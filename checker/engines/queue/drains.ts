@@ -35,8 +35,9 @@ export function findReversed(items: readonly Item[]): { first: Item; second: Ite
 }
 
 /**
- * A drain takes its items one after another. This raises each item's `dequeueFrom` to at least that
- * of the previous item in the same drain.
+ * A drain takes its items one after another, so no item can leave the queue before the previous
+ * item of the same drain. Returns the items with their earliest dequeue times (`dequeueFrom`)
+ * raised accordingly.
  */
 export function delayDrained(items: readonly Item[]): readonly Item[] {
   const delayed = new Map<Item, Item>();

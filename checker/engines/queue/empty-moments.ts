@@ -6,12 +6,12 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * For each dequeue that found the queue empty, finds the first moment in its interval at which the
- * queue can be empty. An item is certainly in the queue between its `enqueueTo` and its
- * `dequeueFrom`.
+ * For each dequeue that found the queue empty, finds the first moment between its call and its
+ * return at which the queue can be empty. The queue cannot be empty between an item's latest
+ * possible enqueue (`enqueueTo`) and its earliest possible dequeue (`dequeueFrom`).
  *
- * These moments add no constraint on the order of the items. An item that must be dequeued before
- * such a moment already precedes every item that must be enqueued after it.
+ * The chosen moments do not restrict the order of the items. Suppose that item A must be dequeued
+ * before such a moment, and item B enqueued after it. Then real time already puts A before B.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */
@@ -21,7 +21,7 @@ export function findEmptyMoments(
 ): number[] | NeverEmpty<Item> {
   const certain = items.filter(({ enqueueTo, dequeueFrom }) => enqueueTo < dequeueFrom);
   certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
-  /** Entry i is the item that stays in the queue longest among `certain[0]` to `certain[i]`. */
+  /** Entry i is the item with the latest `dequeueFrom` among `certain[0]` to `certain[i]`. */
   const longest: Item[] = [];
   for (const one of certain) {
     const before = longest.at(-1);

@@ -115,10 +115,13 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Creates the items of a value that is enqueued more than once. It is unknown which of its enqueues
- * takes effect n-th. But that happens between the n-th call and the n-th return of these enqueues,
- * and likewise for its dequeues. A conflict between these bounds is therefore a real violation. The
- * absence of a conflict proves nothing, because two items may need the same operation.
+ * Creates the items of a value that is enqueued more than once: one for its first copy in the
+ * queue, one for its second, and so on. It is unknown which operations belong to which copy, but
+ * the times have bounds. For example, the second copy enters the queue between the second call and
+ * the second return among the value's enqueues. The dequeues give such bounds too.
+ *
+ * A conflict between these bounds is a real violation. The absence of a conflict proves nothing,
+ * because two items may need the same operation.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -164,8 +167,8 @@ function sortReturns(operations: readonly Operation[]): number[] {
 
 /**
  * For each value that was enqueued more than once, guesses which enqueue belongs to which dequeue.
- * Each pair must be in FIFO order with all items whose value is unique. Pairing the n-th enqueue
- * with the n-th dequeue is not enough, because crashed dequeues may have removed items.
+ * No pair may overtake an item with a unique value, or be overtaken by one. Simply pairing the
+ * enqueues and dequeues in order would fail if a crashed dequeue took one of the copies.
  *
  * @returns the items, no two of which share an operation; null if a dequeue has no matching enqueue
  */
@@ -190,8 +193,9 @@ export function pairRepeated(items: readonly Item[]): Item[] | null {
 }
 
 /**
- * Builds a lookup from a dequeue to the time span in which its item must have been enqueued. By
- * FIFO order, that is after the items dequeued earlier and before the items dequeued later.
+ * Returns a function that takes a dequeue, and gives the time span in which its item must have been
+ * enqueued. The queue is FIFO, so this enqueue comes after the enqueues of all items that were
+ * dequeued earlier, and before the enqueues of all items that were dequeued later.
  */
 function indexEnqueueWindows(
   items: readonly Item[],

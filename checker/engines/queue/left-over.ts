@@ -6,7 +6,10 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 /** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /** A smallest set of values that were enqueued more often than they can have been dequeued. */
+  /**
+   * Values that were enqueued more often than they can have been dequeued. The list has only as
+   * many as are needed to prove that the queue was not empty.
+   */
   readonly values: readonly Json[];
 }
 
@@ -18,9 +21,10 @@ interface ValueCount {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although an item must have been left. Each
- * item enqueued earlier needs another dequeue to take it: one that returned its value, or a crashed
- * one. That dequeue must have been called before the empty answer arrived.
+ * Finds the first dequeue that found the queue empty although an item must have been left. For the
+ * queue to be empty, each item enqueued earlier must have been taken by a dequeue of its own. Such
+ * a dequeue either returned the item's value or crashed, and it was called before the answer
+ * "empty" arrived.
  *
  * @param operations in call order
  */
@@ -50,7 +54,8 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
         count.taken += 1;
       }
     }
-    // `empties` is sorted by return, not by call, so the cursor `returned` can move both ways.
+    // Update `returned`, the number of enqueues that returned before this dequeue was called. It
+    // can also decrease, because `empties` is sorted by return time and not by call time.
     while ((enqueues[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < dequeue.callAt) {
       const { count } = enqueues[returned] as (typeof enqueues)[number];
       if (count.enqueued >= count.taken) left += 1;

@@ -4,11 +4,12 @@ import type { Item } from './items.ts';
 import { sortItems } from './overtaking.ts';
 
 /**
- * Builds the linearization of a queue in which no item overtakes another. Between two moments at
- * which the queue is empty, items are enqueued and dequeued as early as possible.
+ * Builds the linearization of a queue history that has no FIFO violation. The moments at which the
+ * queue is empty divide the history into periods. Within each period, items are enqueued and
+ * dequeued as early as possible.
  *
  * @param items each operation must belong to at most one item
- * @param moments the time at which each empty dequeue takes effect
+ * @param moments for each of `emptyDequeues`, the time at which it finds the queue empty
  */
 export function orderOperations(
   items: readonly Item[],

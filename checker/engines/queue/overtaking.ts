@@ -4,14 +4,16 @@ import type { Item } from './items.ts';
 /**
  * Finds a FIFO violation: an item that was enqueued before another item but dequeued after it.
  *
- * If there is none, the items can be ordered, because the union of "enqueued before" (E) and
- * "dequeued before" (D) is acyclic. Proof: take a shortest cycle. Both relations are transitive, so
- * its steps alternate: `a E b D c E d`. E is an interval order, so `a E b` and `c E d` imply
- * `a E d` or `c E b`. But `a E d` gives a shorter cycle, and `c E b` together with `b D c` is a
- * FIFO violation.
+ * If there is no such pair, the items can be ordered. Proof: write `a E b` if item a was certainly
+ * enqueued before item b, and `a D b` if it was certainly dequeued before b. An order exists unless
+ * E and D together form a cycle. Suppose that they do, and take a shortest cycle.
  *
- * The order within a drain is part of D. It adds no cycles, because a drain's dequeues all end at
- * the same time, and `delayDrained` makes them begin in order.
+ * 1. E and D are each transitive, so the cycle alternates between them: `a E b D c E d`.
+ * 2. E compares time intervals, so `a E b` and `c E d` imply `a E d` or `c E b`.
+ * 3. `a E d` would give a shorter cycle. `c E b` with `b D c` would be a FIFO violation.
+ *
+ * D also includes the order in which one drain returned its items. That adds no cycles, because a
+ * drain's dequeues all end at the same time, and `delayDrained` makes them begin in order.
  */
 export function findOvertaking(items: readonly Item[]): { first: Item; second: Item } | null {
   const byReturn = items.toSorted((a, b) => a.enqueueTo - b.enqueueTo);
@@ -33,7 +35,8 @@ export function findOvertaking(items: readonly Item[]): { first: Item; second: I
 }
 
 /**
- * Sorts the items so that their enqueues can take effect in this order, and their dequeues as well.
+ * Sorts the items into an order that real time allows both for their enqueues and for their
+ * dequeues.
  *
  * @param items must have no FIFO violation: see `findOvertaking`
  */
@@ -51,8 +54,9 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
   /**
-   * An item must wait for its predecessors in three orders: enqueues, dequeues, and its drain. This
-   * counts, per item, the orders in which it has no predecessor left. At 3 it is ready.
+   * An item can join `order` once it passes three tests: no remaining item was enqueued before it,
+   * none was dequeued before it, and none comes before it in the same drain. This array counts the
+   * tests that each item has passed.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const index of nextInDrain.values()) firstIn[index] = 0;

@@ -14,18 +14,19 @@ import { findOvertaking } from './overtaking.ts';
  * Decides FIFO queues, in O(n log n). With unique values there are only three kinds of violation:
  *
  * - a dequeue returns a value that was not in the queue
- * - a value overtakes another, possibly within a drain
+ * - a value is dequeued before one that was enqueued earlier, possibly by the same drain
  * - a dequeue finds the queue empty while an item is certainly in it
  *
- * If a value is enqueued more than once, its n-th enqueue and n-th dequeue are tested as one item.
- * A failed test is still a violation, but passing all tests does not prove that an order exists.
+ * A value may be enqueued more than once. The tests then pair its first enqueue with its first
+ * dequeue, its second with its second, and so on. A failed test is still a violation, but passing
+ * all tests no longer proves that a linearization exists.
  *
- * The engine guesses which item a crashed dequeue took, and how the operations on a repeated value
- * pair up. If the guesses lead to no order, it leaves the history to the search.
+ * To build a linearization, the engine guesses which item each crashed dequeue took, and how the
+ * operations on a repeated value pair up. If the guesses fail, it leaves the history to the search.
  *
- * The three patterns are from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
- * proofs", CONCUR 2013. The comment of each pattern's function explains why it misses no case, and
- * the engine is fuzzed against brute force.
+ * The three kinds are from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
+ * proofs", CONCUR 2013. The function that detects each kind explains why it misses no case, and the
+ * engine is fuzzed against brute force.
  */
 export const queueEngine: Engine = {
   name: 'fifo-queue',
@@ -41,11 +42,12 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // When only a prefix of the history is checked, a dequeue that returns later counts as crashed
-    // but keeps its output. It can take only that value, which this engine cannot express.
+    // In a prefix of a history, a dequeue that is still pending counts as crashed but keeps its
+    // eventual output. It may then take only that value. This engine assumes that a crashed dequeue
+    // can take any value, so it gives up.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
-    // A crashed dequeue may have taken any other item, so test only the items that have a unique
-    // value and an answered dequeue.
+    // If there are crashed dequeues, test only the items that they cannot have taken: those with a
+    // unique value that an answered dequeue returned.
     const certain =
       crashedDequeues.length === 0
         ? items
@@ -63,7 +65,10 @@ export const queueEngine: Engine = {
   },
 };
 
-/** Builds the linearization; null if the guessed pairs of enqueues and dequeues allow none. */
+/**
+ * Builds the linearization from `items`, each of which pairs an enqueue with a dequeue. Some pairs
+ * may be guesses, so it returns null instead of a violation if they allow no linearization.
+ */
 function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]): Decision | null {
   const ordered = delayDrained(items);
   if (findReversed(ordered) !== null || findOvertaking(ordered) !== null) return null;
@@ -72,7 +77,10 @@ function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]):
   return { verdict: 'valid', order: orderOperations(ordered, emptyDequeues, moments) };
 }
 
-/** Returns a violation, or else the time at which each empty dequeue can take effect. */
+/**
+ * Returns a violation if it finds one. Otherwise it returns, for each dequeue that found the queue
+ * empty, a time at which that dequeue can take effect.
+ */
 function findProblem(
   items: readonly Item[],
   emptyDequeues: readonly Operation[],
@@ -98,7 +106,10 @@ function findProblem(
   return violation(culprits, cover.every(isUnique) ? moments : null);
 }
 
-/** Returns the empty dequeue, the enqueues of the leftover values, and their possible dequeues. */
+/**
+ * Returns the culprits for a dequeue that found the queue empty while some of `values` were still
+ * in it: that dequeue, the enqueues of `values`, and every dequeue that may have taken one of them.
+ */
 function blameLeftOver(
   { dequeue, values }: LeftOver,
   operations: readonly Operation[],
@@ -131,7 +142,10 @@ function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }
 
-/** Converts lost items to a conflict for the explainer; null if a repeated value is involved. */
+/**
+ * Converts a `TooManyLost` violation to the form that `explainQueue` puts into words. Returns null
+ * if the violation involves a value that was enqueued more than once.
+ */
 function toLostConflict({ lost, crashed }: TooManyLost): QueueConflict | null {
   const reason = lost.at(-1)?.reason;
   if (reason === undefined || !lost.every(({ item }) => isUnique(item))) return null;

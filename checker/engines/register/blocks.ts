@@ -13,7 +13,10 @@ import type { Register } from './register.ts';
 export interface Blocks {
   /** The block's operation that returned first; NONE for the block of the initial value. */
   readonly firstReturned: Int32Array;
-  /** The block's operation that was called last; NONE if the initial value's block is empty. */
+  /**
+   * For each block, its operation that was called last. It is NONE for the block of the initial
+   * value if no operation read that value.
+   */
   readonly lastCalled: Int32Array;
 }
 
@@ -53,7 +56,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation: `start + 1` of the loop iteration that visited it, or 0 if none has. */
+  /** For each operation, which walk visited it: that walk's `start` plus 1, or 0 if none did. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -121,7 +124,10 @@ class BlockWalker {
     return null;
   }
 
-  /** True if the operation precedes, in real time, an operation that is earlier in the block. */
+  /**
+   * True if operation `at` returned before the call of an operation that the block puts before it.
+   * That is a violation.
+   */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

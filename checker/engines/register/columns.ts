@@ -6,17 +6,17 @@ import { countLeading } from '../count-leading.ts';
 /** Stands for "no value" and "no operation". */
 export const NONE = -1;
 
-/** In `answers`: the operation got an `ok`. */
+/** The entry in `Columns.answers` for an operation that returned `ok`. */
 export const OK = 1;
-/** In `answers`: the operation is a cas whose comparison failed. */
+/** The entry in `Columns.answers` for a cas whose comparison failed. */
 export const MISMATCH = 2;
 
 /** The id of the register's initial value, which is usually `null`. */
 export const INITIAL_VALUE = 0;
 
 /**
- * `ValueIds` looks up small integers in an array. Its length is this many times the expected number
- * of distinct integers.
+ * `ValueIds` looks up small integers in an array. The array has this many slots for each distinct
+ * integer that the history is expected to contain.
  */
 const ARRAY_FACTOR = 3;
 
@@ -35,9 +35,9 @@ export interface Columns {
    */
   readonly valueWritten: Int32Array;
   /**
-   * The number of operations that were called at or before this operation's return. It replaces
-   * timestamps: the operation at index a precedes the one at index b if and only if
-   * `calledAtReturn[a] <= b`.
+   * For each operation, the number of operations that had been called when it returned. These
+   * counts replace timestamps: operation a returned before operation b was called if and only if
+   * `calledAtReturn[a] <= b`, where a and b are indexes in call order.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;
@@ -113,8 +113,9 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
 }
 
 /**
- * Returns the number of buckets per unit of time. Returns 0 if that number is not finite, for
- * example because all calls have the same time. All calls then share one bucket.
+ * `countCalledAtReturn` divides time into equal buckets, about one per call. This returns the
+ * number of buckets per unit of time. It returns 0 if that number is not finite, for example
+ * because all calls have the same time. All calls then share one bucket.
  */
 function computeBucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);
@@ -122,16 +123,16 @@ function computeBucketsPerUnit(firstAt: number, lastAt: number, length: number):
 }
 
 /**
- * Returns the bucket of a time. Rounding errors are harmless, because the mapping is monotonic: a
- * time in an earlier bucket is always earlier.
+ * Returns the index of the time bucket (see `countCalledAtReturn`) that contains `moment`. Rounding
+ * errors are harmless, because a later time never gets an earlier bucket.
  */
 function findBucket(moment: number, firstAt: number, perUnit: number): number {
   return perUnit === 0 ? 0 : Math.floor((moment - firstAt) * perUnit);
 }
 
 /**
- * Returns, for each bucket, the index of the first call in that bucket or a later one. An extra
- * entry marks the end.
+ * Returns, for each time bucket (see `countCalledAtReturn`), the index of the first call in that
+ * bucket or a later one. One extra entry after the last bucket holds the number of calls.
  */
 function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
   const starts = new Int32Array(length + 1);

@@ -1,13 +1,16 @@
 /**
- * Two operations of one block (see `Blocks`). `early` forces the block to come before another
- * block, and `late` forces it to come after that block.
+ * One side of a conflict between two blocks (see `Blocks`). Two operations of this block contradict
+ * each other: `early` puts it before the other block, and `late` puts it after the other block.
  */
 export interface BlockEnds {
-  /** The version that the block's first write created. It identifies the block. */
+  /** Identifies the block by the version (see `Writers`) that its first write created. */
   readonly first: number;
-  /** Returned before the other block's `late` was called. NONE stands for the initial value. */
+  /**
+   * An operation of this block that returned before the other block's `late` was called. It is NONE
+   * for the block of the initial value, which precedes all other blocks anyway.
+   */
   readonly early: number;
-  /** Was called after the other block's `early` returned. */
+  /** An operation of this block that was called after the other block's `early` returned. */
   readonly late: number;
 }
 
@@ -21,7 +24,10 @@ export interface ConflictingBlocks {
 /** Two operations of one block (see `Blocks`) whose order contradicts real time. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
-  /** The block requires this operation to come first, but it was called after `second` returned. */
+  /**
+   * Judging by their values, this operation must come before `second`. But it was called after
+   * `second` returned.
+   */
   readonly first: number;
   readonly second: number;
 }

@@ -42,8 +42,9 @@ function listOperations(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Looks for a conflict with fewer culprits that involves at least one of the same two blocks. The
- * simplest conflict is a stale read: write a, then write b, then read a.
+ * Looks for a conflict that needs fewer culprits than `conflict`, and that shares at least one
+ * block (see `Blocks`) with it. The simplest conflict is a stale read: `write(1)`, then `write(2)`,
+ * then a read of 1.
  */
 export function simplifyConflict(
   register: Register,
@@ -78,9 +79,9 @@ function* listCandidates(
 }
 
 /**
- * Lists alternative `BlockEnds` for the same block. It chooses only among operations that are
- * culprits anyway: `early`, `late`, the block's first write, and the writer of the value that
- * `late` read.
+ * Lists other pairs of operations that could serve as this block's `early` and `late` (see
+ * `BlockEnds`). To keep the counterexample small, it uses only operations that are culprits anyway:
+ * `early`, `late`, the block's first write, and the writer of the value that `late` read.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,
@@ -96,7 +97,8 @@ function listAlternativeEnds(
 }
 
 /**
- * Finds the first write (not a cas) of another block that ran between `ends.early` and `ends.late`.
+ * Finds the first plain write (not a cas) that was called after `ends.early` returned, and returned
+ * before `ends.late` was called. It must lie outside the block (see `Blocks`) of those two.
  */
 function findWriteBetween(
   { columns, required, writers }: Register,

@@ -42,7 +42,8 @@ function findGaps(
   );
   let returned = 0;
   /**
-   * The first gap that the current cas may use: it must follow every failed cas that precedes it.
+   * The earliest position in `order` for the current failed cas. It must come after every failed
+   * cas that returned before it was called.
    */
   let lowest = 0;
   for (const [one, at] of mismatches.entries()) {
@@ -67,7 +68,10 @@ function getCalledAtReturn(
   return calledAtReturn[mismatches[one] as number] as number;
 }
 
-/** Returns the register's version after each prefix of the order. */
+/**
+ * Returns an array whose entry n tells which write the register holds after the first n operations
+ * of `order`. A write is identified by its version (see `Writers`).
+ */
 function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);
   order.forEach((at, index) => {
@@ -77,7 +81,10 @@ function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32
   return held;
 }
 
-/** Returns, for each gap, the next gap with a different version; `held.length` if there is none. */
+/**
+ * Returns, for each index of `held`, the next index at which the register holds something else;
+ * `held.length` if there is none.
+ */
 function findNextChanges(held: Int32Array): Int32Array {
   const next = new Int32Array(held.length).fill(held.length);
   for (let gap = held.length - 2; gap >= 0; gap--) {
@@ -91,9 +98,9 @@ function findNextChanges(held: Int32Array): Int32Array {
  */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
-  /** For each gap, the earliest return among the operations after it. */
+  /** Entry n is the earliest return among the operations from `order[n]` on. */
   readonly #returnAfter: Int32Array;
-  /** For each gap, the latest call among the operations before it. */
+  /** Entry n is the latest call among the first n operations of `order`. */
   readonly #callBefore: Int32Array;
 
   constructor(calledAtReturn: Int32Array, order: Int32Array) {
@@ -113,7 +120,10 @@ class GapLimits {
     }
   }
 
-  /** Returns the first gap after all operations that returned before operation `at` was called. */
+  /**
+   * Returns the earliest position in the order at which operation `at` can be inserted. It must
+   * follow all operations that returned before it was called.
+   */
   first(at: number): number {
     return findFirstMatch(
       this.#returnAfter.length,
@@ -121,7 +131,10 @@ class GapLimits {
     );
   }
 
-  /** Returns the last gap before all operations that were called after operation `at` returned. */
+  /**
+   * Returns the latest position in the order at which operation `at` can be inserted. It must
+   * precede all operations that were called after it returned.
+   */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;
     const isTooLate = (gap: number) => (this.#callBefore[gap] as number) >= returned;
@@ -144,7 +157,10 @@ function findFirstMatch(limit: number, matches: (number: number) => boolean): nu
   return low;
 }
 
-/** Inserts each failed cas at its gap. Several in the same gap stay in call order. */
+/**
+ * Inserts each failed cas into `order`, at the position that `gaps` gives for it. Those with the
+ * same position stay in call order.
+ */
 function merge(order: Int32Array, mismatches: readonly number[], gaps: Int32Array): Int32Array {
   const result = new Int32Array(order.length + mismatches.length);
   const byGap = Array.from(gaps.keys()).sort(

@@ -5,19 +5,20 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks (see `Blocks`) by real time. Block X must come before block Y if X's first
- * return is before Y's last call.
+ * Orders the blocks (see `Blocks`) by real time. Block X must come before block Y if any operation
+ * of X returned before any operation of Y was called.
  *
  * A block's zone is the span between its first return and its last call (Gibbons and Korach 1997).
- * The zone is forward if the return comes first: the register then certainly held the block's
- * values throughout. Otherwise it is backward. The blocks can be ordered unless two forward zones
- * overlap, or a backward zone lies inside a forward zone.
+ * The zone is "forward" if that return comes before that call: the register then certainly held the
+ * block's values throughout. Otherwise the zone is "backward". The blocks can be ordered unless two
+ * forward zones overlap, or a backward zone lies inside a forward zone.
  *
- * Time is measured in calls, so each zone begins at the index of a call. Two zones of the same kind
- * can begin at the same index only if they conflict. So each zone is stored in an array at that
- * index, and one pass over the arrays visits the zones in order.
+ * The zones need no sorting. Each is stored in an array, at the index of the call where it begins,
+ * so one pass visits them in order. There is one array for each kind of zone. Two zones need the
+ * same slot only if they conflict.
  *
- * @returns the first version of each block, in linearization order, or two conflicting blocks
+ * @returns the blocks in linearization order, each identified by the version that it writes first;
+ *   or two conflicting blocks
  */
 export function orderBlocks(
   { columns, writers }: Register,
@@ -25,9 +26,9 @@ export function orderBlocks(
 ): Int32Array | ConflictingBlocks {
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
-  /** For each call, the block whose forward zone begins just before that call. */
+  /** For each call, the block whose forward zone (defined above) begins just before that call. */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** For each call, the block whose backward zone begins with that call. */
+  /** For each call, the block whose backward zone (defined above) begins with that call. */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },
@@ -68,9 +69,9 @@ export function orderBlocks(
 }
 
 /**
- * Lists the operations that certainly took effect, block by block.
+ * Builds the linearization by listing the operations of each block (see `Blocks`) in turn.
  *
- * @param firstVersions the first version of each block, in the order of the blocks
+ * @param firstVersions the blocks in order, each identified by the version that it writes first
  */
 export function buildLinearization(
   { required, writers }: Register,

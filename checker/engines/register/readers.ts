@@ -4,15 +4,15 @@ import type { Register } from './register.ts';
 
 /** Which operations read each value. Arrays are indexed by version (see `Writers`) unless noted. */
 export interface Readers {
-  /** The read that was called first; NONE if there is none. */
+  /** For each value, its read that was called first; NONE if nothing read it. */
   readonly firstCalled: Int32Array;
-  /** Indexed by read: the next read of the same value in call order, or NONE. */
+  /** For each read, the next read of the same value in call order, or NONE. */
   readonly next: Int32Array;
-  /** The read that was called last. */
+  /** For each value, its read that was called last. */
   readonly lastCalled: Int32Array;
-  /** The read that returned first. */
+  /** For each value, its read that returned first. */
   readonly firstReturned: Int32Array;
-  /** The cas that replaced the value. */
+  /** For each value, the cas that replaced it, or NONE. */
   readonly replacedBy: Int32Array;
   /** The number of cas operations that certainly took effect. */
   readonly casCount: number;

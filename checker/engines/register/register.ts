@@ -10,9 +10,9 @@ export interface Register {
 }
 
 /**
- * Maps between writes and versions. Every write creates a version, so each version has one writer.
- * The first write of a value uses the value's id as its version. A repeated write, or a write of
- * the initial value, gets a fresh version number.
+ * Records which operation wrote which version. A version is a number that identifies one write,
+ * even if several writes have the same value. The first write of a value uses the value's id as its
+ * version. A later write of that value, or a write of the initial value, gets a new number.
  */
 export interface Writers {
   /** For each version, the operation that wrote it; NONE for initial and unwritten values. */
@@ -29,9 +29,12 @@ export interface Writers {
 interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
-  /** For each required operation that crashed: a required operation that read its value. */
+  /**
+   * Maps each crashed operation that certainly took effect to the proof: an operation that read its
+   * value, and that certainly took effect too.
+   */
   readonly provenBy: ReadonlyMap<number, number>;
-  /** A required operation that read a value which nothing wrote, if there is one. */
+  /** Set if an operation that certainly took effect read a value that nothing wrote. */
   readonly problem: NeverWritten | null;
 }
 
@@ -70,8 +73,9 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
 }
 
 /**
- * Finds the operations that certainly took effect: every `ok` operation, and every crashed write
- * whose value a required operation read. Other crashed writes can be omitted from a linearization.
+ * Finds the required operations, which are those that certainly took effect. Every `ok` operation
+ * is required. A crashed write is required if a required operation read its value. All other
+ * crashed writes can be omitted from a linearization.
  *
  * @returns null if a value that was read has several writers
  */

@@ -14,7 +14,10 @@ import { buildLinearization, orderBlocks } from './order-blocks.ts';
 import { findReaders } from './readers.ts';
 import { findRequired, findWriters, type Register } from './register.ts';
 
-/** The maximum number of initial values to try. Each costs a pass over the history. */
+/**
+ * If a register's initial value is unknown, at most this many candidates are tried. Each costs a
+ * pass over the history.
+ */
 const MAX_INITIAL_VALUES = 64;
 
 /** How many operations `hasAmbiguousReads` examines. Repeated values usually show up early. */
@@ -75,7 +78,8 @@ function violation(register: Register, conflict: Conflict): Decision {
 }
 
 /**
- * Decides a register whose initial value is unknown, by running `zones` with each candidate value.
+ * Decides a register whose initial value is unknown, by running the `zones` engine once for each
+ * candidate initial value.
  */
 export function decideFromAnyValue(subject: Subject, model: Model): Decision | null {
   const values = possibleStarts(model, subject.operations) ?? [];
@@ -97,9 +101,9 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
 }
 
 /**
- * True if the first few operations write some value twice and also read it. This engine cannot
- * decide such a history. The test is a cheap early exit, so that short histories with few values
- * reach the search quickly. It covers only the integers from 0 to 31.
+ * True if, within the first few operations, some value is written twice and also read. This engine
+ * cannot decide such a history, and this cheap test passes it on to the search early. The test
+ * looks only at values that are integers from 0 to 31.
  */
 function hasAmbiguousReads(operations: Rows): boolean {
   const count = Math.min(operations.length, MAX_EXAMINED_OPERATIONS);

@@ -6,7 +6,8 @@ import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
 
 /**
- * The span in which a value's add can take effect: from the call of `from` to the return of `to`.
+ * The time span in which the add of one value can take effect. It begins when the operation `from`
+ * is called, and ends when the operation `to` returns.
  */
 interface Window {
   readonly operations: ValueOperations;
@@ -21,9 +22,9 @@ interface Window {
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Linearizes a grow-only set. The reads are sorted by size, and the values that are new in a read
- * form a group. A group's adds take effect between the previous read and that read. Each add takes
- * effect as early as its `Window` and the earlier groups allow.
+ * Linearizes a grow-only set. The reads take effect in order of size. If a read is the first to
+ * contain a value, the value's add goes between that read and the previous one. Each add takes
+ * effect as early as possible: within its `Window`, and after the adds that smaller reads saw.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,
@@ -60,7 +61,7 @@ function orderGroups(
   windows: readonly Window[],
   points: LinearizationPoint[],
 ): LinearizationPoint[] | GrowthConflict {
-  /** The window that opens last, among the groups processed so far. */
+  /** Among the entries of `windows` processed so far, the one that opens last. */
   let latest: Window | null = null;
   let next = 0;
   for (let readIndex = 0; readIndex <= reads.length; readIndex++) {
@@ -105,8 +106,9 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
 }
 
 /**
- * The reads that limit when an add can take effect. If a value first appears in the sorted read i,
- * its add comes after the call of `lastBefore[i]` and before the return of `firstFrom[i]`.
+ * The reads that limit when an add can take effect. With the reads sorted by size, let i be the
+ * index of the first read that contains the added value. The add then takes effect after the call
+ * of `lastBefore[i]`, and before the return of `firstFrom[i]`.
  */
 interface Bounds {
   /** Entry i is the read that was called last among the reads before index i. */

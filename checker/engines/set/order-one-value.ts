@@ -61,8 +61,8 @@ function addThenRemove(
   if (add.callAt > latestAdd || earliestRemove > latestRemove || add.callAt > latestRemove) {
     return null;
   }
-  // If possible, add and remove the value at the same instant. Then a `contains` that returned
-  // false is valid at any time.
+  // If possible, add and remove the value at the same instant. The value is then absent at all
+  // other times, so every `contains` that returned false fits.
   const isInstant = earliestRemove <= latestAdd;
   const addAt = isInstant ? Math.max(earliestRemove, add.callAt) : latestAdd;
   if (isInstant && addAt > latestRemove) return null;

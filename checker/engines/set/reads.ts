@@ -47,8 +47,9 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // Each read so far was a superset of the one before, so the previous read has all known values.
-    // This read is a superset too if it has as many known values as the previous read has.
+    // Check that this read contains all values of the previous read. `known` counts its values that
+    // earlier reads saw too. So far the reads only grew, so the previous read has exactly the
+    // values seen earlier, and comparing the two counts is enough.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

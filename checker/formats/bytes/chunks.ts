@@ -10,7 +10,10 @@ import {
 } from './standard-input.ts';
 
 const CHUNK_BYTES = 1 << 16;
-/** The bytes needed to detect compression. Waiting for more would delay a live history. */
+/**
+ * How many bytes from the start of a file are needed to detect its compression. Waiting for more
+ * would delay the check of a history that is still being written to a pipe.
+ */
 const MAGIC_BYTES = 6;
 /** Limits nested compression, to protect against an archive that contains itself. */
 const MAX_COMPRESSION_LAYERS = 2;
@@ -33,7 +36,7 @@ const UNSUPPORTED_COMPRESSIONS = [
 type WideEncoding = 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
 
 const UTF_32_BYTES = 4;
-/** Spreading more arguments into a function call could overflow the stack. */
+/** The most arguments to spread into one function call. More could overflow the stack. */
 const MAX_CALL_ARGUMENTS = 8_192;
 
 /**
@@ -149,7 +152,10 @@ function detectWideEncoding(beginning: Buffer): WideEncoding | null {
   return a === 0 && b !== 0 && c === 0 && d !== 0 ? 'utf-16be' : null;
 }
 
-/** Drops the byte order mark, and an incomplete character at the end of the file. */
+/**
+ * Converts UTF-16 or UTF-32 to UTF-8. It drops the byte order mark, and any incomplete character at
+ * the end of the file.
+ */
 async function* convertToUtf8(
   encoding: WideEncoding,
   chunks: AsyncIterable<Buffer>,

@@ -22,7 +22,10 @@ const EXCEL_MARKER = '[Content_Types].xml';
 /** The central directory of a zip archive is expected within this many bytes of the end. */
 const ZIP_TAIL_BYTES = 1 << 17;
 const ZSTD_MAGIC = 0xfd2fb528;
-/** The decoder allocates the whole window at once. The `zstd` program has the same limit. */
+/**
+ * The largest zstd window (the buffer for back-references) that is accepted, because the decoder
+ * allocates all of it at once. The `zstd` program has the same limit.
+ */
 const MAX_WINDOW_BYTES = 1 << 27;
 
 /** Picks gzip, zip or zstd by the first bytes of a file. Returns null for anything else. */
@@ -42,8 +45,8 @@ function createCorruptionError(compression: string, why = 'its checksum is wrong
 }
 
 /**
- * Buffers the output in an array, because Node's gunzip stream discards unread output if the file
- * is truncated.
+ * Decompresses gzip. It collects the output in an array as it arrives, because Node's gunzip stream
+ * discards unread output if the file is truncated.
  */
 async function* gunzip(chunks: Chunks): Chunks {
   const output: Buffer[] = [];
@@ -109,8 +112,9 @@ async function* unzip(chunks: Chunks, archive: string): Chunks {
 }
 
 /**
- * Parses the frames (RFC 8878) here, because the decoder does not verify checksums. The decoder
- * gets one block at a time, since a few kilobytes can expand to gigabytes.
+ * Decompresses zstd (RFC 8878). The `fzstd` decoder does not verify checksums, so this function
+ * parses the frames and verifies them itself. It feeds the decoder one block at a time, because a
+ * few kilobytes of input can expand to gigabytes.
  */
 async function* unzstd(chunks: Chunks, file: string): Chunks {
   const [{ Decompress }, xxhash] = await Promise.all([import('fzstd'), import('xxhash-wasm')]);
