@@ -1,5 +1,4 @@
-# Tests every night what the store promises, and runs the long tests with new seeds.
-# The job `night` was written by: splitbrain init --github
+# Tests every night what the store promises. Written by: splitbrain init --github
 name: nightly
 on:
   schedule:
@@ -46,6 +45,7 @@ jobs:
           name: night
           path: results
           overwrite: true
+  # Added by hand: the long tests, with new seeds.
   long-tests:
     runs-on: ubuntu-latest
     steps:

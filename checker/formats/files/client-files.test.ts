@@ -72,7 +72,8 @@ test('a folder may have a table for each client, but next to files with events a
     writeHistory(`${top}/summary.json`, []);
     expect(await getVerdicts([join(folder, top)])).toEqual(['violation', 'violation']);
     writeHistory(`${top}/ops.jsonl`, parseLines(WRITER));
-    expect(await getVerdicts([join(folder, top)])).toEqual(['valid']);
+    // The tables are left out. The empty summary.json counts as a file of its own.
+    expect(await getVerdicts([join(folder, top)])).toEqual(['valid', 'refused']);
   }
 });
 

@@ -69,7 +69,8 @@ describe('init --github', () => {
 
   it("is what writes this repository's own workflow", () => {
     const own = readFileSync(join(packageFolder(), WORKFLOW), 'utf8');
-    expect(workflowText({ folder: '', target: [], machines: 1 })).toBe(own);
+    const [generated] = own.split('  # Added by hand');
+    expect(workflowText({ folder: '', target: [], machines: 1 })).toBe(generated);
   });
 
   it('never overwrites a workflow', () => {
