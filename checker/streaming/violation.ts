@@ -17,7 +17,7 @@ import type { StreamViolation } from './result.ts';
 import type { SegmentStart } from './segment/segment.ts';
 import { getStateOperations } from './segment/segment.ts';
 
-/** The time is checked after this many steps of a search. */
+/** How many steps a search runs between two checks of the time limit. */
 const STEPS_PER_SLICE = 10_000;
 
 /** What is needed to verify a violation and to minimize its counterexample. */
@@ -105,7 +105,7 @@ function findCounterexample(
   return counterexample;
 }
 
-/** Confirms that the window has no linearization from `start`. Returns false if time runs out. */
+/** True if the operations in `window` have no linearization from `start`. False on a timeout. */
 function isRefutedFrom(
   start: SegmentStart,
   window: readonly Operation[],
@@ -123,9 +123,11 @@ function isRefutedFrom(
 }
 
 /**
- * Builds a `Partition` that checks the operations after a cut (checkpoint), starting from `state`.
- * The fast engines always start from the model's initial state. So if a single operation, such as a
- * write, can produce `state`, that operation is prepended. Otherwise only the search is used.
+ * Builds a `Partition` that checks the operations in `window`, starting from `state`.
+ *
+ * The fast engines can only start from the model's initial state. To use them, this function
+ * prepends one operation that produces `state`, such as a write. If there is no such operation, the
+ * partition uses the search instead.
  */
 function createPartitionFrom(
   { state, linearized }: SegmentStart,

@@ -21,9 +21,8 @@ export interface RandomCases {
 }
 
 /**
- * Returns the seeds for a random test. The test gets `longRuns` cases in `npm run test:long`, and a
- * tenth of that otherwise. So do not assert a fixed count such as "500 cases were valid". Assert a
- * share of `runs`, low enough to hold for any seed.
+ * Returns the seeds for a random test. `npm run test:long` tries `longRuns` cases, and a normal run
+ * tries a tenth as many. So a test should assert a share of `runs`, never a fixed number of cases.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
   const runs = IS_LONG ? longRuns : Math.ceil(longRuns / 10);

@@ -4,7 +4,7 @@ import type { Anomaly, Dependency } from './result.ts';
 export interface Edge extends Omit<Dependency, 'reason'> {
   /** The key's number, or -1 for a real-time or process edge. */
   readonly key: number;
-  /** True if the search for a write order assumed this edge, and no read proves it. */
+  /** True if no read proves this edge: the checker assumed it while ordering the writes. */
   readonly isInferred?: boolean;
 }
 
@@ -20,8 +20,8 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * Where no read shows the order of some writes, `edges` assumes one order. Every other order
-   * leads to a cycle too. `support` has the edges of all these cycles.
+   * If the order of some writes is unknown and every order gives a cycle, this has the edges of all
+   * those cycles. `edges` is then only one of the cycles.
    */
   readonly support: readonly Edge[];
 }

@@ -11,9 +11,8 @@ import { Transactions } from './transactions.ts';
 import { findWitnesses } from './versions/reads.ts';
 
 /**
- * The time limit applies only to the search for a write order. That search is needed if reads do
- * not show the order of some writes, and only for registers or under snapshot isolation. Everything
- * else takes linear time.
+ * The time limit applies only to the search that orders writes whose order no read reveals. The
+ * rest of the check takes linear time.
  */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
   /**
@@ -88,8 +87,8 @@ export function analyzeTransactions(
 }
 
 /**
- * Throws if `options` is a string, as in `checkTransactions(history, 'serializable')`. Otherwise
- * that call would silently check the default consistency level.
+ * Rejects the mistaken call `checkTransactions(history, 'serializable')`, which would silently
+ * check the default consistency level.
  */
 export function expectOptions(options: TransactionOptions): void {
   if (typeof options !== 'string') return;

@@ -28,8 +28,9 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * The check first assumes that writers commit in real-time order. If that leads to a cycle, it
- * exempts the writers on the cycle and tries again. After this many tries, it exempts all writers.
+ * To save time, the check first assumes that writers commit in real-time order. If that gives a
+ * cycle, it retries without assuming this for the writers on the cycle. After this many tries, it
+ * drops the assumption entirely.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -135,15 +136,15 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // Appends that no read observed can be serialized in any order. They need the search only under
-    // snapshot isolation, where two writers of one key must not overlap.
+    // If no read saw some appends, any serial order of them is valid. Only snapshot isolation has
+    // to search for their order, because it forbids concurrent writers of one key.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }
   return { finding: null, unordered, doubt };
 }
 
-/** Adds process and real-time edges. Returns the committed rows, sorted by return time. */
+/** Adds process and real-time edges. Returns the committed transactions, by return time. */
 function addTimes(
   graph: Graph,
   history: Transactions,

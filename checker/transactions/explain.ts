@@ -13,7 +13,7 @@ export interface Explanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
   readonly lines: readonly string[];
-  /** The transactions that prove the violation, whether or not any other transaction committed. */
+  /** The rows of the transactions that suffice to prove the violation. */
   readonly rows: readonly number[];
 }
 
@@ -159,9 +159,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // `to` did not read `version`, so the edge relies on the order of the register's versions. The
-    // writers of `version` and its predecessors prove that order: each of them read the version
-    // that it replaced.
+    // The edge relies on the order of the register's versions up to `version`. Their writers prove
+    // that order, because each writer read the version that it replaced.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
@@ -179,10 +178,7 @@ export class Explainer {
   }
 }
 
-/**
- * Returns a transaction that observed the appends at both ends of a ww edge. Falls back to one that
- * observed only the append of `from`, and then to `from` itself.
- */
+/** Returns the transaction whose read proves that `from` appended to a list before `to`. */
 function findReader(writes: Writes, { from, to }: Edge): number {
   return (
     [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??

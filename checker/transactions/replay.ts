@@ -11,7 +11,7 @@ interface Execution {
   /** The rows of the committed transactions, in commit order. */
   readonly order: Int32Array;
   commitAt(row: number): number;
-  /** Only used under snapshot isolation. */
+  /** The time at which the transaction takes its snapshot. Only snapshot isolation uses it. */
   snapshotAt(row: number): number;
 }
 
@@ -127,9 +127,9 @@ class Database {
   }
 
   /**
-   * Whether the running transaction may get the value `read` from `key`.
+   * Whether a transaction's read of `key` may return the value `read`.
    *
-   * @param hidden the index in `#values` of the first write that is too new for its snapshot
+   * @param hidden the index in `#values` of the first write after the transaction's snapshot
    * @param own the index in `#values` at which the transaction's own writes start
    */
   #canRead(key: number, read: Json, hidden: number, own: number): boolean {

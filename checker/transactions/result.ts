@@ -40,7 +40,7 @@ export interface TransactionResult extends CheckResult {
    * is violated. If none is violated, it is the strongest level.
    */
   readonly consistency: Consistency;
-  /** Set for a `violation`. `counterexample` has the explanation and the transactions involved. */
+  /** The anomaly that was found. Null unless the verdict is `violation`. */
   readonly anomaly: Anomaly | null;
   /**
    * For `valid`: the ids of the committed transactions, in a commit order that explains every read.

@@ -37,14 +37,16 @@ export class Transactions {
   /** The initial value of every register. */
   readonly initialValue: Json;
   readonly keys: Key[] = [];
-  /** The transaction in row r has the steps from `firstSteps[r]` to before `firstSteps[r + 1]`. */
+  /**
+   * For each transaction, the index of its first step. The next entry marks the end of its steps.
+   */
   readonly firstSteps: Int32Array;
   /** For each step, the row of its transaction. The next four arrays are indexed by step too. */
   readonly rows: Int32Array;
   readonly keyNumbers: Int32Array;
   readonly kinds: Uint8Array;
   readonly values: Json[];
-  /** The next step on the same key; -1 after the last. */
+  /** For each step, the index of the next step on the same key, or -1 if there is none. */
   readonly nextOfKey: Int32Array;
   readonly hasLists: boolean;
   readonly #areKeysSets: boolean;
@@ -80,9 +82,8 @@ export class Transactions {
   }
 
   /**
-   * An event can have a `key` field besides the keys in its steps. Returns true if that field only
-   * repeats one of those keys, so that it can be ignored. Otherwise the field is a namespace, as
-   * with `jepsen.independent`: `x` in one namespace is not the same key as `x` in another.
+   * True if the `key` field of each event only repeats a key from the event's steps. If false, the
+   * field is a namespace for the keys in the steps, as with `jepsen.independent`.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {
@@ -107,7 +108,7 @@ export class Transactions {
 
   keyName(key: number): string {
     const { name } = this.keys[key] as Key;
-    // Quote the key if both 1 and "1" exist, which happens if a client changes its type.
+    // If the history has both the keys 1 and "1", quote the string to distinguish them.
     const hasTwin =
       typeof name === 'string' && this.#numbers.has(swapNumberAndString(name) ?? Number.NaN);
     return hasTwin ? `key ${valueText(name)}` : keyText(nameOf(name));
@@ -118,10 +119,7 @@ export class Transactions {
     throw new HistoryError(this.table.lineOf(row), this.table.at(row).id, problem);
   }
 
-  /**
-   * Returns the steps as the `invoke` event lists them. Returns undefined if the `ok` event is
-   * already known to repeat them, because then they need no comparison.
-   */
+  /** Returns the steps of the `invoke` event, or undefined if the `ok` event has the same steps. */
   #getInvokedSteps(operation: Operation, row: number): Json | undefined {
     return this.table.repeatsInput(row) ? undefined : operation.input;
   }

@@ -73,11 +73,10 @@ export function runningTask(): VitestTask | undefined {
 }
 
 /**
- * Returns a time limit that ends before the test's timeout, or undefined if the test has none.
+ * Returns a time limit that ends before the test times out, or undefined if it has no timeout.
  *
- * vitest starts the test's clock before hooks and earlier retries, but its timeout excludes them.
- * So the test may have more time left than computed here. To allow for that, the limit is never
- * less than `MIN_SHARE` of the timeout.
+ * The elapsed time is overestimated if hooks or earlier retries ran, because vitest's `startTime`
+ * includes them. So the limit is always at least `MIN_SHARE` of the timeout.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -31,11 +31,11 @@ export interface WorkersOptions
   > {
   /** The number of threads. Default: one per processor. */
   readonly threads?: number;
-  /** How long the calling thread tries alone before others are started. Default: one second. */
+  /** How long to check in the calling thread before starting workers. Default: one second. */
   readonly aloneMs?: number;
   /** Aborts the check, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** The module that the threads run. Default: this package's own. */
+  /** The entry point of the worker threads. Default: the worker script of this package. */
   readonly worker?: URL;
 }
 
@@ -72,8 +72,8 @@ export async function checkWithWorkers(
 }
 
 /**
- * Decides objects in the calling thread. Returns the undecided objects once `aloneMs` has passed,
- * for workers to take over. A single undecided object is finished here instead.
+ * Decides objects in the calling thread. If at least two are still undecided after `aloneMs`, it
+ * stops and returns them, so that workers can take over.
  */
 function tryAlone(
   objects: ObjectChecks,

@@ -12,7 +12,7 @@ export interface Task {
   };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
-  /** The time limit of the whole check. `elapsedMs` of it had passed when the task was created. */
+  /** The time limit of the whole check, including the `elapsedMs` spent before this task. */
   readonly timeLimitMs: number;
   readonly elapsedMs: number;
   readonly memoryLimitBytes: number;

@@ -49,7 +49,7 @@ export async function runInThreads(
   }
 }
 
-/** When to stop waiting for the threads. */
+/** A timer that limits how long the calling thread waits for the workers. */
 class Deadline {
   readonly reached: Promise<void>;
   #resolve: () => void = () => undefined;

@@ -12,21 +12,19 @@ export interface Value {
   /** If `writer` is a cas, the value that it expects to replace. Otherwise undefined. */
   readonly replacedKey: JsonKey | undefined;
   /**
-   * The value's block. Null until `writer` has certainly taken effect: it returned, or another
-   * operation saw the value.
+   * Null until `writer` is known to have taken effect, because it returned or its value was seen.
    */
   block: Block | null;
   /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
   /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** If a cas changed A to this value, `previous` is A. Null for the first value of a `Block`. */
+  /** The value that a cas replaced with this one. Null for the first value of a `Block`. */
   previous: Value | null;
   next: Value | null;
   /**
-   * The time by which a cas had certainly overwritten this value, or Infinity. It is the earliest
-   * return of an operation on a later value of the same block. An operation that is called after
-   * this time cannot read this value.
+   * The time by which a cas had certainly overwritten this value. An operation that is called later
+   * cannot read the value. Infinity until such a cas is known.
    */
   closedAt: number;
 }
@@ -44,8 +42,8 @@ export interface Block {
   /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * The earliest return in any block that must come after this one, or Infinity. An operation that
-   * is called after this time cannot belong to this block.
+   * An operation that is called after this time cannot join this block, because an operation of a
+   * later block has already returned. Infinity until a later block is known.
    */
   closedAt: number;
 }

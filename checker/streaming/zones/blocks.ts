@@ -61,11 +61,9 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas fits into every linearization. `key` is the value that the cas expected.
-   * The cas can fail at any moment when the register holds another value. Such a moment is certain
-   * in two cases:
-   * - The cas was called before the write of `key` was called.
-   * - `key` was overwritten before the cas returned.
+   * True if a failed cas is sure to fit into the linearization. It needs a moment at which the
+   * register does not hold `key`, the value that the cas expected. Such a moment exists if `key`
+   * was written after the cas was called, or overwritten before the cas returned.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -75,9 +73,7 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the settled operations: those that no future operation can precede. A whole
-   * block is settled once every operation that could still join it has returned. Those are the
-   * operations called before the block's `closedAt`.
+   * Removes and returns the operations that are settled: no future operation can precede them.
    *
    * @param pendingSince the call time of the oldest pending operation that has not crashed
    */
@@ -109,11 +105,10 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the operations at the start of `block` whose order is final. Otherwise a
-   * block would grow forever if one value is read repeatedly, or if every write is a cas.
+   * Removes and returns the first operations of `block`, as far as their order is final. This keeps
+   * a block from growing forever, for example if every write is a cas.
    *
-   * `block` must be the only one in `#active`. Then no other block can precede these operations,
-   * because they took effect before any pending operation was called.
+   * @param block must be the only active block, so that no other block can precede it
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -133,10 +128,10 @@ export class Blocks {
   }
 
   /**
-   * Adds a value to its block. Call it once the value's writer has certainly taken effect. If the
-   * writer is cas(A, B), then A must have been written too. So A is added first, in the same way.
+   * Adds a value to its block, once the value's writer has certainly taken effect. If cas(1, 2)
+   * wrote the value, then the write of 1 took effect too, so 1 is added first.
    *
-   * @returns the block; null if A is not readable, or if another cas has already replaced A
+   * @returns the block; null if the cas cannot have succeeded
    */
   #addToBlock(value: Value): Block | null {
     const chain: Value[] = [];
@@ -163,15 +158,12 @@ export class Blocks {
 }
 
 /**
- * The blocks in which an operation has returned, and whose position in the order is not final yet.
+ * Holds each block from its first return until its position in the linearization is final.
  *
- * Block X must precede block Y if an operation of X returned before an operation of Y was called.
- * The blocks have a valid order unless two must precede each other (Gibbons and Korach 1997).
- * Suppose that X must precede Y. Then Y's first return closes X: an operation called later cannot
- * join X, or Y would have to precede X too.
- *
- * Blocks that are not closed all overlap in time, so there are at most as many of them as there are
- * concurrent operations.
+ * 1. Block X must precede block Y if an operation of X returned before one of Y was called.
+ * 2. An order exists unless two blocks must precede each other (Gibbons and Korach 1997).
+ * 3. So if X must precede Y, no operation that is called after Y's first return can join X. That
+ *    time is X's `closedAt`.
  */
 class ActiveBlocks {
   #blocks: Block[] = [];
@@ -180,7 +172,6 @@ class ActiveBlocks {
     return this.#blocks.length;
   }
 
-  /** The only active block, or null if there are none or several. */
   get only(): Block | null {
     const [only, other] = this.#blocks;
     return only === undefined || other !== undefined ? null : only;
@@ -191,9 +182,9 @@ class ActiveBlocks {
   }
 
   /**
-   * Must be called when a block has grown.
+   * Updates each block's `closedAt` after an operation has joined the block `grown`.
    *
-   * @returns false if the blocks cannot be ordered any more
+   * @returns false if two blocks must now precede each other, which is a violation
    */
   update(grown: Block): boolean {
     for (const block of this.#blocks) {

@@ -10,23 +10,22 @@ export interface Position {
 }
 
 interface WaitingCas {
-  /** The value that the cas compared with. */
+  /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * Where the linearization ended at the time the cas returned. From there on, it may have to
-   * change to make room for the cas. Null if the cas fits into every linearization.
+   * The end of the linearization when this failed cas returned. Operations after this position may
+   * have to be reordered so that the cas fits. Null if the cas is sure to fit.
    */
   readonly uncertainFrom: Position | null;
 }
 
 /**
- * The failed cas operations that have returned but are not linearized yet. Each needs a position at
- * which the register does not hold the value that it expected. A cas is "uncertain" if the
- * linearization so far may have no such position. Operations that are appended after an uncertain
- * cas returned may have to be reordered.
+ * Holds each failed cas from its return until it is linearized. A failed cas needs a position at
+ * which the register does not hold the expected value. The cas is "uncertain" if the linearization
+ * may have no such position.
  */
 export class FailedCas {
-  /** In the order of their returns. */
+  /** The failed cas operations that are not linearized yet, sorted by return time. */
   readonly #waiting = new Map<Operation, WaitingCas>();
 
   get count(): number {
@@ -34,8 +33,8 @@ export class FailedCas {
   }
 
   /**
-   * The position from which the linearization may have to change to make room for a failed cas.
-   * Null if every waiting cas is sure to fit.
+   * Operations after this position may have to be reordered so that a failed cas fits between them.
+   * Null if every failed cas is sure to fit.
    */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
@@ -49,11 +48,10 @@ export class FailedCas {
   }
 
   /**
-   * Appends each waiting cas that can come next in the linearization. A cas can come next if
-   * `held`, the register's value, is not the value that it expected. Also, all operations that
-   * returned before its call must be linearized already.
+   * Appends a failed cas to the linearization as soon as both conditions hold:
+   * - The register's value, `held`, differs from the value that the cas expected.
+   * - All operations that returned before the cas was called are linearized.
    *
-   * @param append adds the cas to the linearization
    * @param oldestReturn gives the earliest return time among the operations not yet linearized
    */
   appendPossible(
@@ -69,8 +67,8 @@ export class FailedCas {
   }
 
   /**
-   * True if the given operation must wait for a failed cas: one that returned before the operation
-   * was called, and that has no sure position in the linearization yet.
+   * True if the given operation must wait until a failed cas is linearized. It waits only for a cas
+   * that precedes it in real time and might not fit into the linearization.
    */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {

@@ -15,14 +15,12 @@ const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
- * Builds a linearization from settled operations: those that no future operation can precede. At
- * each cut (checkpoint), it verifies the linearization so far and discards it. Operations that are
- * not linearized yet are kept for the next cut.
+ * Builds a linearization from operations that are settled: no future operation can precede them. At
+ * each cut (checkpoint), it verifies the linearization so far and discards it.
  *
- * A failed cas needs a position at which the register does not hold the value that it expected.
- * Until the cas has such a position, two rules apply:
- * - Operations that were called after the cas returned must wait.
- * - Operations that were appended after the cas returned are kept, because they may have to move.
+ * A failed cas needs a position at which the register does not hold the expected value. If such a
+ * position may not exist, operations that were called after the cas returned wait until one is
+ * found.
  */
 export class OrderBuilder {
   /** The value that the register holds at the end of the order. */
@@ -105,8 +103,7 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // A cut (checkpoint) scans all of `#window`. So cut only if at least half of `#window` is
-    // linearized and can be discarded.
+    // `cut` scans all of `#window`, so wait until it can discard at least half of the operations.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;
@@ -126,10 +123,10 @@ export class OrderBuilder {
   }
 
   /**
-   * Verifies the linearization that was built since the last `cut`, and discards it. Keeps any
-   * suffix that may have to change to make room for a failed cas.
+   * Verifies the linearization so far and discards it. Keeps the last operations if they may have
+   * to be reordered so that a failed cas fits between them.
    *
-   * @param mustHold selects the operations in `window` that the linearization must contain
+   * @param mustHold selects the operations that the linearization must contain
    * @throws Error if the linearization is wrong, which is a bug in this checker
    */
   cut(mustHold: (operation: Operation) => boolean = () => false): void {

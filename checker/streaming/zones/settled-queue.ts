@@ -10,7 +10,7 @@ export interface SettledOperations {
   readonly firstReturnAt: number;
   /** The latest call in the whole block. */
   readonly lastCallAt: number;
-  /** True if this is only a prefix of the block. The rest must directly follow it in the order. */
+  /** True if `operations` is only a prefix of the block. The rest must be linearized next. */
   readonly isPart: boolean;
 }
 
@@ -32,9 +32,8 @@ export class SettledQueue {
   }
 
   /**
-   * Removes and returns the block that comes next in the linearization; null if none can. A block
-   * can come next if no other queued block must precede it. If several can, the one with the
-   * earliest return wins. A prefix of a block (`isPart`) waits for all blocks queued before it.
+   * Removes and returns a block that no other queued block must precede. Returns null if no block
+   * can be appended to the linearization yet.
    *
    * @param canBegin says whether a block's first operation can be appended now
    */

@@ -26,17 +26,16 @@ interface HandoverEvent {
 }
 
 /**
- * The streaming version of the `zones` engine. It checks a register on which each read identifies
- * the write that it saw. So a value may be written again only after its earlier write can no longer
- * be read. The time to process a return is proportional to the number of concurrent operations.
+ * The streaming version of the `zones` engine. It checks a register whose values are unique, so
+ * that each read identifies the write that it saw.
  *
  * The engine gives up in three cases:
- * - A value is written again too soon.
- * - The linearization built so far has no room for a failed cas.
+ * - A value is written again while its earlier write can still be read.
+ * - A failed cas does not fit into the linearization built so far.
  * - The history has an append.
  *
- * The `Frontier` engine then continues from the register's value after the verified operations.
- * This is sound, because no pending operation can precede a verified one.
+ * The `Frontier` engine then checks the operations that are not verified yet. This is sound,
+ * because none of them can precede a verified operation.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';

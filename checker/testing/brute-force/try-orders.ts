@@ -41,8 +41,8 @@ export function tryOrders(
       const earlier = before[i] ?? 0;
       if ((left & (1 << i)) === 0 || (earlier & left & needed) !== 0) continue;
       const next = apply(state, operation, spec);
-      // `earlier` has the operations that must precede this one. Those still left are optional, and
-      // can no longer take effect, so drop them.
+      // Also remove the optional operations that were skipped: those in `earlier` cannot take
+      // effect after this operation.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
     deadEnds.add(configuration);

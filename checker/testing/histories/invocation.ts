@@ -8,7 +8,7 @@ export interface OperationStyle {
   /** For sets: whether to generate reads of the whole set, and whether to generate removes. */
   readonly reads: boolean;
   readonly removes: boolean;
-  /** The amount that is added to counters; null for random amounts. */
+  /** The amount that each `add` adds to a counter; null for random amounts. */
   readonly delta: number | null;
 }
 

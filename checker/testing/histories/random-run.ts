@@ -6,7 +6,7 @@ import { type ModelTest, testOf } from './model-tests.ts';
 import type { Answer } from './spec.ts';
 import { drawWrongAnswer } from './wrong-answer.ts';
 
-/** The parameters of a random history. Shares are in percent. */
+/** The parameters of a random history. */
 export interface RunPlan {
   readonly model: string;
   readonly operations: number;
@@ -33,7 +33,7 @@ interface StoredObject {
   readonly key: string | null;
   /** The object's current state, as JSON text. */
   state: string;
-  /** Every state that the object has had, to draw wrong answers from. */
+  /** Every state that the object has had. Wrong answers are generated from these states. */
   readonly states: string[];
 }
 
@@ -46,7 +46,7 @@ interface OpenOperation {
 interface Client {
   process: number;
   open: OpenOperation | null;
-  /** The answer of the open operation; null until it takes effect. */
+  /** The answer to the client's pending operation; null until that operation takes effect. */
   answer: Answer | null;
   willCrash: boolean;
   /** The name (`f`) of the client's last successful operation. */
@@ -161,8 +161,8 @@ class Simulation {
 
   #takeEffect(client: Client, open: OpenOperation): void {
     const answer = this.#answer(open);
-    // Usually leave a refused operation pending and try it again later, like a client that waits
-    // for a lock. A cas is the exception: it fails at once.
+    // If an operation cannot succeed yet, it usually stays pending and is retried, like a client
+    // that waits for a lock. A cas never waits: it fails at once.
     const isRefused = answer.outcome !== 'ok' && open.invocation.f !== 'cas';
     if (isRefused && !this.#chance.percent(20 + this.#plan.wrongAnswers)) return;
     client.answer = answer;

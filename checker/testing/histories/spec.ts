@@ -4,8 +4,8 @@ export interface Request {
   readonly f: string;
   readonly input: unknown;
   /**
-   * The answer that the history recorded. It is set only while brute force tries an order. A `Spec`
-   * needs it only if several answers are right. For example, a lock may return any larger token.
+   * The recorded answer, set only during brute force. A `Spec` needs it if several answers are
+   * right. For example, a lock may return any fencing token that is larger than the last one.
    */
   readonly output?: unknown;
   readonly outcome?: string;
@@ -20,7 +20,7 @@ export interface Answer {
    */
   readonly seen: string | null;
   readonly state: string;
-  /** An error that a store may return to mean the same as this answer, such as `not-found`. */
+  /** An error, such as `not-found`, that the simulated store may return in place of this answer. */
   readonly error?: string;
 }
 
@@ -44,7 +44,7 @@ export const answer = (state: string, value: unknown): Answer => ({
 });
 /** Builds the answer of an operation that cannot succeed in this state. */
 export const refuse = (state: string): Answer => ({ outcome: 'fail', seen: null, state });
-/** Builds the answer of an operation whose precondition failed, such as a cas. */
+/** Builds the answer for a failed precondition, as when a cas finds an unexpected value. */
 export const mismatch = (state: string, error?: string): Answer => ({
   outcome: 'mismatch',
   seen: null,

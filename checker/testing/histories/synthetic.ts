@@ -5,7 +5,7 @@ export interface Synthetic {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** How many of a thousand operations crash; half of those take effect. */
+  /** The number of crashed operations per 1000. Half of the crashed operations take effect. */
   readonly crashedPerMille: number;
   readonly seed: number;
 }
@@ -25,7 +25,7 @@ export interface Turn {
 
 /** A store that chooses each operation and performs it at once. */
 export interface SyntheticStore {
-  /** The client that must do the next operation; null if any may. */
+  /** Returns the client that must run the next operation, or null if any client may run it. */
   nextClient?(): number | null;
   perform(turn: Turn): { f: string; input?: Json; output?: Json; key?: string };
 }
@@ -92,8 +92,8 @@ function createRegisters(): SyntheticStore {
 }
 
 /**
- * Builds an event field by field. The file readers avoid object spread too, so benchmarks run on
- * objects with the same V8 layout as in a real check.
+ * Avoids object spread, as the file readers do. That gives the events the same V8 memory layout in
+ * a benchmark as in a real check.
  */
 function momentOf(
   { process, f, key }: Pick<Moment, 'process' | 'f' | 'key'>,

@@ -40,9 +40,8 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
 };
 
 /**
- * Removes each `Unit` (a group of operations that the minimizer removes together) in turn.
- *
- * @throws Error if a removal makes the history up to `moment` non-linearizable
+ * Checks that the history up to `moment` stays linearizable when any one unit is removed. A unit is
+ * a group of operations that the minimizer removes together.
  */
 function expectUnits(
   operations: readonly Operation[],

@@ -7,10 +7,8 @@ import type { Trial } from './try-many.ts';
 const MAX_STEPS = 300;
 
 /**
- * Compares the shortcuts (`decideByValue` and `Windows`) with brute force. They must find no
- * violation in a linearizable history. If `Windows` blames some operations, no order may explain
- * their answers, even with the help of other operations. The trial returns `unknown` if both
- * shortcuts miss a violation.
+ * Uses brute force to confirm what the shortcuts (`decideByValue` and `Windows`) find. Returns
+ * `unknown` if the history has a violation that both shortcuts miss.
  */
 export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   const { operations } = subject;

@@ -1,4 +1,4 @@
-// Uses `assert`, because vitest's `expect` takes as long as checking a small history.
+// This file uses `assert` for speed: one call of vitest's `expect` takes as long as a small check.
 
 import assert from 'node:assert/strict';
 import { check } from '../../check.ts';

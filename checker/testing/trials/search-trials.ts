@@ -21,9 +21,8 @@ export function searchTrial(model: Model): Trial {
 }
 
 /**
- * Compares the search with brute force. Pruning normally starts only in a hard search, but here it
- * is on from the first step. The trial checks the verdict, the order and the violating operation.
- * It also checks that the history up to the time `search.refutedAt` is not linearizable.
+ * Compares the search with brute force, with pruning enabled from the first step. Normally only a
+ * hard search prunes, so small histories would not test the pruning.
  */
 export const prunedTrial: Trial = ({ model, spec, operations, subject, answer }) => {
   const relevant = model.relevant?.(subject.operations) ?? subject.operations;

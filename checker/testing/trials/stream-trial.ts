@@ -46,7 +46,7 @@ export function streamTrial(options: CheckerOptions = {}, counts: ByEngine = new
   };
 }
 
-/** @throws Error if a limit was reached */
+/** @throws Error if the streaming check gave up at one of its resource limits */
 function expectNotExhausted({ exhausted }: StreamResult): void {
   if (exhausted === null || exhausted === NOTHING_ANSWERED) return;
   throw new Error(`expected no limit to be reached, but ${exhausted}`);

@@ -66,7 +66,7 @@ export class TestCase {
     return this.operations.some(hasAnswer) ? this.answer : 'inconclusive';
   }
 
-  /** The result of `check` with minimizing turned off, so a counterexample may be large. */
+  /** The result of `check`. Its counterexample is not minimized, and so may be large. */
   get checked(): CheckResult {
     this.#checked ??= check(this.paired, this.model, { minimizingMs: 0 });
     return this.#checked;

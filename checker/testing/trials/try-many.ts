@@ -26,8 +26,8 @@ export interface Seeds {
 }
 
 /**
- * Each trial runs on this many histories before the next trial gets them. Switching trials after
- * every history takes a third longer, because of CPU cache misses.
+ * Trials run on batches of this many histories. Without batches, the tests take a third longer
+ * because of CPU cache misses.
  */
 const BATCH = 50;
 
@@ -41,8 +41,7 @@ export function tryMany(model: string, trial: Trial, seeds: Seeds): Tally {
 }
 
 /**
- * Runs several trials on the same random histories of the model, so that each history is drawn and
- * decided by brute force only once.
+ * Runs several trials on the same random histories, so that brute force runs only once per history.
  *
  * @throws Error with the trial's name, the seed and a minimal history, if a trial fails
  */

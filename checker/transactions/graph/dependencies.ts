@@ -2,7 +2,7 @@ import type { OperationTable } from '../../history/table/table.ts';
 import type { Version, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
-/** A run of versions of one key that are known to follow each other directly. */
+/** A sequence of versions of one key, in which each version directly follows the previous one. */
 export interface Chain {
   readonly key: number;
   /** The transactions (as rows) that wrote the chain's first and last version. */
@@ -13,11 +13,11 @@ export interface Chain {
 }
 
 /**
- * Adds the edges that the reads of one key prove. The reads link the key's versions into chains.
- * The chain that starts with the initial version comes first.
+ * Adds the dependency edges of one key. Reads reveal chains of consecutive versions, but not always
+ * the order between those chains.
  *
  * @param hasSnapshots false under read committed, where a read may return any earlier version
- * @returns the other chains. No read shows in which order they follow the first.
+ * @returns the chains whose order is unknown: all except the chain of the initial version
  */
 export function addKeyEdges(
   graph: Graph,
@@ -53,8 +53,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // A ww edge to the writer of `next` is needed only if a list read showed both appends. In all
-  // other cases that writer read this version, so the loop below gives it a wr edge.
+  // Only lists need a ww edge between consecutive versions. In a register, the next writer has read
+  // this version, so its wr edge already orders the two transactions.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {

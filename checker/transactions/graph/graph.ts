@@ -1,6 +1,6 @@
 import type { Edge } from '../anomalies.ts';
 
-/** The edge kinds, indexed by the constants below. A lower number indicates a worse anomaly. */
+/** The names of the edge kinds. The constants below are indices into this list. */
 const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'rw', 'process', 'realtime'];
 export const WW = 0;
 export const WR = 1;
@@ -8,8 +8,8 @@ export const RW = 2;
 export const PROCESS = 3;
 export const REALTIME = 4;
 /**
- * The kind of a helper edge, which is not a dependency. It leads from a transaction's snapshot node
- * to its commit node, or out of a junction node (see `Graph`).
+ * Marks a helper edge, which is not a dependency. For example, a helper edge leads from a
+ * transaction's snapshot node to its commit node.
  */
 export const ONWARD = 5;
 
@@ -23,11 +23,10 @@ const INTS_PER_EDGE = 3;
 const KIND_BITS = 3;
 
 /**
- * The dependency graph of transactions. Node n is the commit of row n. Under snapshot isolation,
- * each transaction has a second node for its snapshot. Junction nodes connect many sources to many
- * targets with few edges.
- *
- * Each node has a linked list of its incoming edges. The newest edge can be removed again.
+ * The dependency graph of transactions. It has three kinds of nodes:
+ * - Each transaction has a commit node, whose number is the transaction's row.
+ * - Under snapshot isolation, each transaction also has a snapshot node.
+ * - A junction is a helper node that connects many sources to many targets with few edges.
  */
 export class Graph {
   nodeCount: number;
@@ -97,10 +96,9 @@ export class Graph {
   }
 
   /**
-   * Converts a cycle of graph edges to dependencies between transactions. Drops `ONWARD` edges.
+   * Converts a cycle of graph edges to dependencies between transactions. Omits helper edges.
    *
-   * @param firstInferred the number of the first edge that the search for a write order added. No
-   *   read proves that edge or any later one.
+   * @param firstInferred edges with this index or higher are marked as assumed, not proven by reads
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);

@@ -1,13 +1,10 @@
 import { type Graph, ONWARD } from './graph.ts';
 
-/** The search for a shorter cycle stops after this many edges, which takes about a second. */
+/** The search for the shortest cycle stops after visiting this many edges (about a second). */
 const MAX_VISITED_EDGES = 30_000_000;
 
 interface Components {
-  /**
-   * The `roots` given to `findComponents`, and all nodes that have a path to a root. They are in
-   * topological order if there is no cycle.
-   */
+  /** The nodes that `findComponents` visited, in topological order if there is no cycle. */
   readonly order: Int32Array;
   /**
    * For each node, the id (from 1) of its strongly connected component, or 0 if it is on no cycle.
@@ -27,12 +24,9 @@ export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
-  /**
-   * Each call of `find` has a number. For each node, `#searches` holds the number of the last call
-   * that reached it. `#edges` and `#targets` hold the next edge and the next node on the path from
-   * that node to the goal.
-   */
+  /** For each node, the number of the last `find` call that reached it. */
   readonly #searches: Int32Array;
+  /** For each node, the next edge on its shortest path. `#targets` has the next node. */
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
   #search = 0;
@@ -61,8 +55,8 @@ export class Paths {
   ): number[] | null {
     const graph = this.#graph;
     this.#search += 1;
-    // `now` is the current BFS level, and `next` the following one. Both hold (edge, target) pairs.
-    // An `ONWARD` edge is not a dependency, so it has length 0 and stays in the current level.
+    // `now` and `next` are the current and the next BFS level, as flat lists of (edge, target)
+    // pairs. A helper edge (`ONWARD`) has length 0, so it stays in the current level.
     let [now, next]: [number[], number[]] = [[], []];
     const expand = (node: number) => {
       for (let edge = graph.firstEdgeTo(node); edge >= 0; edge = graph.nextEdge(edge)) {
@@ -123,8 +117,8 @@ export function findShortestCycle(
 }
 
 /**
- * Several edges may connect the same two nodes as `edge`. Returns the one whose kind shows the
- * worst anomaly: ww is worse than wr, and wr is worse than rw.
+ * Among the edges with the same source and target as `edge`, returns the one that indicates the
+ * worst anomaly. From worst to mildest, the kinds are ww, wr and rw.
  */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
   let worst = edge;

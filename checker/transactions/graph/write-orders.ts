@@ -12,8 +12,8 @@ interface Choice {
 }
 
 /**
- * A cycle that the search found. Some of its edges come from a `Choice`. If such a choice was
- * forced, `reasons` has the earlier conflict that forced it.
+ * A cycle that appeared when the search chose an order for two chains of versions. `reasons` has
+ * the earlier cycles that forced any `Choice` on this cycle.
  */
 interface Conflict {
   readonly edges: readonly Edge[];
@@ -35,7 +35,7 @@ export class WriteOrders {
   readonly #order: NodeOrder;
   readonly #firstEdge: number;
   readonly #choices: Choice[] = [];
-  /** The edges added by choices, kept so that they can be undone. */
+  /** The edges that each `Choice` added to the graph. Backtracking removes them again. */
   readonly #added: { readonly to: number; readonly choice: number }[] = [];
 
   constructor(graph: Graph, order: NodeOrder) {
@@ -45,10 +45,11 @@ export class WriteOrders {
   }
 
   /**
-   * Reorders the transactions until no two chains of versions of the same key overlap.
+   * Searches for an order of the transactions in which each key's chains of versions do not
+   * interleave.
    *
    * @param keys the chains of each key
-   * @returns a cycle if there is no such order, or `late` if time runs out
+   * @returns a cycle if there is no such order, or `'late'` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
     // At first, order two chains only if the opposite order gives a cycle. Guessing too early could
@@ -68,7 +69,7 @@ export class WriteOrders {
     return 'found';
   }
 
-  /** Tries both orders of two chains, and keeps an order only if the opposite one gives a cycle. */
+  /** Orders two chains without guessing: if one order gives a cycle, chooses the other. */
   #probe(early: Chain, late: Chain): Conflict | null {
     const at = this.#choices.length;
     for (const [one, other] of [
@@ -169,9 +170,8 @@ export class WriteOrders {
   }
 
   /**
-   * Builds the violation when two chains give a cycle in either order. The result's `edges` are the
-   * cycle from the order that was tried first, because that cycle is easier to follow. Its
-   * `support` has the edges of every cycle that the proof needs.
+   * Builds the violation when both orders of two chains give a cycle. It shows the cycle of the
+   * order that was tried first, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

@@ -4,8 +4,10 @@ import type { Step } from '../../history/steps.ts';
 const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 'r' };
 
 /**
- * Builds sequential transactions T0, T2, T4 and so on, each in its own process. The text
- * `x+1 y=2 x?[1] fail` appends 1 to x, writes 2 to y, reads [1] from x, and then fails.
+ * Builds one transaction from each text. They run one after another, each in its own process, and
+ * are named T0, T2, T4 and so on.
+ *
+ * For example, `x+1 y=2 x?[1] fail` appends 1 to x, writes 2 to y, reads [1] from x, and fails.
  */
 export function parseTransactions(...texts: readonly string[]): RecordedEvent[] {
   return texts.flatMap((text, process): RecordedEvent[] => {

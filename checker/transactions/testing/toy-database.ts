@@ -12,19 +12,19 @@ export interface Plan {
   /** How many commits old a snapshot may be. With 0, the database is strictly serializable. */
   readonly lag: number;
   /**
-   * Which transactions get stale snapshots:
-   * - `readers`: only read-only transactions. The database is serializable.
-   * - `checked`: all transactions. A write conflict aborts one, which gives snapshot isolation.
-   * - `unchecked`: all transactions. Write conflicts are ignored.
-   * - `steps`: all transactions. Each read gets a new snapshot.
+   * How the database uses stale snapshots:
+   * - `readers`: only read-only transactions get one. The database is serializable.
+   * - `checked`: every transaction gets one, and aborts on a write conflict (snapshot isolation).
+   * - `unchecked`: every transaction gets one, and write conflicts are ignored.
+   * - `steps`: every read gets its own snapshot.
    */
   readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
   readonly unknownPercent: number;
 }
 
 /**
- * A key is replaced by a new one after `writesPerKey` writes. Its data is freed after this many
- * further replacements, when no running transaction uses it any more.
+ * Old keys are regularly replaced by new ones. An old key's data is freed after this many further
+ * replacements. By then, no running transaction uses the key.
  */
 const KEPT_GENERATIONS = 1000;
 
@@ -72,10 +72,7 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
 class ToyDatabase {
   readonly #chance: Chance;
   readonly #plan: Plan;
-  /**
-   * Each of the `plan.keys` slots holds one key at a time. This counts the writes generated for
-   * each slot, over all keys that the slot has held.
-   */
+  /** The number of writes generated for each slot. A slot is a key and the keys that replace it. */
   readonly #drawn: number[] = [];
   readonly #writes = new Map<Json, { readonly value: Json; readonly commit: number }[]>();
   #commits = 0;

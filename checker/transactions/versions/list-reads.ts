@@ -21,7 +21,8 @@ export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
   /**
-   * Entry n is the version that appended the list's nth element. Entry 0 is the initial version.
+   * For each length of the list, the version that added its last element. Entry 0 is the initial
+   * version.
    */
   readonly #owners: Version[];
 
@@ -103,8 +104,8 @@ export class ListReads {
   }
 
   /**
-   * Reports a wrong read of a list. One element may be the likely cause: nobody appended it, its
-   * transaction aborted, or it appears twice. If so, reports that element instead.
+   * Reports a wrong read of a list. If the list has an impossible element, such as a duplicate or a
+   * value that nobody appended, the report blames that element.
    */
   #wrong(
     name: WrongRead['name'],

@@ -112,9 +112,9 @@ function findRegisterVersion(
 }
 
 /**
- * Links each version to its successor: if a transaction read a version and then wrote the key, its
- * write is the next version. If two transactions did that with the same version, returns the cycle
- * of this lost update.
+ * Links each version to the next: a transaction that reads a version and then writes the key
+ * creates the next version. If two transactions update the same version, that is a lost update, and
+ * this function returns its cycle.
  */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;

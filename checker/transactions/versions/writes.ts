@@ -13,9 +13,9 @@ export class Version {
   readonly row: number;
   /** The values that the transaction wrote or appended, in order. */
   readonly values: Json[];
-  /** The transactions that read exactly this version. */
+  /** The rows of the transactions whose read returned this version. */
   readonly readers: number[] = [];
-  /** A transaction that read a value from this version; -1 if there is none. */
+  /** The row of a transaction whose read included a value of this version; -1 if there is none. */
   seenBy = -1;
   /** The adjacent versions, if reads reveal them. */
   previous: Version | null = null;
@@ -45,9 +45,9 @@ export class Writes {
   readonly key: number;
   readonly isList: boolean;
   readonly initial: Version;
-  /** Sorted by row. Includes the versions of failed transactions. */
+  /** One version per writing transaction, even a failed one, sorted by the transaction's row. */
   readonly versions: Version[] = [];
-  /** A value that was written more than once, so that a read of it does not identify the writer. */
+  /** Set if a value was written more than once. A read of that value cannot identify its writer. */
   repeated: Json | undefined = undefined;
   readonly #writers = new Map<JsonKey, Version>();
 
