@@ -1,5 +1,6 @@
 /**
- * The verdict of a check. With several objects the worst one wins: violation, then inconclusive.
+ * The verdict of a check. If objects have different verdicts, the worst one counts: `violation` is
+ * worse than `inconclusive`.
  */
 export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
 
@@ -10,7 +11,7 @@ export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
  * and `violatingOperation` describe only that subset, not the whole history.
  */
 export interface Counterexample {
-  /** The object; null if the events have no keys. */
+  /** The object's key; null if the events have no keys. */
   readonly key: string | null;
   /**
    * Describes the violation in one or more sentences. The text is generated when this property is
@@ -22,8 +23,8 @@ export interface Counterexample {
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: number;
   /**
-   * False if the search for `violatingOperation` ran out of steps or time. The object's first wrong
-   * answer may then be a different one, and the explanation says so.
+   * True if `violatingOperation` is known to have the earliest wrong answer. False if the checker
+   * ran out of steps or time before it could tell.
    */
   readonly earliest?: boolean;
   /**
@@ -32,9 +33,8 @@ export interface Counterexample {
    */
   readonly culprits: readonly number[];
   /**
-   * True if the culprits are known to be minimal. That means the violation at `violatingOperation`
-   * disappears if any one read is removed, or if all operations on any one value are removed. False
-   * if minimizing ran out of time.
+   * True if the culprits are minimal: the violation at `violatingOperation` disappears when you
+   * remove one read, or all operations on one value. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
@@ -49,15 +49,15 @@ export interface PartitionResult {
   readonly engine: string;
   /** The number of operations, without failed ones. */
   readonly operations: number;
-  /** For `valid`: ids in an order that explains every answer. */
+  /** For `valid`: the ids of the operations, in an order that explains every answer. */
   readonly linearization: readonly number[] | null;
   /** For `violation`: the operations that have no linearization, and why. */
   readonly counterexample: Counterexample | null;
   /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
   /**
-   * The number of answers in the longest prefix of the history that was linearized. If a fast
-   * engine found a violation, this counts only among the operations that the engine blamed.
+   * How many answers were linearized before the check ended. If a fast engine found a violation,
+   * only the answers of the operations that it blamed are counted.
    */
   readonly explained: number;
   /** The number of operations with an answer. */
@@ -70,18 +70,15 @@ export interface CheckResult {
   /** The model's name. */
   readonly model: string;
   /**
-   * Names the methods that decided the objects, such as `zones`. If there were several, each has
-   * its number of objects: `zones 30, search 2`.
+   * The method that decided the objects, such as `zones`. Several methods are listed with the
+   * number of objects that each decided: `zones 30, search 2`.
    */
   readonly engine: string;
   /** The number of objects. Each is checked alone. */
   readonly partitions: number;
   /** The number of operations, without failed ones. */
   readonly operations: number;
-  /**
-   * Says why the verdict is `inconclusive`. Either a limit was reached, and the text says how far
-   * the search got. Or no operation was answered: an empty history is never `valid`.
-   */
+  /** Says why the verdict is `inconclusive`: a limit was reached, or no operation was answered. */
   readonly exhausted: string | null;
   /** The earliest violation of any object. `results` has each object's own counterexample. */
   readonly counterexample: Counterexample | null;

@@ -4,8 +4,8 @@ import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /**
- * With fewer operations than this, simplifying usually costs more time than it saves. It is then
- * done only if the caller expects a hard search, and so sets `hardAfter`.
+ * On fewer operations than this, the model's `simplify` usually costs more time than it saves. So
+ * it is skipped, unless the caller sets `hardAfter` because it expects a hard search.
  */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 

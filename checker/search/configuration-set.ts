@@ -9,10 +9,14 @@ const NO_ROWS: Int32Array = new Int32Array(0);
  * would otherwise spend most of its time allocating one.
  */
 const SPARE_WORDS = 2048;
-/** The spare table, or null while a search uses it. */
+/** A hash table that searches reuse to avoid allocations. Null while a search uses it. */
 let spare: Int32Array | null = new Int32Array(SPARE_WORDS);
 
-/** Returns a table of zeros. @throws RangeError if the machine does not have enough memory */
+/**
+ * Returns a table of zeros.
+ *
+ * @throws RangeError if the machine does not have enough memory
+ */
 function allocate(words: number): Int32Array {
   if (words > SPARE_WORDS || spare === null) return new Int32Array(words);
   const rows = spare;
@@ -44,7 +48,9 @@ function release(rows: Int32Array, words: number): void {
  */
 export class ConfigurationSet {
   readonly #memory: Memory;
-  /** The number of words in a row's hash key: everything but the bits of crashed operations. */
+  /**
+   * How many words of a row are hashed. The bits of crashed operations are left out of the hash.
+   */
   readonly #keyWords: number;
   readonly #width: number;
   readonly #firstCapacity: number;
@@ -77,7 +83,7 @@ export class ConfigurationSet {
       row = (row + 1) & (this.#capacity - 1);
     }
     if (isFull && this.#rows[home * this.#width] !== 0) return this.#put(home, event, state, mask);
-    // Some rows must stay empty, or a lookup would never end.
+    // Keep some rows of the hash table empty: a lookup probes until it finds an empty row.
     if (this.#size * 4 >= this.#capacity * 3) return true;
     this.#size += 1;
     return this.#put(row, event, state, mask);

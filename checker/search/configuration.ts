@@ -17,8 +17,8 @@ export class Configuration {
   /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */
   readonly mask: number[];
   /**
-   * The undo log. An entry is the position of a linearized operation, or `~event` when the search
-   * moved past a return.
+   * The undo log. Linearizing an operation adds its position. Moving past a return adds `~event`,
+   * which is negative.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
@@ -52,7 +52,7 @@ export class Configuration {
     return this.#timeline.returnOrder[this.event] ?? NONE;
   }
 
-  /** True if this pending, answered operation can be linearized next. */
+  /** True if this pending operation can be linearized next. Do not pass a crashed operation. */
   isOpen(position: number): boolean {
     const slot = this.#slot(position);
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
@@ -89,10 +89,11 @@ export class Configuration {
   }
 
   /**
-   * Returns the first operation that is not yet linearized in a class of identical crashed
-   * operations. Returns NONE if there is none, or if it has not been called yet.
+   * Returns the next unused operation from a class of identical crashed operations. Returns NONE if
+   * all operations called so far are used up.
    *
-   * @param skipped the number of unused operations to skip
+   * @param number the index of the class
+   * @param skipped how many unused operations to skip
    */
   crashedCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;

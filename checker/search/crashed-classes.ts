@@ -13,11 +13,11 @@ export class CrashedClasses {
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * For each class, the state after one of its operations. The entry is VARIOUS if the result
-   * depends on the state before the operation.
+   * For each class of identical crashed operations, the state that such an operation leads to. The
+   * entry is VARIOUS if that depends on the previous state.
    */
   readonly #results: number[];
-  /** The classes whose effect depends on the state. */
+  /** The classes of crashed operations whose resulting state depends on the previous state. */
   readonly #dependent: number[] = [];
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
@@ -34,9 +34,9 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations that are worth running right before an operation of
-   * this kind. A class qualifies if the operation is refused without it, or if the order of the two
-   * affects the resulting state.
+   * Returns the classes of crashed operations that an operation of this kind may need in `state`.
+   * Operation A needs a crashed operation C if the model refuses A without C, or if swapping C and
+   * A changes the resulting state.
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -65,8 +65,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations whose result may depend on whether they run in state
-   * `before` or in state `after`.
+   * Returns the classes of crashed operations that may lead to different states when run from
+   * `before` and from `after`. A write is not among them: it always leads to the same state.
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -75,8 +75,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Runs one crashed operation of each class in `state`. Adds a class to `#dependent` if it gave a
-   * different result in a state that was tried earlier.
+   * Finds crashed operations whose result depends on the state, and adds their classes to
+   * `#dependent`. To do so, it runs each in `state` and compares the result with earlier runs.
    */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;

@@ -2,7 +2,7 @@ import type { Configuration } from './configuration.ts';
 import type { Insertions } from './insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** A value of `Frame.#next`. It means: try the operation that returns next. */
+/** Marks a frame that has tried nothing yet. It will first try the operation that returns next. */
 const REQUIRED = -1;
 
 /** A stack frame of the search: a configuration, and which candidates have been tried from it. */

@@ -7,9 +7,9 @@ import { listTrailIds, NONE, type Timeline } from './timeline.ts';
  * more operations wins.
  */
 export class FurthestOrder {
-  /** The number of returns that the order passed. */
+  /** How far this order got: the number of returns that it explains. */
   event = 0;
-  /** The search may try several initial states. This order begins in the one with this index. */
+  /** The index of this order's initial state among those that the search tries. */
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
@@ -32,12 +32,12 @@ export class FurthestOrder {
   }
 
   /**
-   * Saves the configuration's order if it got further. Only the changed suffix is copied, so many
-   * small improvements still take linear time in total.
+   * Saves the configuration's order if it beats the best order so far. Copies only the part that
+   * differs, so that all updates together take linear time.
    */
   update({ event, trail }: Configuration, start: number): void {
     if (event < this.event) return;
-    // Both orders passed the same number of returns, so the longer trail has more operations.
+    // On a tie in returns, keep the order with more operations, which has the longer undo log.
     if (event === this.event && trail.length <= this.#trail.length) return;
     this.event = event;
     this.start = start;
@@ -46,7 +46,7 @@ export class FurthestOrder {
     this.#shared = trail.length;
   }
 
-  /** Must be called when the search backtracks, with the new length of its trail. */
+  /** Must be called when the search backtracks, with the new length of its undo log. */
   undoTo(length: number): void {
     this.#shared = Math.min(this.#shared, length);
   }

@@ -22,17 +22,17 @@ export class Insertions {
   readonly #current: Configuration;
   readonly #timeline: Timeline;
   readonly #classes: CrashedClasses;
-  /** The pending answered operations, split into read-only ones and the rest. */
+  /** The pending operations that will get an answer. `#pure` has the read-only ones. */
   readonly #pure: number[] = [];
   readonly #other: number[] = [];
   /**
-   * The chain of crashed operations that is being built. `#taken[i]` is the class (group of
-   * identical operations) of `#chain[i]`, and `#along[i]` is the state before it.
+   * The chain of crashed operations that is being built. Entry i of the three arrays describes one
+   * operation: its position, its class, and the state before it.
    */
   readonly #chain: number[] = [];
   readonly #taken: number[] = [];
   readonly #along: number[];
-  /** The length of the longest chain so far. */
+  /** The length of the longest chain of crashed operations built so far. */
   #longest = 1;
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
@@ -49,12 +49,10 @@ export class Insertions {
   }
 
   /**
-   * Returns the next crashed operations to try, plus the answered operation that needs them (unless
-   * it is read-only). Shorter chains come first. The search must be in the same configuration at
-   * every call.
+   * Returns the next insertion (see the class comment), shortest first. The search must be in the
+   * same configuration at every call.
    *
-   * @param several true to allow chains of several crashed operations; must not change between
-   *   calls
+   * @param several true to allow several crashed operations in a row; must not change between calls
    * @returns null if the search should check its budget and call again; undefined at the end
    */
   next(several: boolean): readonly number[] | null | undefined {
@@ -89,7 +87,7 @@ export class Insertions {
     }
   }
 
-  /** Extends the chain by `missing` crashed operations, in every possible way. */
+  /** Appends `missing` more crashed operations to the current chain, in every possible way. */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
     const before = this.#along.at(-2);
     const among = before === undefined ? null : this.#classes.dependentOn(before, this.#last);
@@ -120,7 +118,8 @@ export class Insertions {
   }
 
   /**
-   * For each pending operation that needs the whole chain, yields the chain plus that operation.
+   * Yields the chain of crashed operations once for each pending operation that needs all of them,
+   * with that operation appended.
    */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
@@ -145,7 +144,10 @@ export class Insertions {
     return number < (this.#taken.at(-1) as number) && this.#after(without, last) === next;
   }
 
-  /** True if the operation needs every operation in the chain to reach the state `end`. */
+  /**
+   * True if the operation at `position` needs the whole chain of crashed operations: dropping or
+   * postponing any of them no longer leads to the state `end`.
+   */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, index) => {
       let state = this.#along[index] as number;

@@ -37,8 +37,8 @@ export class LookAhead {
   }
 
   /**
-   * Returns the position of the next read, whose result must begin with the current state. Returns
-   * NONE if there is no such read, or if the state may be overwritten before it.
+   * Returns the position of the next read. The current state must be a prefix of what that read
+   * saw. Returns NONE if no read is left, or if the state may be overwritten before the read.
    */
   nextAnswer(current: Configuration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
@@ -54,7 +54,9 @@ export class LookAhead {
     return NONE;
   }
 
-  /** True if appends can turn the state into the one that the read at position `answer` saw. */
+  /**
+   * True if the state is a prefix of what a read returned. `answer` is the position of that read.
+   */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
     const read = this.#operation(answer);

@@ -14,12 +14,12 @@ export class Kinds {
   readonly #fs: string[] = [];
   #cached: ReadonlyMap<Operation, number> | null = null;
 
-  /** @param byProcess whether operations of different processes or keys are of different kinds */
+  /** @param byProcess if true, operations of one kind must also have the same process and key */
   constructor(byProcess: boolean) {
     this.#byProcess = byProcess;
   }
 
-  /** Computes the kinds of these operations in advance, so that `of` only has to look them up. */
+  /** Computes the kinds of these operations in advance, to speed up later lookups. */
   cache(operations: readonly Operation[]): void {
     this.#cached = new Map(operations.map((operation) => [operation, this.of(operation)]));
   }

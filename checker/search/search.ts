@@ -25,9 +25,7 @@ export interface SearchOptions {
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /**
-   * If the model simplified the operations: the return time of the last answer that it relied on.
-   */
+  /** The return time of the latest answer that the model's `simplify` relied on, if it was used. */
   readonly knownAt?: number;
 }
 
@@ -47,15 +45,15 @@ const MAX_INITIAL_CAPACITY = 256;
 /** A search restarts with pruning after `HARD_AFTER + 2 * operations.length` configurations. */
 const HARD_AFTER = 500;
 
-/** The cost, in ordinary steps, of finding one chain of crashed operations to try. */
+/** Finding the next crashed operations to try counts as this many steps of the budget. */
 const STEPS_PER_INSERTION = 100;
 
 /** The estimated memory per operation that the search needs before its first step. */
 const BYTES_PER_OPERATION = 140;
 const BYTES_PER_START = 1_000;
 /**
- * The maximum number of initial states to try. They are collected in a `Set`, which holds at most
- * 2^24 values. The margin is needed because their number can double between two size checks.
+ * The maximum number of initial states to try. It stays well below 2^24, the size limit of the
+ * `Set` that collects them.
  */
 const MAX_STARTS = 2 ** 22;
 
@@ -142,9 +140,9 @@ export class Search {
   }
 
   /**
-   * Continues for about this many steps, or until the status is no longer `running`.
+   * Runs the search for about `maxSteps` steps, or until it ends.
    *
-   * @param maxEntered also pause as soon as `entered` reaches this number
+   * @param maxEntered the search also pauses when it has entered this many configurations in total
    */
   run(maxSteps: number, maxEntered: number = Number.POSITIVE_INFINITY): SearchStatus {
     for (this.#spent = 0; this.#spent < maxSteps && this.status === 'running'; ) {
@@ -157,7 +155,7 @@ export class Search {
     return this.status;
   }
 
-  /** Gives up and frees the memory. The furthest order is kept. */
+  /** Gives up and frees the memory. The best partial order so far stays available. */
   abandon(): void {
     if (this.status === 'running') this.#end('abandoned');
   }
@@ -167,7 +165,7 @@ export class Search {
     return listTrailIds(this.#current.trail, this.#timeline);
   }
 
-  /** The ids in the best partial order so far, which is the one that explains the most returns. */
+  /** The operation ids of the partial order that explains the most answers so far. */
   get longestOrder(): readonly number[] {
     return this.furthest.order;
   }
@@ -178,8 +176,8 @@ export class Search {
   }
 
   /**
-   * True if the first wrong answer may come after `violatingOperation`. Pruning looks ahead, so a
-   * later wrong answer can make the search get stuck at an earlier, correct one.
+   * True if the answer of `violatingOperation` may be correct after all. Pruning looks ahead, so a
+   * wrong answer later in the history can make the search get stuck early.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -189,7 +187,7 @@ export class Search {
     return this.furthest.violatingOperation?.returnAt ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The proof of the violation uses no call or return after this time. */
+  /** The history up to this time is enough to prove the violation. */
   get refutedAt(): number {
     return Math.max(this.#violationAt, this.#refusedForAt);
   }
@@ -198,7 +196,7 @@ export class Search {
     return Math.max(this.#steps.refusedForAt, this.#knownAt);
   }
 
-  /** Linearizes the frame's next possible candidate, or removes the frame if there is none. */
+  /** Linearizes the next operation that the frame has not tried yet. Backtracks if none is left. */
   #advance(frame: Frame): void {
     this.#spent += 1;
     for (;;) {
@@ -215,8 +213,8 @@ export class Search {
   }
 
   /**
-   * Continues from the frame with the next chain of crashed operations that is worth trying.
-   * Returns false if no chain is left.
+   * Tries the next chain of crashed operations that a pending operation needs. Returns false if the
+   * frame has no chain left to try.
    */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
@@ -322,8 +320,8 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // If pruning has proven that no linearization exists, stop after a while. Continuing could
-      // only find a longer partial order.
+      // Once pruning has ruled out a linearization, the search goes on only to find a longer
+      // partial order for the explanation. Limit that effort.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

@@ -8,11 +8,11 @@ export const CODES: number = 2 ** 18;
 export const NONE = -1;
 
 const BITS = 6;
-/** An input is encoded as two values. This code stands for a missing second value. */
+/** An input is encoded as a pair. If it is a single value, this code fills the second half. */
 const NO_SECOND = 63;
 /** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;
-/** The code of an output that equals the input. */
+/** This code is used for the output if it is the same pair as the input. */
 const AS_INPUT = 63;
 
 /**

@@ -6,8 +6,8 @@ import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
 /**
- * Up to this many distinct operations, every state transition is cached. With more, only the recent
- * transitions are cached.
+ * If there are at most this many distinct operations, all state transitions are cached. Otherwise
+ * only the recent ones are.
  */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
@@ -21,7 +21,7 @@ const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
 
-/** Numbers the states of a search, and caches the model's transitions between them. */
+/** Gives each state a number, and caches the model's transitions between states. */
 export class States {
   readonly #model: Model;
   readonly #kinds: Kinds;
@@ -97,7 +97,7 @@ export class States {
  */
 class RecentSteps {
   readonly #mask: number;
-  /** The key of each entry: the state and the kind as one number. 0 marks an empty entry. */
+  /** Each entry's key, which combines a state and an operation's kind. 0 marks an empty entry. */
   readonly #from: Float64Array;
   readonly #to: Int32Array;
 
@@ -121,7 +121,7 @@ class RecentSteps {
   }
 }
 
-/** Numbers the states of a model, from 0. Equal states have the same number. */
+/** Gives each state a number, starting at 0. Equal states get the same number. */
 export class StateNumbers {
   readonly #model: Model;
   readonly #memory: Memory;
@@ -133,7 +133,7 @@ export class StateNumbers {
   isFull = false;
 
   /**
-   * @param extraBytes how many more bytes to charge to `memory` per state, for the caller's data
+   * @param extraBytes the size of the data that the caller stores per state; charged to `memory`
    */
   constructor(model: Model, memory: Memory, extraBytes = 0) {
     this.#model = model;
@@ -154,7 +154,7 @@ export class StateNumbers {
     const key = this.#model.keyOf(state);
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
-    // Count two bytes per character, once for the key and once for the state itself.
+    // A character takes two bytes, and the text is stored twice: in the key and in the state.
     const textBytes = typeof key === 'string' ? key.length * 4 : 0;
     const bytes = BYTES_PER_STATE + textBytes + this.#extraBytes;
     if (!this.#memory.take(bytes)) {
@@ -166,7 +166,7 @@ export class StateNumbers {
     return this.#states.push(state) - 1;
   }
 
-  /** Removes all states, frees their memory, and returns them. */
+  /** Empties the table and frees its memory. Returns the states that it held. */
   clear(): readonly Json[] {
     const old = this.#states;
     this.#memory.giveBack(this.#bytes);

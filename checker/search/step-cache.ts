@@ -30,9 +30,7 @@ export class StepCache {
     return this.#kinds;
   }
 
-  /**
-   * The cached states and transitions. When the cache reaches its memory limit, it starts empty.
-   */
+  /** The cached states and transitions. A full cache is replaced with an empty one. */
   get states(): States {
     if (this.#states === null || this.#states.isFull) {
       this.#states = new States(this.#model, this.kinds, new Memory(this.#memoryLimitBytes));

@@ -39,8 +39,9 @@ export class Steps {
   /**
    * Linearizes the operation at `position`, unless the model or pruning rules that out.
    *
-   * @param answer the position of an upcoming read whose result must begin with the state, or NONE
-   * @returns the next state; NONE if the operation was not linearized
+   * @param answer for lists and strings, the position of the next read, or NONE. The new state must
+   *   be a prefix of what that read returns.
+   * @returns the new state; NONE if the operation was not linearized
    */
   take(state: number, position: number, answer: number): number {
     if (this.#ahead?.canReachAfter(state, position, answer) === false) return NONE;
@@ -77,10 +78,10 @@ export class Steps {
 }
 
 /**
- * Takes all steps that need no decision: linearizes the pure operations whose answers are right in
- * this state, and passes the returns of linearized operations.
+ * Takes all steps that involve no choice. It linearizes read-only operations whose answers fit the
+ * state, and moves past the returns of operations that are already linearized.
  *
- * @returns how many returns it passed. If this is `maxReturns`, there may be more steps to take.
+ * @returns how many returns it moved past. If this is `maxReturns`, more steps may be left.
  */
 export function takeForcedSteps(
   current: Configuration,
@@ -114,7 +115,7 @@ function linearizePure(
     const position = current.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
     current.linearize(position);
-    // This may have unblocked a sub-operation in a slot that the loop has passed, so start over.
+    // The next sub-operation may now be ready, and its slot may be an earlier one. So scan again.
     if (sequences !== null) slot = -1;
   }
 }

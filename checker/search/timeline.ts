@@ -16,12 +16,12 @@ const MAX_MOVES_PER_OPERATION = 64;
  * The operations of one object, prepared for the search. `operations` is in call order, and an
  * operation is identified by its position there.
  *
- * The search records the linearized operations in a bit mask. A pending operation borrows one bit,
- * called its slot, until it returns. Read-only operations use the slots below `pureSlots`.
+ * The search records the linearized operations in a bit mask:
  *
- * Crashed operations never return, so each has a permanent bit after the slots. Identical crashed
- * operations form a class. They are interchangeable, so the search uses them in call order. A
- * crashed sub-operation has no class: it takes an ordinary slot, and never releases it.
+ * - A pending operation borrows one bit, called its slot, until it returns. Read-only operations
+ *   use the slots below `pureSlots`.
+ * - A crashed operation never returns, so it has a permanent bit after the slots. As an exception,
+ *   a crashed sub-operation takes a slot and keeps it.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -35,19 +35,22 @@ export interface Timeline {
    */
   readonly calledBefore: readonly number[];
   /**
-   * For each operation, the index of its bit in the mask of linearized operations. Crashed
-   * operations have permanent bits; the others have slots, which are reused after the return.
+   * For each operation, the index of its bit in the mask of linearized operations. A bit is reused
+   * after its operation has returned. Crashed operations keep their bits.
    */
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
-  /** For each class of crashed operations, the positions of its operations. */
+  /** The positions of the crashed operations, in groups of identical ones ("classes"). */
   readonly crashed: readonly (readonly number[])[];
-  /** The class of each crashed operation, NONE for all others. */
+  /** For each crashed operation, the index of its group in `crashed`. NONE for other operations. */
   readonly classOf: readonly number[];
-  /** The sub-operations, which must take effect in a given order; null if there are none. */
+  /** The order in which sub-operations must take effect; null if there are no sub-operations. */
   readonly sequences: Sequences | null;
-  /** How many 32-bit words the slots and the crashed operations take in a mask. */
+  /**
+   * A mask has `slotWords` 32-bit words for pending operations, then `crashedWords` for crashed
+   * ones.
+   */
   readonly slotWords: number;
   readonly crashedWords: number;
 }
@@ -73,7 +76,7 @@ export function buildTimeline(
     classOf,
     isPure,
   );
-  // Avoids object spread, which creates slower objects.
+  // The fields are listed one by one, because objects built with spread syntax are slower.
   return {
     operations,
     kinds,
@@ -210,8 +213,8 @@ class SlotPool {
 }
 
 /**
- * The sub-operations of one recorded operation form a sequence: they overlap, but must take effect
- * in their order. Operations are identified by their positions.
+ * Records the order of sub-operations. The sub-operations of one operation overlap in time, but
+ * must take effect in a fixed order. Each is identified by its position in `operations`.
  */
 class Sequences {
   readonly #next = new Map<number, number>();
@@ -229,12 +232,12 @@ class Sequences {
     }
   }
 
-  /** The operation that comes right after this one in its sequence, or NONE. */
+  /** Returns the sub-operation that must take effect right after this one, or NONE. */
   next(position: number): number {
     return this.#next.get(position) ?? NONE;
   }
 
-  /** Whether another operation must take effect before this one. */
+  /** True if this sub-operation must wait for an earlier one of the same operation. */
   follows(position: number): boolean {
     return this.#followers.has(position);
   }

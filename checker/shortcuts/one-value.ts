@@ -8,13 +8,13 @@ import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
 /**
- * Each element of the set or list is checked by its own search. These searches split `maxSteps`
- * equally, and each gets this many extra steps per operation.
+ * Each element of a set or list gets an equal share of the step budget, plus this many steps for
+ * each of its operations.
  */
 const STEPS_PER_OPERATION = 10;
 /**
- * The shortcut is skipped if all reads together return more than `maxSteps` times this many
- * elements.
+ * `decideByValue` gives up if the reads return too many elements in total. It allows this many for
+ * each step of its budget.
  */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
@@ -76,12 +76,14 @@ export function decideByValue(
 }
 
 /**
- * Each element has its own order, and these orders may place the same whole-object read at
- * different times. This function pins each read to the latest of those times, and then orders each
- * element's operations again.
+ * Gives each read of the whole set or list a single linearization point.
  *
- * @param points the linearization points from the elements' separate orders
- * @returns candidate linearization points, which the caller must verify
+ * 1. The elements were linearized separately, so a read may have a different point for each
+ *    element. Fix the read at the latest of these points.
+ * 2. Linearize each element's operations again, around the fixed reads.
+ *
+ * @param points the linearization points that were found for the separate elements
+ * @returns new points for all operations, which the caller must verify
  */
 function alignReads(
   whole: readonly Operation[],

@@ -10,14 +10,14 @@ import { type RefutedWindow, Windows } from './windows.ts';
 
 /** Shortcuts are first tried when the search has entered this many configurations. */
 const FIRST_ATTEMPT_AT = 2_000;
-/** An attempt at the shortcuts gets this many steps per configuration that the search entered. */
+/** The shortcuts' budget grows with the search: this many steps for each visited configuration. */
 const STEPS_PER_CONFIGURATION = 10;
 /**
  * The step limit of one attempt at the shortcuts. An attempt cannot be interrupted, so it must be
  * short: this many steps take about a second with a slow model.
  */
 const MAX_STEPS = 200_000;
-/** Up to this many operations, a violation is minimized directly, without trying a shortcut. */
+/** If an object has at most this many operations, its violation is minimized without shortcuts. */
 const MAX_OPERATIONS_TO_MINIMIZE = 100;
 
 /** The result of a shortcut that decided an object. */
@@ -47,7 +47,7 @@ export class Shortcuts {
   #windows: Windows | null = null;
 
   /**
-   * @param operations the operations that the search orders
+   * @param operations the operations that were passed to the search
    * @param rows all operations on the object
    */
   constructor(operations: readonly Operation[], rows: Rows, model: Model) {
@@ -92,7 +92,7 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // Pruning can stop the search long before the wrong answer, so also try later windows.
+    // Pruning looks ahead, so the wrong answer may come long after `stuckAt`. Look there too.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
@@ -107,8 +107,8 @@ export class Shortcuts {
   }
 
   /**
-   * The window was found among simplified operations. This replaces its culprits with the original
-   * operations, and adds the operations that their simplification relied on.
+   * Maps culprits that the model's `simplify` has rewritten back to the original operations. Also
+   * adds the operations that `simplify` relied on.
    */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));

@@ -7,12 +7,13 @@ import type { Operation } from '../history/operation.ts';
 interface Sightings {
   readonly value: Json;
   /**
-   * The indices of the reads that saw the value, ascending. A duplicate element repeats its index.
+   * The indices of the reads that saw the value, in ascending order. A read that saw the value
+   * twice is listed twice.
    */
   readonly indices: number[];
 }
 
-/** For each add or other operation on an element, at most this many overlapping reads are kept. */
+/** An operation such as an add is checked against at most this many reads that overlap it. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
@@ -43,8 +44,8 @@ export class WholeReads {
   /**
    * Returns the reads, with every element except `key` removed from their outputs.
    *
-   * @param own the operations on that element, such as its adds. If given, the result has only the
-   *   reads close to those operations, and the reads in which the element appears or disappears.
+   * @param own the operations on that element, such as its adds. Pass them to skip irrelevant reads
+   *   (see the class comment).
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

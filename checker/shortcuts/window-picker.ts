@@ -9,7 +9,7 @@ export class WindowPicker {
   readonly #model: Model;
   /** The positions of the operations that never returned. */
   readonly #crashed: readonly number[];
-  /** For each position, the latest finite return time among the operations up to that position. */
+  /** Entry i is the latest return time of operations 0 to i, ignoring those that never returned. */
   readonly #latestReturn: Float64Array;
 
   /** @param operations in the order of their calls */

@@ -17,16 +17,16 @@ export interface RefutedWindow {
    */
   readonly operations: readonly Operation[];
   /**
-   * The model to explain the violation with. Several start states were tried, and this model begins
-   * in the one that explains the most answers.
+   * The model for explaining the violation. Its initial state is the start state from which the
+   * most answers can be explained.
    */
   readonly model: Model;
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if `operations` were rewritten by the model's `simplify`, which may rely on answers
-   * outside the window. `culprits` are then the original operations. They are only known to have no
-   * linearization from the object's real initial state.
+   * True if the window was found after the model's `simplify` had rewritten the history. The
+   * violation is then proven only for the object's real initial state, not for every start state.
+   * `operations` has the rewritten operations, and `culprits` has the original ones.
    */
   readonly isSimplified?: boolean;
 }
@@ -39,10 +39,7 @@ const SHORT_SIZES = [2, 4];
  * searches need far fewer steps.
  */
 const STEPS_FOR_SHORT = 1_000;
-/**
- * Building a list or string as a start state is charged to the step budget. This many elements or
- * characters count as one step.
- */
+/** Building a start state costs one step for this many list elements or string characters. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
@@ -78,8 +75,8 @@ export class Windows {
   }
 
   /**
-   * Looks for a violation among the last operations up to the return time `until`. Starts with one
-   * operation, and then tries longer and longer windows.
+   * Looks for a violation in a window of operations that ends at the time `until`. Tries a window
+   * of one operation first, and then longer ones.
    */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
@@ -93,8 +90,8 @@ export class Windows {
   }
 
   /**
-   * For each return after `moment`, looks for a violation among the few operations that lead up to
-   * it. If the steps run out, the next call resumes at the same return.
+   * Looks for a violation in short windows of operations. Each return after `moment` is tried as
+   * the end of a window. If the steps run out, the next call continues the scan.
    *
    * @param moment the history before this time is known to be linearizable
    */
@@ -129,8 +126,8 @@ export class Windows {
   }
 
   /**
-   * Minimizes a window that has a violation. If the violation remains without an operation's
-   * answer, that operation is marked as crashed (`info`), or dropped if it is read-only.
+   * Minimizes a violation by removing every answer that it does not depend on. An operation that
+   * loses its answer is marked as crashed (`info`), or dropped if it is read-only.
    */
   #minimize(window: readonly Operation[], found: Model): RefutedWindow {
     let [operations, model] = [window, found];
@@ -171,8 +168,8 @@ export class Windows {
   /**
    * Tries to prove that the operations have no linearization from any start state.
    *
-   * @returns a model that begins in the start state that explained the most answers; null if there
-   *   is a linearization, or if the steps run out
+   * @returns null if the proof fails or runs out of steps. Otherwise a copy of the model, whose
+   *   initial state is the start state that explained the most answers.
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -188,8 +185,8 @@ export class Windows {
   }
 
   #startModelAt(state: Json): Model {
-    // Drop the model's verifier, `firstWrong`: it would ignore `state` and start from the original
-    // initial state.
+    // Remove the model's `firstWrong` method, because it always replays an order from the original
+    // initial state, not from `state`.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }
@@ -268,7 +265,7 @@ function findReachableStates(
   const states = [...starts];
   const known = new Set<JsonKey>(starts.map((state) => model.keyOf(state)));
   let steps = 0;
-  // The loop also visits the states that are added meanwhile.
+  // This is a breadth-first search: `states` is the queue, and grows during the loop.
   for (const state of states) {
     steps += examples.length;
     if (steps > maxSteps) return null;

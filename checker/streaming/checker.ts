@@ -27,15 +27,14 @@ export interface CheckerOptions {
   /** The memory budget of all objects together. Default: 1 GiB. */
   readonly memoryLimitBytes?: number;
   /**
-   * How many past operations are kept to build a counterexample, in total for all objects. If an
-   * object still has all its operations, its counterexample equals that of `check`. Default:
+   * How many past operations are kept for counterexamples, across all objects. If all operations of
+   * an object are still kept, its counterexample is the one that `check` would give. Default:
    * 10,000.
    */
   readonly keptOperations?: number;
   /**
-   * After this many returns on an object, the checker verifies the order that it has found so far,
-   * and discards it to free memory. While many orders are possible, the interval can be up to 16
-   * times as long. Default: 64.
+   * How often an object's order is verified and then discarded to free memory, counted in returns.
+   * While many orders are possible, the checker waits up to 16 times as long. Default: 64.
    */
   readonly cutEvery?: number;
   /**
@@ -92,7 +91,7 @@ export class Checker {
 
   /**
    * @param model a model or its name
-   * @throws RangeError if there is no model of that name, or its initial values are unknown
+   * @throws RangeError if no model has that name, or if the model's initial value is unknown
    */
   constructor(model: string | Model, options: CheckerOptions = {}) {
     this.#model = modelOf(model);
@@ -123,9 +122,9 @@ export class Checker {
   }
 
   /**
-   * The amount of data held now. With the register engine `zones`, `states` counts readable values,
-   * and `configurations` counts chains of values linked by cas. None of these numbers grows with
-   * the length of a history.
+   * How much data the checker holds now. These numbers do not grow with the length of the history.
+   * The register engine `zones` reports its values as `states`, and its cas chains as
+   * `configurations`.
    */
   get held(): { operations: number; configurations: number; states: number } {
     return this.#partitions.held;
@@ -145,7 +144,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // Let the model interpret the operation first. Advancing the clock may hand it to an engine.
+      // Interpret the operation first: advancing the clock may pass the operation to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);

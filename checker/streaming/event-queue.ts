@@ -50,9 +50,7 @@ export class EventQueue {
     this.#returns.length = 0;
   }
 
-  /**
-   * Removes the next event and returns it; null if the next one is held back, or if there is none.
-   */
+  /** Removes and returns the next event. Returns null if no event is ready. */
   next(): QueuedEvent | null {
     const event = this.#events[this.#head];
     if (event === undefined || !event.invocation.isCompleted) return null;

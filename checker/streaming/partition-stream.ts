@@ -61,13 +61,16 @@ export class PartitionStream {
     this.advance();
   }
 
-  /** Passes the queued events to the engine, up to the first call that has not completed. */
+  /**
+   * Passes the queued events to the engine. Stops at the call of an operation that is still
+   * pending.
+   */
   advance(): void {
     while (this.status === 'undecided') {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Expand only once: engines match a return to its call by object identity.
+      // Create the sub-operations only once: engines need the same objects at call and return.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -129,9 +132,8 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // The `zones` engine has not yet found a place in the order for at least one failed cas. If
-    // there is no such place, that cas is an earlier violation. The general engine, `Frontier`, can
-    // decide this.
+    // The `zones` engine has left a failed cas unchecked, and that cas may be an earlier violation.
+    // Replay the unverified events with the general engine, `Frontier`, to find out.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -180,11 +182,11 @@ export class PartitionStream {
 interface Continuation {
   readonly frontier: Frontier;
   /**
-   * The amount to add to `PartitionStream.explained`, which already counts all replayed answers. It
-   * is 0 if the replay explained them all, and otherwise negative.
+   * A correction to add to `PartitionStream.explained`. For example, it is -2 if the frontier could
+   * not explain the last two answers that were already counted there.
    */
   readonly explained: number;
-  /** If the new frontier could not replay all events: why, and at which operation. Else null. */
+  /** Why the replay stopped early, and at which operation. Null if it replayed all events. */
   readonly end: {
     readonly result: 'refuted' | ExhaustedBudget;
     readonly operation: Operation;

@@ -6,7 +6,7 @@ import type { ExhaustedBudget } from './stream-engine.ts';
 
 /** The objects of a stream: one per key, or a single one if the model is not per key. */
 export class Partitions {
-  /** In the order of their first operations. */
+  /** All objects, in the order of their first operations. */
   readonly all: PartitionStream[] = [];
   /** The first object that was found to have a violation. */
   refuted: PartitionStream | null = null;
@@ -37,11 +37,11 @@ export class Partitions {
   }
 
   /**
-   * Advances the clock of all objects. Returns before `time` can then go to the engines, because no
-   * more calls can arrive with the same time.
+   * Advances the clock of all objects. A return is held back while a call with the same time may
+   * still arrive, so this releases the returns that are earlier than `time`.
    */
   advanceTo(time: number): void {
-    // Scan only when the clock advances: many objects can have returns at the same time.
+    // Many events can have the same time, so do not loop over the objects for each of them.
     if (time <= this.#time) return;
     this.#time = time;
     for (const one of this.#withReturns) {
@@ -129,8 +129,7 @@ export class KeptOperations<T> {
   /**
    * Records that the object keeps one more operation.
    *
-   * @returns null, unless the total now exceeds the limit. Then it returns the object with the most
-   *   operations, which must drop them.
+   * @returns the object that must now drop its operations to stay within the limit, or null
    */
   add(one: T): T | null {
     const count = (this.#countOf.get(one) ?? 0) + 1;

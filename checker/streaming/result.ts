@@ -8,7 +8,7 @@ export type StreamStatus = 'undecided' | 'violation' | 'inconclusive';
 
 /** Why an object's operations have no linearization. */
 export interface StreamViolation {
-  /** The object; null if the events have no keys. */
+  /** The object's key; null if the events have no keys. */
   readonly key: string | null;
   /** Which operation is impossible, and why. */
   readonly explanation: string;
@@ -24,9 +24,8 @@ export interface StreamViolation {
    */
   readonly counterexample: Counterexample | null;
   /**
-   * The method that confirmed the violation, or null if time ran out. If `counterexample` is null,
-   * the method is `search`: it checked only the most recent operations, from every state that was
-   * possible before them.
+   * The method that confirmed the violation, or null if time ran out. If older operations were
+   * already dropped, `search` confirms it on the recent ones, from every possible start state.
    */
   readonly refutedBy: string | null;
 }
@@ -60,8 +59,8 @@ export interface StreamResult {
   /** The model's name. */
   readonly model: string;
   /**
-   * Names the engines that decided the objects, such as `streaming zones`. If there were several,
-   * each has its number of objects: `streaming zones 3, streaming frontier 1`.
+   * The engine that decided the objects, such as `streaming zones`. Several engines are listed with
+   * the number of objects that each decided: `streaming zones 3, streaming frontier 1`.
    */
   readonly engine: string;
   /** How many objects there were. */

@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { SegmentStart } from './segment/segment.ts';
 
-/** Which budget ran out. */
+/** Which budget ran out. `allowance` is the limit on configurations examined per event. */
 export type ExhaustedBudget = 'time' | 'memory' | 'allowance';
 
 /**
@@ -18,8 +18,8 @@ export interface StreamEngine {
   /** The engine's name in results. */
   readonly name: string;
   /**
-   * How much data the engine holds. `ZonesStream` has no configurations or states. It reports its
-   * chains of values linked by cas as `configurations`, and its values as `states`.
+   * How much data the engine holds. The register engine, `ZonesStream`, reports its values as
+   * `states`, and its cas chains as `configurations`.
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**

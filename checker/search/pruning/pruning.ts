@@ -37,7 +37,7 @@ export class Pruning {
     );
   }
 
-  /** True if the model's look-ahead has proven that no linearization exists. */
+  /** True if the model has proven that no linearization exists. */
   get isHopeless(): boolean {
     return this.#outlook?.isHopeless === true;
   }
@@ -62,8 +62,8 @@ export class Pruning {
   }
 
   /**
-   * Linearizes the pending writes that nobody reads, right before the operation at `position`. Does
-   * nothing unless that operation overwrites them.
+   * If the operation at `position` is a write, this first linearizes the pending writes whose
+   * values nobody reads. They are overwritten at once, so they affect no answer.
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);
@@ -72,7 +72,7 @@ export class Pruning {
 
 /**
  * Identical pending operations are interchangeable, so the search tries only the one that returns
- * first. An order that starts with another of them stays valid if the two are swapped.
+ * first. This loses nothing: the others return later, so they can wait.
  */
 class IdenticalOperations {
   readonly #timeline: Timeline;
@@ -90,7 +90,7 @@ class IdenticalOperations {
     for (const [event, position] of returnOrder.entries()) {
       const kind = kindOf[position] as number;
       eventOf[position] = event;
-      // Sub-operations are not interchangeable: a swap could reorder their sequence.
+      // Sub-operations must keep their order, so they are not interchangeable even if identical.
       if (sequences?.isOrdered(position) === true) continue;
       earlier[position] = last[kind] as number;
       last[kind] = position;

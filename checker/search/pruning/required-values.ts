@@ -32,8 +32,8 @@ export class RequiredValues {
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
   /**
-   * For each kind of operation, true if the value that it writes may matter even though no
-   * operation requires that exact value. See `Holding.isNeeded`.
+   * For each kind of operation, true if the value that it writes may matter even if nobody reads
+   * it. For example, a later append builds on a written list.
    */
   readonly #isNeeded: readonly boolean[];
   /**
@@ -99,10 +99,10 @@ export class RequiredValues {
   }
 
   /**
-   * Linearizes the pending writes that nobody reads, right before the operation at `position`. Does
-   * nothing unless that operation overwrites them.
+   * If the operation at `position` is a write, this first linearizes the pending writes whose
+   * values nobody reads. They are overwritten at once, so they affect no answer.
    *
-   * @param next the state after that operation
+   * @param next the state after the operation at `position`
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     if (!this.#mayInsert || !this.#isWrite(position)) return;
@@ -134,8 +134,8 @@ export class RequiredValues {
   }
 
   /**
-   * Converts a state's number to the number that this class uses for the same value. Returns NONE
-   * if no operation requires or writes the value.
+   * Returns the index of the value that the object holds in `state`, for arrays such as `#readers`.
+   * Returns NONE if no operation requires or writes that value.
    */
   #findValue(state: number): number {
     let value = this.#valueOfState[state];

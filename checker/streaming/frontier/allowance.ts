@@ -1,4 +1,4 @@
-/** Unused budget is saved for later events, but only up to the budget of this many events. */
+/** Unused budget carries over to later events, up to this many times the budget of one event. */
 const SAVED_EVENTS = 64;
 
 /**

@@ -7,9 +7,9 @@ export interface Step {
 }
 
 /**
- * Where an order of operations has led: the object's state, and which pending operations are
- * linearized. The order explains every answer so far. Two orders with the same configuration can be
- * continued in the same ways, so only one of them is kept.
+ * Summarizes an order that explains every answer so far: the object's state, and which pending
+ * operations are linearized. Orders with the same configuration can continue in the same ways, so
+ * only one of them is kept.
  */
 export interface Configuration {
   /** The number of the state in `LiveStates`. */
@@ -20,7 +20,7 @@ export interface Configuration {
   readonly used: number;
   /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /** Which of the configurations at the last checkpoint this one descends from, as an index. */
+  /** The index of this configuration's ancestor among the configurations at the last checkpoint. */
   from: number;
 }
 

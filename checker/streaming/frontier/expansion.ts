@@ -23,11 +23,12 @@ const REGISTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Finds all configurations after a return, given those before it (Lowe, "Testing for
- * Linearizability", 2017). The returning operation must be linearized, and any other pending
- * operation may go before it. Read-only operations are linearized as soon as their answer fits,
- * without branching. Orders with fewer crashed operations are tried first, so an order that uses
- * more of them for the same result is dropped.
+ * Computes the configurations after a return from those before it (Lowe, "Testing for
+ * Linearizability", 2017).
+ *
+ * - The returning operation must be linearized. Any other pending operation may go before it.
+ * - A read-only operation is linearized as soon as its answer fits.
+ * - If two orders have the same result, the one that uses extra crashed operations is dropped.
  */
 export class Expansion {
   readonly #context: StreamContext;
@@ -111,12 +112,12 @@ export class Expansion {
       if (this.#states.after(one.state, operation) !== one.state) continue;
       flip(one.mask, slot);
       one.steps = { operation, before: one.steps };
-      // This may have unblocked a sub-operation in a slot that the loop has passed, so start over.
+      // The next sub-operation may now be ready, and its slot may be an earlier one. So scan again.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
 
-  /** Tries to linearize each pending operation next, except for the read-only ones. */
+  /** Branches on which pending operation takes effect next. Read-only ones need no branch. */
   #expand(one: Configuration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
@@ -163,12 +164,10 @@ export class Expansion {
 }
 
 /**
- * Finds the classes (groups of identical crashed operations) that can help to explain an answer
- * before the next return.
+ * Returns the crashed operations that are worth trying now, in groups of identical ones.
  *
- * A crashed write to a register can be postponed, unless the next operation needs its value or is a
- * failed cas. So for registers, this returns only the classes whose value some pending operation
- * needs.
+ * For a register, a crashed write is worth trying only if a pending operation needs its value. But
+ * if a pending cas is going to fail, all writes are tried: any value may be why it fails.
  */
 function findUsableClasses(
   pending: PendingOperations,

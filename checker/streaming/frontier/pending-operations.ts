@@ -121,7 +121,7 @@ export class PendingOperations {
     for (const operation of kept) this.addCrashed(operation);
   }
 
-  /** Given identical crashed operations, returns the first one that `mask` has not linearized. */
+  /** Returns the first of these identical crashed operations whose bit is not set in `mask`. */
   findFirstUnused(crashedClass: readonly Operation[], mask: Int32Array): Operation | null {
     for (const operation of crashedClass)
       if (!isSet(mask, this.getBit(operation))) return operation;

@@ -51,8 +51,8 @@ export function findSegmentProblem(
 }
 
 /**
- * Returns `model.states`, which builds operations that set up or test a given state. Returns null
- * for a custom model: it may have copied `states` from a built-in model that behaves differently.
+ * Returns the model's helpers for building operations that set or test a state. Returns null for a
+ * custom model, because it may have inherited helpers that do not match its behavior.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
