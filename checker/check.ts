@@ -76,11 +76,11 @@ export function check(
 }
 
 /**
- * Like `check`, but lets the event loop run every few milliseconds during the search. Other steps
- * run without a pause: for a million operations, pairing the events takes a second or two, and
- * minimizing a counterexample up to two seconds.
+ * Like `check`, but lets the event loop run every few milliseconds during the search. The other
+ * phases still block it. Pairing the events of a million operations takes a second or two.
+ * Minimizing a counterexample takes up to two seconds.
  *
- * @throws as `check` does, by rejecting
+ * @throws the same errors as `check`, as a rejected promise
  */
 export async function checkAsync(
   history: History,
@@ -169,8 +169,8 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
 }
 
 /**
- * Names the engines that decided the objects. One engine gives just its name: `zones`. With
- * several, each name is followed by its number of objects: `zones 30, search 2`.
+ * Names the engines that decided the objects. If one engine decided all of them, it returns that
+ * name, such as `zones`. Otherwise it adds how many objects each decided: `zones 30, search 2`.
  */
 export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';

@@ -11,12 +11,10 @@ export interface ConfirmedCulprits extends Culprits {
 }
 
 /**
- * Checks again that the minimized operations (`smallest`) have no linearization, by a different
- * method if possible. Brute force is used if they are few. Otherwise the search checks what an
- * engine found, and an engine checks what the search found. If time runs out, the result has all
- * operations of `among` instead.
+ * Checks again that the minimized operations (`smallest`) have no linearization. If they are few,
+ * it uses brute force. Otherwise it prefers a method other than the one that found the violation.
  *
- * @param among the operations before minimizing
+ * @param among the operations before minimizing. They are returned instead if time runs out.
  * @param foundBy the method that found the violation: `search` or the name of an engine
  * @throws Error if the minimized operations are linearizable, which is a bug in this checker
  */

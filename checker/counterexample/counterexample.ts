@@ -19,14 +19,11 @@ import type { RefuteContext } from './refute.ts';
 import { StepBudget } from './step-budget.ts';
 
 /**
- * The memory limit of each search while minimizing. Operations that need a larger search would make
- * a counterexample that is too hard to follow.
+ * The memory limit of each search while minimizing. A counterexample that needs more memory to
+ * check would be too hard for a person to follow.
  */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/**
- * The share of the time for counterexamples that is spent on minimizing them. The rest is for
- * confirming them.
- */
+/** Minimizing gets this share of the time for counterexamples. Confirming them gets the rest. */
 const MINIMIZING_SHARE = 0.7;
 
 /** The limits of a check that also apply to building a counterexample. */
@@ -61,8 +58,8 @@ export function buildCounterexample(
     const canContinue = () => limits.canContinue(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, canContinue };
   };
-  // `hasTime` decides whether the explanation looks for failed operations that may have taken
-  // effect. Read the clock now, so that this does not depend on how long minimizing takes.
+  // If there is time, the explanation later looks for failed operations that may have taken effect.
+  // Decide that now, so that the explanation does not depend on how long minimizing takes.
   const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
   const objectModel = acceptPendingAnswers(partition.context.model);
@@ -75,8 +72,8 @@ export function buildCounterexample(
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
-  // A shortcut may have found the violation in operations that `Model.simplify` rewrote. Those lack
-  // detail, so look for the first wrong answer in the operations as they were recorded.
+  // A shortcut may have found the violation in a simplified history (see `Model.simplify`). That
+  // history lacks detail, so look for the first wrong answer in the original operations.
   const recorded =
     window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
@@ -153,9 +150,8 @@ function locateViolation(
 /** A counterexample whose `explanation` is computed only when that property is first read. */
 class LazyCounterexample implements Counterexample {
   /**
-   * All counterexamples share this one getter. Creating a getter for each counterexample made
-   * checks of many short histories twice as slow. V8 stores such a getter in the object's hidden
-   * class, so the operations that it captures stay in memory until a full garbage collection.
+   * All counterexamples share this getter. With one getter per counterexample, V8 kept their
+   * operations in memory longer, and checking many short histories took twice as long.
    */
   static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
     configurable: true,

@@ -48,9 +48,7 @@ interface Reason {
   readonly text: string;
   /** The final punctuation. Default: a period. */
   readonly end?: string;
-  /**
-   * True if the text says only that one of several answers is the first wrong one, and not which.
-   */
+  /** True if the text names only a range of answers that contains the first wrong one. */
   readonly isRange?: boolean;
 }
 
@@ -97,10 +95,11 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 }
 
 /**
- * Returns an engine's explanation of the violation; null if there is none. It prefers to run the
- * engines again on the minimized counterexample. That is safe only if minimizing removed whole
- * values, each with all its operations. Otherwise an engine might call a value "never written" just
- * because its write was removed. The fallback is the explanation of the whole history.
+ * Returns an engine's explanation of the violation; null if there is none. If possible, it runs the
+ * engines again to explain just the minimized counterexample.
+ *
+ * That is safe only if minimizing removed each value together with all its operations. Otherwise an
+ * engine might call a value "never written" just because its write was removed.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -135,9 +134,10 @@ function findViolatingAmong(
 }
 
 /**
- * Returns `no order explains the answers of these 3 operations on x: write(1) by process 0 …`.
+ * Lists the culprits in a sentence, such as `no order explains the answers of these 3 operations on
+ * x: write(1) by process 0 …`.
  *
- * @param relevant the values that matter in long answers
+ * @param relevant the elements to mention when a long list is summarized
  */
 function listCulprits(
   history: ObjectHistory,
@@ -157,8 +157,8 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // The model may have rewritten an operation that failed with an error such as `not-found`. Its
-    // `f` may then differ from the recorded one, so call it just "an operation".
+    // A model may rewrite a failure such as `not-found` into a different, successful operation. The
+    // recorded name is then lost, so the text just says "an operation".
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
@@ -176,8 +176,10 @@ function describeOutput(output: Json, relevant: readonly JsonKey[]): string {
 }
 
 /**
- * Words a violation whose first wrong answer is not known exactly, because the step budget ran out.
- * The text says that this answer arrived between the return of `earliest` and `latestAt`.
+ * Explains a violation whose first wrong answer is not known exactly, because the budget ran out.
+ *
+ * @param earliest the first operation whose answer may be wrong
+ * @param latestAt the time by which a wrong answer had certainly arrived
  */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): string {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
@@ -189,8 +191,8 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
 }
 
 /**
- * Words a violation by naming the answer at which the search got stuck, and the last answered
- * operation that the search could still linearize.
+ * Explains a violation by saying how far the search got. The text names the answer that the search
+ * could not explain, and the last answered operation that it could linearize.
  *
  * @param prefix a linearization (as ids) of the history before the violating operation returned
  */
@@ -209,7 +211,7 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
   return `${describeUnexplained(violatingOperation, say)}: every order of the operations that had returned before it fails there; ${end}`;
 }
 
-/** Returns `no order explains process 1's read on x, answered 'ok 7' (…)`. */
+/** Returns a text such as `no order explains process 1's read on x, answered 'ok 7' (…)`. */
 export function describeUnexplained(operation: Operation, say: Wording): string {
   const { process, outcome, output, error } = operation;
   const value = output === undefined ? '' : ` ${valueText(output)}`;

@@ -38,8 +38,8 @@ export function findFirstViolation(
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.returnAt - b.returnAt || compareRecorded(a, b));
   let prefix = found?.prefix ?? [];
-  // `valid` and `invalid` are numbers of returns. The history is linearizable up to its first
-  // `valid` returns, but not up to its first `invalid` returns.
+  // The binary search keeps two bounds, both counted in returns. The prefix with `valid` returns is
+  // linearizable, and the prefix with `invalid` returns is not.
   let valid = found === null ? 0 : returned.indexOf(found.violatingOperation);
   let invalid = returned.length;
   let stride = found === null ? 1 : Number.POSITIVE_INFINITY;

@@ -26,15 +26,15 @@ export function takePrefix(
   return history;
 }
 
-/** Returns a copy of the operation that is still pending: `info`, with no return. */
+/** Copies the operation and makes the copy pending: its outcome is `info`, and it never returns. */
 export function toPending(operation: Operation): Operation {
   return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
 }
 
 /**
- * Wraps a custom model so that it can check a history prefix. `takePrefix` turns pending operations
- * into `info`, but keeps their outputs. A custom model expects no output on an `info` operation, so
- * the wrapper passes it on as `ok`. Built-in models check such outputs, and need no wrapper.
+ * Wraps a custom model so that it can check a prefix of a history. In a prefix, an `info` operation
+ * can have an output (see `takePrefix`). Custom models do not expect that, so the wrapper presents
+ * such an operation as `ok`.
  */
 export function acceptPendingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;

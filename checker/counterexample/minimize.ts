@@ -5,10 +5,7 @@ import { listUnits, removeUnits, type Unit } from './units.ts';
 /** A few operations that have no linearization by themselves. */
 export interface Culprits {
   readonly operations: readonly Operation[];
-  /**
-   * True if the operations are known to be minimal: they become linearizable if any one removable
-   * group of them (see `Unit`) is removed.
-   */
+  /** True if it is proven that no further group of operations (see `Unit`) can be removed. */
   readonly minimal: boolean;
 }
 

@@ -8,9 +8,9 @@ const FIRST_WINDOW_SIZE = 8;
 const WINDOW_GROWTH = 4;
 
 /**
- * Looks for a violation in a window: the last operations before the violating operation's return,
- * plus all operations on the same values. A small window is usually enough, and is much faster to
- * refute than the whole history. The window grows until it contains a violation.
+ * Looks for a violation in a small window, which is much faster to check than the whole history.
+ * The window has the last few operations before the wrong answer, plus all operations on the same
+ * values. The window grows until it contains a violation.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @returns a subset that has no linearization, or `operations` if none was found

@@ -62,16 +62,16 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // The history is known to be linearizable only up to `orderedUntil`. If the window's violation
-  // comes after that time, an earlier violation may lie between the two.
+  // An earlier violation may lie between the part of the history that is known to be linearizable
+  // (up to `orderedUntil`) and the violation that the shortcut found.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * Looks for the shortest non-linearizable prefix of the history. `found` is a known violation, and
- * usually the first one. So the first check covers the history up to just before that violation.
- * Unless this prefix proves linearizable, shorter prefixes are then checked, from short to long.
+ * Looks for the shortest non-linearizable prefix of the history. The known violation (`found`) is
+ * usually the earliest, so it first checks the prefix that ends just before that violation. If that
+ * prefix is linearizable, it is done. Otherwise it checks shorter prefixes.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -92,7 +92,7 @@ function findEarliest(
   const answers = all.map(({ returnAt }) => returnAt).filter((at) => at < endAt);
   const moments = Float64Array.from(answers).sort();
   let earliest = found;
-  // The prefix up to `moments[wrong]` has a violation; the one up to `moments[right]` has none.
+  // Binary search: the history is linearizable up to `moments[right]`, but not to `moments[wrong]`.
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {

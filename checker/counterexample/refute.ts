@@ -31,8 +31,8 @@ const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */
 const STEPS_PER_SLICE = 2_000;
 /**
- * The default step limit of a search. Operations that need more steps would make a counterexample
- * that is too hard to follow.
+ * The default step limit of a search. A counterexample that needs more steps to check would be too
+ * hard for a person to follow.
  */
 const MAX_STEPS = 10_000_000;
 

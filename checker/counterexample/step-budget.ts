@@ -1,8 +1,8 @@
 import type { Search } from '../search/search.ts';
 
 /**
- * An object's budget is `each` steps, plus `perOperation` steps for each of its operations, but at
- * most `max`. With built-in models, a million steps take well under a second.
+ * The step budget for one object: a fixed part (`each`) plus a part per operation, capped at `max`.
+ * With built-in models, a million steps take well under a second.
  */
 const STEPS = { each: 1_000_000, perOperation: 30, max: 6_000_000 };
 const STEPS_PER_SLICE = 2_000;

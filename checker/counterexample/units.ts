@@ -14,8 +14,8 @@ export type Unit =
   | { readonly kind: 'value'; readonly value: JsonKey };
 
 /**
- * Lists the groups of operations that can be removed (see `Unit`). The units that cover a whole
- * value come first, because they remove the most operations.
+ * Lists the groups of operations that can be removed (see `Unit`). Groups that hold all operations
+ * on a value come first, because they remove the most.
  */
 export function listUnits(operations: readonly Operation[], model: Model): Unit[] {
   const valuesUsed = createValueLookup(model, operations);
@@ -33,7 +33,7 @@ export function listUnits(operations: readonly Operation[], model: Model): Unit[
   return [...[...required].map((value): Unit => ({ kind: 'value', value })), ...single];
 }
 
-/** Removes units, and every operation that depends on them. */
+/** Removes groups of operations (see `Unit`), and every operation that depends on them. */
 export function removeUnits(
   operations: readonly Operation[],
   units: readonly Unit[],

@@ -12,18 +12,19 @@ const MAX_NAMED_OPERATIONS = 3;
 /** The maximum number of failed cas operations that are tested as possible client retries. */
 const MAX_RETRY_CANDIDATES = 16;
 /**
- * If an object has more operations than this, `suggestFailedOperations` saves time. It rechecks
- * only the counterexample instead of the whole history, and does not look for client retries.
+ * Above this many operations, `suggestFailedOperations` rechecks only the counterexample instead of
+ * the object's whole history. It also skips looking for client retries.
  */
 const MAX_OPERATIONS = 20_000;
-/** How many batches of steps one search may run. Running them all takes well under a second. */
+/** The limit for one search, in batches of steps. It keeps a search well under a second. */
 const MAX_SLICES = 25;
 
 /**
  * Looks for operations that were recorded as `fail` but would explain the violation if they had
- * taken effect. This has two common causes. A recorder writes `fail` after a timeout. Or a client
- * retries a cas whose first attempt succeeded, and records only the retry's mismatch. If there are
- * several candidates, the latest ones are named.
+ * taken effect. It prefers the latest ones. There are two common recording mistakes:
+ *
+ * - A timeout is recorded as `fail`.
+ * - A client retries a cas whose first attempt succeeded, and records only the failed retry.
  *
  * @param operations all operations on the object, in call order
  * @returns a clause that starts with "unless"; null if no failed operation explains the violation
@@ -80,10 +81,11 @@ function findExplainingAttempt(
 }
 
 /**
- * Returns a minimal subset of `lost` that explains the violation, preferring later operations.
+ * Finds a minimal set of failed operations that would explain the violation if they had taken
+ * effect. It prefers later operations.
  *
  * @param lost failed operations that may have taken effect, latest first
- * @returns null if there are too many to name
+ * @returns null if more than `MAX_NAMED_OPERATIONS` are needed
  */
 function minimizeLost(
   lost: readonly Operation[],

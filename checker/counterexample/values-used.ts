@@ -17,11 +17,9 @@ const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-re
 
 /**
  * Returns a function that tells which value an operation requires and which it writes. Minimizing
- * uses it to remove all operations on one value together. That is safe only if the values are
- * independent: the removal must leave a linearizable history linearizable. A cas links two values,
- * so with `cas(1→2)`, removing the value 1 must also remove the value 2.
+ * uses it to remove all operations on one value together.
  *
- * @returns null if the values may depend on each other in any other way, as in a list
+ * @returns null if such a removal could turn a linearizable history into a violation, as in a list
  */
 export function createValueLookup(
   model: Model,

@@ -29,7 +29,7 @@ interface ValidDecision {
 
 export interface ViolationDecision {
   readonly verdict: 'violation';
-  /** The ids of a few operations that are not linearizable even on their own. */
+  /** The ids of a few operations that have no linearization, even without the other operations. */
   readonly culprits: readonly number[];
   /**
    * For a set or list: a few elements that suffice to show the violation, if such are known. The
@@ -73,14 +73,12 @@ export interface Engine {
 }
 
 /**
- * Up to this many culprits are cheap to verify unchanged. If there are more, each read among them
- * is first reduced to the elements that show the violation (`ViolationDecision.values`).
+ * Up to this many culprits are verified as they are. With more culprits, reads of a set or list are
+ * first reduced to the elements that show the violation, which makes verifying faster.
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 
-/**
- * Reduces the culprits to the set or list elements that show the violation: see `Model.restrict`.
- */
+/** Removes from the culprits all set or list elements that the violation does not need. */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,

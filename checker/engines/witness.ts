@@ -9,17 +9,15 @@ import type { Decision, Engine, Subject } from './engine.ts';
 /** `insertCrashed` gives up after this many attempts per answered operation, on average. */
 const TRIES_PER_OPERATION = 20;
 
-/** Crashed operations are inserted only for these models, whose `step` is cheap. */
+/** The engine inserts crashed operations into the log's order only for these fast models. */
 const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**
  * Creates an engine that tries the order in which the replicated log applied the operations. The
- * log is not trusted: its order counts only if it passes a replay. Otherwise the engine decides
- * nothing.
+ * log is not trusted: its order counts only if it passes a replay.
  *
- * A read may have no log entry of its own. Its `logIndex` is then that of the entry that it waited
- * for. So at each log index the write comes first, followed by the reads in call order. A crashed
- * operation has no log index. It is inserted where an answer would be impossible without it.
+ * A read may share the `logIndex` of a write, and then comes after that write. A crashed operation
+ * has no log index, so it is inserted where an answer would be impossible without it.
  */
 export function createWitnessEngine(model: Model): Engine {
   return {

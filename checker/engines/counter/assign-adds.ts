@@ -2,9 +2,8 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * A violation in which the adds cannot be matched to the counter's increments. Each increment has a
- * time window (see `Windows`), and needs exactly one add. The windows `first` to `last` either have
- * too few adds available, or too many adds that fit nowhere else.
+ * A violation in which the adds cannot be matched one to one with the counter's increments. The
+ * increments numbered `first` to `last` have either too few adds or too many.
  */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
@@ -50,9 +49,9 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /**
- * Finds a range of time windows (see `Windows`) in which more adds must take effect than there are
- * windows. The range ends at window `last`. It grows backwards until it meets a window whose add
- * could move to a window after `last`.
+ * Finds a range of time windows (see `Windows`) in which too many adds must take effect. Each
+ * window has room for one add. The range ends at window `last`, and extends backwards over windows
+ * whose adds cannot move past that end.
  */
 function findOverfullRange(
   assigned: readonly number[],
@@ -65,7 +64,7 @@ function findOverfullRange(
   return { first: first + 1, last };
 }
 
-/** Returns, for each add, the first window that is still open when the add is called. */
+/** Returns, for each add, the first time window that ends at or after the add's call. */
 function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
   return Int32Array.from(adds, ({ callAt }) => {
     let [from, until] = [1, to.length];
@@ -78,7 +77,7 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
   });
 }
 
-/** Returns the last window that has opened by `returnAt`; 0 if there is none. */
+/** Returns the number of the last time window that begins by `returnAt`; 0 if there is none. */
 function findLastFit(returnAt: number, { from }: Windows): number {
   let [min, max] = [0, from.length - 1];
   while (min < max) {

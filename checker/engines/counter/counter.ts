@@ -67,9 +67,11 @@ function findEmptyWindow({ from, to }: Windows): WrongCount | null {
 }
 
 /**
- * Returns the reads that prove a wrong number of adds. For 'too few', that is the read that saw
- * more adds than were available. For 'too many', it is the read that missed an add, and possibly an
- * earlier read that shows how far the counter had got.
+ * Returns the reads that prove that the counter had the wrong value:
+ *
+ * - If too few adds were available, it returns the read that saw more adds than were possible.
+ * - If too many adds had to take effect, it returns the read that missed one. It may also return an
+ *   earlier read that shows the counter's value at that time.
  */
 function findBoundingReads(
   { reads }: AddsAndReads,

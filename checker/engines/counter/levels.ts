@@ -18,11 +18,14 @@ export interface Level {
    * returned this value or a larger one.
    */
   readonly to: number;
-  /** The answered adds that were called between the previous level's `to` and this level's `to`. */
+  /**
+   * The answered adds that were called in time to count toward this level, but too late for the
+   * previous level.
+   */
   readonly called: readonly Operation[];
   /**
-   * The part of `value` that pending or crashed adds must supply: `value` minus the sum of the adds
-   * that returned before `from`.
+   * How much pending or crashed adds must contribute to this level. For example, if `value` is 10,
+   * and the adds that returned before the time `from` total 7, then `room` is 3.
    */
   readonly room: number;
   /** The minimum `room` of this level and all later levels. */
@@ -40,7 +43,8 @@ export function sumAmounts(adds: readonly Operation[]): number {
 }
 
 /**
- * Groups the reads into levels. All results and amounts must have the same sign.
+ * Groups the reads by the value that they returned. All these values and all added amounts must
+ * have the same sign.
  *
  * @param answered the adds that returned `ok`, in call order
  */

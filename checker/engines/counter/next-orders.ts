@@ -3,9 +3,9 @@ import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.t
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
 /**
- * Limits for `extendOrder`, which looks for subsets of adds that raise the counter to its next
- * value. It stops after finding `MAX_EXTENSIONS` subsets, or trying `MAX_SUBSET_ATTEMPTS` adds.
- * Both limits apply once without crashed adds, and once with them.
+ * `extendOrder` looks for subsets of adds that raise the counter to its next value. These constants
+ * limit how many subsets it collects, and how many adds it tries. It makes one pass without crashed
+ * adds and one with them, and the limits apply to each pass.
  */
 const MAX_EXTENSIONS = 16;
 const MAX_SUBSET_ATTEMPTS = 800;
@@ -15,13 +15,11 @@ export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
   /**
-   * Answered adds that are already linearized, but were still pending at the earliest time at which
-   * the counter can leave its current value (`Level.from`).
+   * Answered adds that are linearized already, but may have been pending when the reads of the
+   * current counter value took effect. They return at or after `Level.from`.
    */
   readonly ahead: readonly Operation[];
-  /**
-   * The crashed adds in this order. `usedSum` is their total amount, and `usedCount` their number.
-   */
+  /** The crashed adds that this partial linearization uses, counted by amount. */
   readonly used: UsedAddCounts;
   readonly usedSum: number;
   readonly usedCount: number;
@@ -32,7 +30,7 @@ export interface PrefixOrder {
 
 /**
  * The adds of a partial linearization, as a linked list from last to first. Each node has the adds
- * that raise the counter from one value that was read to the next (see `Level`).
+ * that raise the counter from one `Level` to the next.
  */
 export interface Path {
   readonly adds: readonly Operation[];
@@ -51,8 +49,8 @@ export function extendOrder(
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // Give up if `order` has advanced too far in time. `order.at` must not be past the deadline for
-  // reaching this level's value, nor past the return of an add that is not linearized yet.
+  // The order is a dead end if it has already passed a deadline. The counter must reach its next
+  // value by `level.to`, and each remaining add must take effect before it returns.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
@@ -96,9 +94,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Among adds of equal amount, the one that returns first is normally the best choice, so skip
-      // the others. The exception is an add that was called after `earliest`. Choosing it makes the
-      // counter reach this level later, so the others are tried as well.
+      // Skip the other adds of this amount: they return later, so they are no better. But if this
+      // add was called late, it delays the reads that follow it, so try the others too.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
@@ -113,10 +110,10 @@ export function extendOrder(
 
 /**
  * False if the adds linearized so far would push the counter above a value that a later read saw.
- * At each level from index `first` on, pending and crashed adds may contribute at most `room`.
  *
- * @param ahead linearized adds that may still be pending at those levels
+ * @param ahead the linearized adds that may still be pending during later reads
  * @param usedSum the total amount of the linearized crashed adds
+ * @param first the index of the first entry of `levels` to check
  */
 function hasRoom(
   ahead: readonly Operation[],

@@ -15,7 +15,10 @@ const BEAM_WIDTH = { first: 2, max: 128 };
  * value that some read returned.
  */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
-/** The beam search gives up after extending `perLevel * levels.length + more` partial orders. */
+/**
+ * The beam search gives up after this many attempts to extend a partial linearization: `perLevel`
+ * for each distinct value that was read, plus a fixed allowance (`more`).
+ */
 const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 
 /**
@@ -52,8 +55,8 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
 function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /**
-   * `orders[n]` has the partial linearizations that cover the first n entries of `levels`. It is
-   * emptied once backtracking can no longer reach it.
+   * Entry n has the partial linearizations that explain the first n counter values in `levels`. An
+   * entry is emptied once backtracking can no longer reach it.
    */
   const orders: (readonly PrefixOrder[])[] = [
     [{ ...start, at: Number.NEGATIVE_INFINITY, path: null }],
@@ -87,8 +90,8 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
 }
 
 /**
- * Selects the partial orders that the beam search continues with. If the best order uses k crashed
- * adds, it keeps up to `width` orders that use k, and up to `width` orders that use k + 1.
+ * Selects the partial linearizations that the beam search keeps. It takes up to `width` of those
+ * with the fewest crashed adds, and up to `width` of those with one more crashed add.
  */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(
@@ -99,7 +102,7 @@ function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[
   for (const count of [min, min + 1]) {
     const different = new Map<string, PrefixOrder>();
     const some = orders.filter(({ usedCount }) => usedCount === count);
-    // Prefer orders with many adds left to linearize: they leave more choices for later levels.
+    // Prefer orders with many unused adds, because they leave more choices for later reads.
     for (const one of some.sort((a, b) => b.open.length - a.open.length)) {
       if (different.size === width) break;
       const name = one.open.map(({ id }) => id).join(' ');

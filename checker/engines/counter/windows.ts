@@ -12,9 +12,9 @@ import type { AddsAndReads } from './adds-and-reads.ts';
 export interface Windows {
   readonly from: Float64Array;
   readonly to: Float64Array;
-  /** The index in `reads` of the read that determines `from`; -1 if there is none. */
+  /** For each window, the read whose call opens it, as an index into the reads; -1 if none. */
   readonly fromRead: Int32Array;
-  /** The index in `reads` of the read that determines `to`; -1 if there is none. */
+  /** For each window, the read whose return closes it, as an index into the reads; -1 if none. */
   readonly toRead: Int32Array;
 }
 

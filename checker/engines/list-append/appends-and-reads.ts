@@ -9,9 +9,7 @@ export interface AppendsAndReads {
   readonly appends: ReadonlyMap<JsonKey, Operation>;
   /** The answered reads, sorted by the length of their result. */
   readonly reads: readonly Operation[];
-  /**
-   * The longest list that a read returned. In a valid history, all other reads are its prefixes.
-   */
+  /** The longest list that a read returned. Every other read must return a prefix of it. */
   readonly longest: readonly Json[];
 }
 

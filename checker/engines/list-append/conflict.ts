@@ -68,8 +68,8 @@ export function listConflictValues(
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
-  // For an append, take its element. For a read, take the first element that the read lacks: that
-  // element's append must come after the read.
+  // Two operations are in the wrong order. An append is represented by its element. A read is
+  // represented by the first element that it lacks, whose append must come after the read.
   return [conflict.first, conflict.second].map((operation) => {
     const isAppend = operation.f === 'append';
     return jsonKey((isAppend ? operation.input : longest[getReadList(operation).length]) ?? null);
@@ -90,9 +90,9 @@ export function findInversion(
 }
 
 /**
- * Finds an operation that comes before `second` in the order, but was called after `second`
- * returned. It prefers a read to an append, because proving an append's position in the order would
- * add another read to the counterexample. Of several candidates, it takes the first to return.
+ * Finds an operation that precedes `second` in the order, although real time says that it must
+ * follow. It prefers a read, which keeps the counterexample smaller: an append would need an extra
+ * read to prove its position.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

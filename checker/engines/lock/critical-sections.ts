@@ -16,7 +16,7 @@ type CriticalSections =
        */
       readonly spare: Operation | null;
     }
-  /** Operations of one process in which acquires and releases cannot alternate in any order. */
+  /** The operations of a process whose acquires and releases cannot be paired. */
   | { readonly notAlternating: readonly Operation[] };
 
 /**
@@ -57,7 +57,7 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
   const releases = answered.filter(({ f }) => f === 'release');
   const crashed = own.at(-1);
   if (crashed?.outcome === 'info') {
-    // An answered release needs an acquire. A crashed acquire that no release needs is left out.
+    // Count a crashed acquire only if an answered release would otherwise have no acquire.
     if (crashed.f === 'acquire' && releases.length === acquires.length + 1) acquires.push(crashed);
     // A crashed release is harmless: it may take effect after everything else.
     if (crashed.f === 'release' && acquires.length > releases.length) releases.push(crashed);
@@ -84,10 +84,8 @@ type SectionOrder =
   | { readonly conflict: readonly [SectionTimes, SectionTimes] };
 
 /**
- * Orders critical sections by real time. A section certainly held the lock during a span that
- * normally runs from the return of its acquire to the call of its release (see `SectionTimes`). No
- * other section can lie strictly inside that span. The span never has negative length, because a
- * process runs one operation at a time. Spans of zero length at one instant can come in any order.
+ * Orders critical sections by real time. Each section has a span in which it certainly held the
+ * lock (see `SectionTimes`). Two sections conflict if each span begins before the other ends.
  *
  * Gibbons and Korach use the same test for registers: "Testing shared memories", 1997.
  */

@@ -7,10 +7,8 @@ import {
 import type { Hold, RefusedOperations, UnexplainedRefusals } from './hold.ts';
 
 /**
- * Finds a short run of one process's operations in which acquires and releases cannot alternate.
- * The run contains the first acquire of a lock that the process already holds, or the first release
- * of a lock that it does not hold. It also contains neighboring operations whose order is ambiguous
- * because their times touch (see `touchesPrevious`).
+ * Finds where one process first acquires a lock that it already holds, or releases a lock that it
+ * does not hold. Returns a short run of the process's operations around that point.
  *
  * @returns null if the run alone does not prove the violation
  */
@@ -54,12 +52,11 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 }
 
 /**
- * Returns the indexes at which one process's operations can be split into independent parts. A part
- * may begin with an operation if the process does not hold the lock before it, and the operation
- * touches neither of its neighbors.
+ * Returns the indexes at which one process's operations can be split without separating an acquire
+ * from its release. At such an index, the process does not hold the lock.
  *
- * Two operations touch if one is called at the instant when the other returns. They can then take
- * effect in either order, so a release could belong to either of two acquires.
+ * An index is skipped if its operation can swap places with a neighbor (see `touchesPrevious`),
+ * because a release could then belong to either of two acquires.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -77,9 +74,11 @@ function touchesPrevious(own: readonly Operation[], index: number): boolean {
 }
 
 /**
- * Collects the culprits for acquires or releases that were refused without reason. These are the
- * refused operations themselves, and the critical section during or before which they ran. For a
- * refused acquire, earlier sections are added to show that the lock was already free.
+ * Collects the culprits for wrongly refused acquires or releases:
+ *
+ * - the refused operations themselves
+ * - the critical section that was running at the time, or that came next
+ * - for a refused acquire, the earlier sections that show that the lock was already free
  */
 export function collectRefusalCulprits(
   operations: readonly Operation[],
@@ -92,16 +91,13 @@ export function collectRefusalCulprits(
   };
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
-  /**
-   * The loop below goes through the earlier critical sections from last to first. It adds a section
-   * to the culprits if the section certainly held the lock until `since` or later.
-   */
+  /** Earlier critical sections are culprits if they certainly lasted until this time or later. */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // This section may have ended before `since`. It matters only if its release touches the next
-      // acquire of the same process in time, so that the two can take effect in either order.
+      // This section may have ended before `since`. Blame it only if its operations can swap places
+      // with other operations of the same process (see `touchesPrevious`).
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -126,8 +122,8 @@ export function collectRefusalCulprits(
 
 /**
  * Returns the time at which it becomes certain that an operation was wrongly refused. Normally that
- * is when the operation returns. But an acquire that is still pending then might already hold the
- * lock. In that case it becomes certain only when the acquire of the section `next` returns.
+ * is when the operation returns. If an acquire is still pending then, it might already hold the
+ * lock. The proof must then wait until the `next` critical section has acquired the lock.
  */
 function findProofTime(
   operations: readonly Operation[],

@@ -18,35 +18,26 @@ interface Holds {
   readonly holds: readonly Hold[];
 }
 
-/**
- * Acquires or releases that were refused, although no timing of the critical sections explains why.
- */
+/** Refused acquires or releases that no timing of the critical sections can explain. */
 export interface UnexplainedRefusals {
   readonly unexplained: readonly Operation[];
   /** The periods in which the lock was held before the refused operations. */
   readonly before: readonly Hold[];
   /**
-   * The critical section that follows those in `before`, if any. Either it begins too late, so a
-   * refused acquire found the lock free. Or it ends too late, so the holder's release was refused.
+   * The critical section that conflicts with the refused operations, if any. It either begins too
+   * late to explain a refused acquire, or ends too late to explain a refused release.
    */
   readonly next: CriticalSection | null;
 }
 
 /**
- * Chooses when each acquire and release takes effect, so that every refused acquire finds the lock
- * held, and every refused release finds that its process is not the holder.
+ * Chooses when each acquire and release takes effect. A refused acquire must find the lock held. A
+ * refused release must come while its process is not the holder.
  *
- * Each operation takes effect as late as possible, that is, at the first of its deadlines:
+ * Each critical section holds the lock until as late as possible. This greedy choice is optimal,
+ * because it leaves the fewest refused acquires for later sections to explain.
  *
- * - for an acquire: its return, or the return of a refused acquire that no earlier section
- *   justifies
- * - for a release: its return, the latest start of the next section, or the return of a refused
- *   release by the same process
- *
- * This greedy choice is optimal: the longer a section holds the lock, the fewer refused acquires
- * remain for later sections to explain.
- *
- * @param order the sections; zero-length sections at the same instant may be reordered in place
+ * @param order the critical sections in time order. Ties may be reordered in place.
  * @param spare a crashed acquire that may take effect after all sections
  */
 export function findHolds(
@@ -67,9 +58,8 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // `waiting` is a refused acquire, so it needs the lock to be held. Blame it too if it forced
-      // this section to begin early. With a later start, the refused release could have come before
-      // the section.
+      // The refused release may have come before this section, unless the section had to begin
+      // early to explain the refused acquire (`waiting`). In that case, blame both operations.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -89,12 +79,9 @@ export function findHolds(
 }
 
 /**
- * Picks the critical section for position `at` of the order. There is a choice only if several
- * sections can all begin and end at one instant. These are sorted by the return of their release,
- * so that the last one can hold the lock longest. Normally the first one is picked.
- *
- * But a refused acquire may require that the lock is held before that instant. Then the first of
- * these sections that can begin early enough is moved to position `at`.
+ * Picks the critical section for position `at` of `order`, and moves it there. There is a choice
+ * only if several sections can begin and end at the same instant. It prefers the first one whose
+ * acquire was called by the time `holdBy`.
  *
  * @param holdBy the return time of the next refused acquire: the lock must be held by then
  */

@@ -13,7 +13,7 @@ interface LostItem {
   readonly reason: Item | Operation;
 }
 
-/** More items had vanished by some time than the crashed dequeues can account for. */
+/** A violation: more items vanished from the queue than the crashed dequeues can have taken. */
 export interface TooManyLost {
   readonly lost: readonly LostItem[];
   /** The crashed dequeues that were called before the last item in `lost` had to be gone. */
@@ -21,8 +21,8 @@ export interface TooManyLost {
 }
 
 /**
- * Assigns each `LostItem` to a crashed dequeue that may have taken it. The item that must have left
- * the queue first gets the dequeue that was called first, and so on.
+ * Assigns a crashed dequeue to each item that vanished from the queue (see `LostItem`). The item
+ * with the earliest deadline for leaving gets the dequeue that was called first, and so on.
  *
  * @returns all items, with `dequeue` filled in for the lost items
  */

@@ -3,8 +3,8 @@ import { partIndex } from '../../history/sub-operations.ts';
 import type { Item } from './items.ts';
 
 /**
- * Groups items by the id of the drain that took them, in the order of its result. An item whose
- * value was enqueued more than once is omitted, because it is unknown which dequeue took it.
+ * Groups items by the id of the drain that took them. Each group is in the order in which the drain
+ * returned it. Items with a repeated value are omitted, because their dequeue is unknown.
  */
 export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readonly Item[]> {
   const drains = new Map<number, Item[]>();

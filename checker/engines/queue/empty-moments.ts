@@ -6,12 +6,12 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * For each dequeue that found the queue empty, finds the first moment between its call and its
- * return at which the queue can be empty. The queue cannot be empty between an item's latest
- * possible enqueue (`enqueueTo`) and its earliest possible dequeue (`dequeueFrom`).
+ * For each dequeue that found the queue empty, finds the first moment at which it can take effect.
+ * It cannot take effect while an item is certainly in the queue, that is, between the item's latest
+ * possible enqueue and its earliest possible dequeue.
  *
- * The chosen moments do not restrict the order of the items. Suppose that item A must be dequeued
- * before such a moment, and item B enqueued after it. Then real time already puts A before B.
+ * These moments add no constraints on the order of the items: real time already orders any two
+ * items that lie on opposite sides of a moment.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */

@@ -79,8 +79,8 @@ function draftItems(operations: readonly Operation[]): Map<JsonKey, Draft> {
 }
 
 /**
- * Attaches an answered dequeue to the `Draft` of the value that it returned. Returns a conflict if
- * the dequeue is impossible.
+ * Records an answered dequeue under the value that it returned. Returns a conflict if the dequeue
+ * is impossible.
  */
 function addDequeue(
   drafts: ReadonlyMap<JsonKey, Draft>,
@@ -115,13 +115,12 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Creates the items of a value that is enqueued more than once: one for its first copy in the
- * queue, one for its second, and so on. It is unknown which operations belong to which copy, but
- * the times have bounds. For example, the second copy enters the queue between the second call and
- * the second return among the value's enqueues. The dequeues give such bounds too.
+ * Creates one item for each copy of a value that is enqueued more than once. It is unknown which
+ * enqueue made which copy, but the times have bounds. For example, the second copy cannot enter the
+ * queue until two enqueues were called, and has entered it once two have returned.
  *
- * A conflict between these bounds is a real violation. The absence of a conflict proves nothing,
- * because two items may need the same operation.
+ * These items can prove a violation. They cannot prove linearizability, because two of them may
+ * rely on the same operation.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -167,10 +166,9 @@ function sortReturns(operations: readonly Operation[]): number[] {
 
 /**
  * For each value that was enqueued more than once, guesses which enqueue belongs to which dequeue.
- * No pair may overtake an item with a unique value, or be overtaken by one. Simply pairing the
- * enqueues and dequeues in order would fail if a crashed dequeue took one of the copies.
+ * It picks pairs that are in FIFO order with the items whose values are unique.
  *
- * @returns the items, no two of which share an operation; null if a dequeue has no matching enqueue
+ * @returns the items, each with its own operations; null if a dequeue has no matching enqueue
  */
 export function pairRepeated(items: readonly Item[]): Item[] | null {
   const paired = items.filter(({ repeated }) => repeated === null);

@@ -21,10 +21,9 @@ interface ValueCount {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although an item must have been left. For the
- * queue to be empty, each item enqueued earlier must have been taken by a dequeue of its own. Such
- * a dequeue either returned the item's value or crashed, and it was called before the answer
- * "empty" arrived.
+ * Finds the first dequeue that found the queue empty although an item must have been left. It
+ * counts, for each value, the earlier enqueues and the dequeues that may have removed the value. A
+ * crashed dequeue may have removed one item of any value.
  *
  * @param operations in call order
  */

@@ -65,7 +65,7 @@ function addItems(order: number[], items: readonly Item[], start = Number.NEGATI
     dequeueUntil(enqueueAt[index] as number);
     order.push(enqueue.id);
   }
-  // Items that are never dequeued have an infinite `dequeueAt`, so they are not reached.
+  // This skips the items that are never dequeued, because their `dequeueAt` is Infinity.
   dequeueUntil(Number.POSITIVE_INFINITY);
 }
 

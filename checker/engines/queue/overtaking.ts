@@ -4,16 +4,16 @@ import type { Item } from './items.ts';
 /**
  * Finds a FIFO violation: an item that was enqueued before another item but dequeued after it.
  *
- * If there is no such pair, the items can be ordered. Proof: write `a E b` if item a was certainly
- * enqueued before item b, and `a D b` if it was certainly dequeued before b. An order exists unless
- * E and D together form a cycle. Suppose that they do, and take a shortest cycle.
+ * Checking pairs is enough, because every cycle of ordering constraints contains such a pair:
  *
- * 1. E and D are each transitive, so the cycle alternates between them: `a E b D c E d`.
- * 2. E compares time intervals, so `a E b` and `c E d` imply `a E d` or `c E b`.
- * 3. `a E d` would give a shorter cycle. `c E b` with `b D c` would be a FIFO violation.
+ * 1. Take a shortest cycle. The enqueue order and the dequeue order are both transitive, so the
+ *    cycle alternates between them.
+ * 2. Suppose that item A is enqueued before B, B is dequeued before C, and C is enqueued before D.
+ * 3. Enqueues are time intervals, so A is enqueued before D, or C is enqueued before B.
+ * 4. The first case would give a shorter cycle. In the second, B and C are a FIFO violation.
  *
- * D also includes the order in which one drain returned its items. That adds no cycles, because a
- * drain's dequeues all end at the same time, and `delayDrained` makes them begin in order.
+ * The order within a drain adds no cycles, because its dequeues all end at the same time, and
+ * `delayDrained` makes them begin in order.
  */
 export function findOvertaking(items: readonly Item[]): { first: Item; second: Item } | null {
   const byReturn = items.toSorted((a, b) => a.enqueueTo - b.enqueueTo);

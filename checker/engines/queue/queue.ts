@@ -11,22 +11,15 @@ import { orderOperations } from './order.ts';
 import { findOvertaking } from './overtaking.ts';
 
 /**
- * Decides FIFO queues, in O(n log n). With unique values there are only three kinds of violation:
+ * Decides FIFO queues, in O(n log n). With unique values there are only three kinds of violation
+ * (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013):
  *
  * - a dequeue returns a value that was not in the queue
- * - a value is dequeued before one that was enqueued earlier, possibly by the same drain
+ * - a value is dequeued before one that was enqueued earlier
  * - a dequeue finds the queue empty while an item is certainly in it
  *
- * A value may be enqueued more than once. The tests then pair its first enqueue with its first
- * dequeue, its second with its second, and so on. A failed test is still a violation, but passing
- * all tests no longer proves that a linearization exists.
- *
- * To build a linearization, the engine guesses which item each crashed dequeue took, and how the
- * operations on a repeated value pair up. If the guesses fail, it leaves the history to the search.
- *
- * The three kinds are from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
- * proofs", CONCUR 2013. The function that detects each kind explains why it misses no case, and the
- * engine is fuzzed against brute force.
+ * If dequeues crashed or values repeat, the engine must guess which enqueue belongs to which
+ * dequeue. If its guess gives no linearization, it leaves the history to the search.
  */
 export const queueEngine: Engine = {
   name: 'fifo-queue',
@@ -42,9 +35,8 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // In a prefix of a history, a dequeue that is still pending counts as crashed but keeps its
-    // eventual output. It may then take only that value. This engine assumes that a crashed dequeue
-    // can take any value, so it gives up.
+    // This engine assumes that a crashed dequeue can have taken any value. That is false if the
+    // dequeue has an output, which happens in a prefix of a history (see `takePrefix`).
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
     // If there are crashed dequeues, test only the items that they cannot have taken: those with a
     // unique value that an answered dequeue returned.
@@ -131,7 +123,10 @@ function blameLost({ lost, crashed }: TooManyLost): Operation[] {
   return [...crashed, ...others];
 }
 
-/** Returns the item's enqueue and dequeue, or all operations on its value if that is repeated. */
+/**
+ * Returns the item's enqueue and dequeue. If the item's value was enqueued more than once, it
+ * returns all operations on that value.
+ */
 function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operation[] {
   if (repeated !== null) return [...repeated.enqueues, ...repeated.dequeues];
   return dequeue === null ? [enqueue] : [enqueue, dequeue];

@@ -8,7 +8,8 @@ import type { Register } from './register.ts';
  * values. For example: `write(1)`, `read 1`, `cas(1, 2)`, `read 2`. A block is contiguous in every
  * linearization. The first block starts with the initial value instead of a write.
  *
- * Both arrays are indexed by the first version of a block (see `Writers`).
+ * The arrays below have an entry for each block, at the version number of its first write (see
+ * `Writers`).
  */
 export interface Blocks {
   /** The block's operation that returned first; NONE for the block of the initial value. */
@@ -52,11 +53,11 @@ export function findBlocks(
 /**
  * Finds a cycle of cas operations by following each cas to the writer of the value that it read.
  *
- * @throws Error if there is no cycle: then every cas is in a block
+ * @throws Error if there is no cycle, which is a bug in the caller
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation, which walk visited it: that walk's `start` plus 1, or 0 if none did. */
+  /** Marks each visited operation with `start + 1`, so that 0 means "not visited". */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -82,7 +83,7 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
 }
 
 class BlockWalker {
-  /** `firstReturned` and `lastCalled` describe the most recently walked block: see `Blocks`. */
+  /** The first operation to return, and the last to be called, in the block just walked. */
   firstReturned = NONE;
   lastCalled = NONE;
   /** The number of cas operations in all blocks walked so far. */
@@ -124,10 +125,7 @@ class BlockWalker {
     return null;
   }
 
-  /**
-   * True if operation `at` returned before the call of an operation that the block puts before it.
-   * That is a violation.
-   */
+  /** True if operation `at` returned before an earlier member of its block was even called. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

@@ -131,8 +131,8 @@ function findBucket(moment: number, firstAt: number, perUnit: number): number {
 }
 
 /**
- * Returns, for each time bucket (see `countCalledAtReturn`), the index of the first call in that
- * bucket or a later one. One extra entry after the last bucket holds the number of calls.
+ * Returns the index of the first call in each time bucket (see `countCalledAtReturn`). An empty
+ * bucket starts where the next one starts. An extra last entry holds the number of calls.
  */
 function findBucketStarts(callsAt: Float64Array, length: number, perUnit: number): Int32Array {
   const starts = new Int32Array(length + 1);
@@ -158,7 +158,7 @@ export class ValueIds {
    */
   readonly #strings = new Map<string, number>();
   readonly #others = new Map<JsonKey, number>();
-  /** Indexed by a small integer value: its id + 1, or 0 if it has no id yet. */
+  /** For each small integer, its id. It is stored as `id + 1`, so that 0 means "no id yet". */
   readonly #small: Int32Array;
 
   /**

@@ -1,16 +1,16 @@
 /**
- * One side of a conflict between two blocks (see `Blocks`). Two operations of this block contradict
- * each other: `early` puts it before the other block, and `late` puts it after the other block.
+ * One of two blocks (see `Blocks`) that cannot be ordered. One operation of this block must come
+ * before the other block, and one must come after it.
  */
 export interface BlockEnds {
-  /** Identifies the block by the version (see `Writers`) that its first write created. */
+  /** The block's id, which is the version number of its first write (see `Writers`). */
   readonly first: number;
   /**
-   * An operation of this block that returned before the other block's `late` was called. It is NONE
-   * for the block of the initial value, which precedes all other blocks anyway.
+   * The operation that forces this block to come before the other block. It is NONE for the block
+   * of the initial value, which always comes first.
    */
   readonly early: number;
-  /** An operation of this block that was called after the other block's `early` returned. */
+  /** The operation that forces this block to come after the other block. */
   readonly late: number;
 }
 
@@ -25,8 +25,8 @@ export interface ConflictingBlocks {
 export interface WrongOrder {
   readonly kind: 'wrong order';
   /**
-   * Judging by their values, this operation must come before `second`. But it was called after
-   * `second` returned.
+   * The values that were read and written require this operation to come before `second`. But it
+   * was called after `second` returned.
    */
   readonly first: number;
   readonly second: number;

@@ -79,9 +79,8 @@ function* listCandidates(
 }
 
 /**
- * Lists other pairs of operations that could serve as this block's `early` and `late` (see
- * `BlockEnds`). To keep the counterexample small, it uses only operations that are culprits anyway:
- * `early`, `late`, the block's first write, and the writer of the value that `late` read.
+ * Lists pairs of operations that might show this block's conflict just as well (see `BlockEnds`).
+ * To keep the counterexample small, it picks only operations that are culprits anyway.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,
@@ -97,8 +96,8 @@ function listAlternativeEnds(
 }
 
 /**
- * Finds the first plain write (not a cas) that was called after `ends.early` returned, and returned
- * before `ends.late` was called. It must lie outside the block (see `Blocks`) of those two.
+ * Finds the first write (not a cas) that interrupts a block (see `Blocks`). Such a write belongs to
+ * another block, but ran entirely between the operations `ends.early` and `ends.late`.
  */
 function findWriteBetween(
   { columns, required, writers }: Register,

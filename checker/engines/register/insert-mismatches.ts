@@ -2,13 +2,11 @@ import { MISMATCH, NONE } from './columns.ts';
 import type { Register } from './register.ts';
 
 /**
- * Inserts the cas operations whose comparison failed into a linearization of the other operations.
- * Each goes into the first gap between two operations where real time allows it and the register
- * does not hold the expected value.
+ * Inserts each failed cas into a linearization of the other operations. The cas goes to the first
+ * position where real time allows it and the register does not hold the value that it expected.
  *
- * @param order a linearization of the other operations
- * @returns null if a cas fits no gap, or expected a value that has several writers. Null does not
- *   prove a violation: another order, or an extra crashed write, may still explain the history
+ * @returns null if a cas fits nowhere, or expected a value that has several writers. This does not
+ *   prove a violation, because a different linearization may still work.
  */
 export function insertMismatches(register: Register, order: Int32Array): Int32Array | null {
   const { columns, writers } = register;
@@ -42,8 +40,8 @@ function findGaps(
   );
   let returned = 0;
   /**
-   * The earliest position in `order` for the current failed cas. It must come after every failed
-   * cas that returned before it was called.
+   * The earliest position in `order` for the current failed cas. This cas must come after all other
+   * failed cas operations that returned before it was called.
    */
   let lowest = 0;
   for (const [one, at] of mismatches.entries()) {
@@ -82,8 +80,8 @@ function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32
 }
 
 /**
- * Returns, for each index of `held`, the next index at which the register holds something else;
- * `held.length` if there is none.
+ * Returns, for each index of `held`, the next index with a different entry, or else `held.length`.
+ * For example, `[5, 5, 7]` gives `[2, 2, 3]`.
  */
 function findNextChanges(held: Int32Array): Int32Array {
   const next = new Int32Array(held.length).fill(held.length);
@@ -94,7 +92,7 @@ function findNextChanges(held: Int32Array): Int32Array {
 }
 
 /**
- * Finds the range of gaps (positions in an order) where real time allows inserting an operation.
+ * Finds the first and last position in an order at which real time lets an operation be inserted.
  */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
@@ -143,9 +141,9 @@ class GapLimits {
 }
 
 /**
- * Finds the first number that matches, by binary search; `limit` if there is none.
+ * Returns the smallest number below `limit` for which `matches` is true, or else `limit`.
  *
- * @param matches must be monotonic: false up to some number, and true from then on
+ * @param matches must be false up to some number and true from then on, to allow a binary search
  */
 function findFirstMatch(limit: number, matches: (number: number) => boolean): number {
   let [low, high] = [0, limit];

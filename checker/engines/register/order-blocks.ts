@@ -5,20 +5,14 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks (see `Blocks`) by real time. Block X must come before block Y if any operation
- * of X returned before any operation of Y was called.
+ * Orders the blocks (see `Blocks`) by real time, with the zones of Gibbons and Korach (1997).
  *
- * A block's zone is the span between its first return and its last call (Gibbons and Korach 1997).
- * The zone is "forward" if that return comes before that call: the register then certainly held the
- * block's values throughout. Otherwise the zone is "backward". The blocks can be ordered unless two
- * forward zones overlap, or a backward zone lies inside a forward zone.
+ * A block's zone is the span between its first return and its last call. The zone is "forward" if
+ * that return comes before that call, and "backward" otherwise. Throughout a forward zone, the
+ * register certainly held the block's values. So two blocks conflict if their forward zones
+ * overlap, or if one's backward zone lies inside the other's forward zone.
  *
- * The zones need no sorting. Each is stored in an array, at the index of the call where it begins,
- * so one pass visits them in order. There is one array for each kind of zone. Two zones need the
- * same slot only if they conflict.
- *
- * @returns the blocks in linearization order, each identified by the version that it writes first;
- *   or two conflicting blocks
+ * @returns the blocks in order, each as the version of its first write; or two conflicting blocks
  */
 export function orderBlocks(
   { columns, writers }: Register,
@@ -26,9 +20,12 @@ export function orderBlocks(
 ): Int32Array | ConflictingBlocks {
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
-  /** For each call, the block whose forward zone (defined above) begins just before that call. */
+  /**
+   * Entry i is the block whose forward zone begins just before the call of operation i. Storing the
+   * zones by position avoids a sort.
+   */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** For each call, the block whose backward zone (defined above) begins with that call. */
+  /** Entry i is the block whose backward zone begins with the call of operation i. */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },

@@ -2,7 +2,7 @@ import { NONE } from './columns.ts';
 import type { ReplacedTwice } from './conflict.ts';
 import type { Register } from './register.ts';
 
-/** Which operations read each value. Arrays are indexed by version (see `Writers`) unless noted. */
+/** The operations that read each value. All arrays except `next` are indexed by the value's id. */
 export interface Readers {
   /** For each value, its read that was called first; NONE if nothing read it. */
   readonly firstCalled: Int32Array;

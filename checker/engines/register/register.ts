@@ -19,9 +19,7 @@ export interface Writers {
   readonly writerByVersion: Int32Array;
   /** For each operation, the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
-  /**
-   * For each value, 1 if it was written more than once, or is the initial value and was written.
-   */
+  /** For each value, 1 if it was written more than once. Being the initial value counts as once. */
   readonly isRepeated: Uint8Array;
 }
 
@@ -30,8 +28,8 @@ interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
   /**
-   * Maps each crashed operation that certainly took effect to the proof: an operation that read its
-   * value, and that certainly took effect too.
+   * Maps a crashed write or cas to a reader that proves that it took effect. The reader saw the
+   * written value, and certainly took effect itself.
    */
   readonly provenBy: ReadonlyMap<number, number>;
   /** Set if an operation that certainly took effect read a value that nothing wrote. */

@@ -107,7 +107,7 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
  */
 function hasAmbiguousReads(operations: Rows): boolean {
   const count = Math.min(operations.length, MAX_EXAMINED_OPERATIONS);
-  // Three sets of values, as bit masks.
+  // Each variable is a set of register values, stored as a bit mask.
   let written = 0;
   let repeated = 0;
   let read = 0;

@@ -6,13 +6,13 @@ import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
 
 /**
- * The time span in which the add of one value can take effect. It begins when the operation `from`
- * is called, and ends when the operation `to` returns.
+ * The time span in which the add of one value can take effect. The field `from` is the operation
+ * whose call begins the span, and `to` is the operation whose return ends it.
  */
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
-  /** The index in `SortedReads.reads` of the first read with the value; `reads.length` if none. */
+  /** The index of the first sorted read that saw the value; the number of reads if none did. */
   readonly readIndex: number;
   readonly from: Operation;
   readonly to: Operation;
@@ -61,7 +61,7 @@ function orderGroups(
   windows: readonly Window[],
   points: LinearizationPoint[],
 ): LinearizationPoint[] | GrowthConflict {
-  /** Among the entries of `windows` processed so far, the one that opens last. */
+  /** The time window that begins last, among those processed so far. */
   let latest: Window | null = null;
   let next = 0;
   for (let readIndex = 0; readIndex <= reads.length; readIndex++) {
@@ -106,9 +106,8 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
 }
 
 /**
- * The reads that limit when an add can take effect. With the reads sorted by size, let i be the
- * index of the first read that contains the added value. The add then takes effect after the call
- * of `lastBefore[i]`, and before the return of `firstFrom[i]`.
+ * The reads that limit when an add can take effect. The add must follow every read that lacks its
+ * value, and precede every read that has it. Indexes refer to the reads sorted by size.
  */
 interface Bounds {
   /** Entry i is the read that was called last among the reads before index i. */

@@ -8,18 +8,18 @@ export interface LinearizationPoint {
   readonly rank: number;
 }
 
-/** Operations on one value that have no linearization. */
+/** A violation among the operations on one value of a set. */
 interface ValueConflict {
   readonly culprits: readonly Operation[];
 }
 
 /**
  * Linearizes the operations on one value of a set. The value is added at most once and removed at
- * most once, and the set is never read as a whole. There are two cases:
+ * most once, and the set is never read as a whole. Two orders are possible:
  *
- * - Add, then remove: no `contains` that returned false may lie strictly between the latest
- *   possible time of the add and the earliest possible time of the remove.
- * - Remove, then add: every `contains` that returned false must come before the add.
+ * - The add comes first. Each `contains` that returned false must then fit before the add or after
+ *   the remove.
+ * - The remove comes first. Each `contains` that returned false must then fit before the add.
  */
 export function orderOneValue(operations: ValueOperations): LinearizationPoint[] | ValueConflict {
   const { add, remove, found, missed } = operations;

@@ -47,9 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // Check that this read contains all values of the previous read. `known` counts its values that
-    // earlier reads saw too. So far the reads only grew, so the previous read has exactly the
-    // values seen earlier, and comparing the two counts is enough.
+    // This read must contain all values of the previous read. Comparing counts is enough: until the
+    // first conflict, the previous read has every value that was seen before.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

@@ -105,7 +105,7 @@ function valid(points: LinearizationPoint[]): Decision {
   return { verdict: 'valid', order: points.map(({ operation }) => operation.id) };
 }
 
-/** `a - b` would be NaN if both ranks are Infinity. */
+/** Compares two ranks for sorting. `a - b` would be NaN if both are Infinity. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

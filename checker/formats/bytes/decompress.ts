@@ -23,8 +23,8 @@ const EXCEL_MARKER = '[Content_Types].xml';
 const ZIP_TAIL_BYTES = 1 << 17;
 const ZSTD_MAGIC = 0xfd2fb528;
 /**
- * The largest zstd window (the buffer for back-references) that is accepted, because the decoder
- * allocates all of it at once. The `zstd` program has the same limit.
+ * The largest zstd window (the buffer for back-references) that a file may ask for. The decoder
+ * allocates the whole window at once. The `zstd` program has the same limit.
  */
 const MAX_WINDOW_BYTES = 1 << 27;
 
