@@ -6,7 +6,7 @@ import { ListRows, type Rows } from './history/table/rows.ts';
 import type { Model } from './models/model.ts';
 import { REFUSED } from './models/model.ts';
 
-/** Whether an order must contain the operation at a position. */
+/** Tells whether an order must contain the operation at `position` in `rows`. */
 export type MustContain = (rows: Rows, position: number) => boolean;
 
 /**
@@ -64,7 +64,7 @@ export function isAnswered({ outcomes }: Rows, position: number): boolean {
   return outcome === OK || outcome === MISMATCH;
 }
 
-/** The position of the first operation that the order must contain but does not, or -1. */
+/** Returns the position of the first required operation that the order lacks, or -1. */
 function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustContain): number {
   for (let position = 0; position < isInOrder.length; position++) {
     if (isInOrder[position] === 0 && mustContain(rows, position)) return position;

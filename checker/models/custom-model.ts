@@ -18,13 +18,12 @@ export class ModelError extends Error {
 }
 
 /**
- * Wraps a custom model in runtime checks. The search relies on two rules: states are immutable, and
- * different states have different keys. A broken rule, or an error in `init` or `step`, becomes a
- * `ModelError`.
+ * Wraps a custom model in runtime checks. They throw a `ModelError` if the model mutates a state,
+ * gives two different states the same key, or throws in `init` or `step`.
  *
- * Each step gets a copy of the state, which is compared with the original afterwards. Freezing
- * states instead would be slower (`slice` of a frozen array takes V8 twenty times as long), and
- * sloppy-mode code ignores a failed write to a frozen object.
+ * To detect mutation, `step` gets a copy of the state, which is then compared with the original.
+ * `Object.freeze` would be slower (20 times for `slice` in V8), and sloppy-mode code ignores writes
+ * to frozen objects without an error.
  */
 export function addRuntimeChecks(model: Model): Model {
   const parts = copyProperties(model);
@@ -125,8 +124,8 @@ class NotJson {
  * @throws NotJson if a part of it is not a JSON value
  */
 function copyState(state: unknown): Json {
-  // The state itself may be infinite: a model that tracks a maximum often starts at -Infinity.
-  // Infinity inside a list or object is rejected, because `jsonKey` would turn it into null.
+  // Allow a state of ±Infinity: a model that tracks a maximum often starts at -Infinity. Inside a
+  // list or object, Infinity is rejected, because `jsonKey` would turn it into null.
   if (state === Number.POSITIVE_INFINITY || state === Number.NEGATIVE_INFINITY) return state;
   return copyValue(state);
 }

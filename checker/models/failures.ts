@@ -80,9 +80,8 @@ export function interpretFailure(operation: Operation): Finding | null {
 }
 
 /**
- * Returns what the error of a `fail` event reveals about the object. As an exception, the exact
- * error `precondition-failed` reveals nothing. Maelstrom (Jepsen's workbench) does not check that
- * error, so nodes written for Maelstrom may send it without having compared any value.
+ * Like `findingIn`, but ignores the exact error `precondition-failed`. Servers written for
+ * Maelstrom (Jepsen's workbench) may send that error without having compared any value.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);

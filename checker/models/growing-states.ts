@@ -8,9 +8,8 @@ export function fixesValue({ f, outcome }: Operation): boolean {
 }
 
 /**
- * Returns the operations that can depend on the initial value. Once a read or write has succeeded
- * (see `fixesValue`), the initial value no longer matters. Operations that are called after that
- * are left out.
+ * Returns the operations that can depend on the initial value: those that were called before the
+ * first successful read or write returned.
  */
 export function takeUntilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
@@ -40,9 +39,9 @@ export function listStartValues(operations: readonly Operation[]): readonly Json
 }
 
 /**
- * Returns the lists that an object may have started with, given that reads saw the lists `seen`.
- * These are the prefixes of each seen list that lack at most `appended` elements. The result ends
- * with an extra list that is longer than all seen lists. It stands for every other start.
+ * Returns the initial lists that are worth trying, given that reads returned the lists `seen`. For
+ * example, if a read saw `[1, 2]` and there was one append, the list may have started as `[1]` or
+ * `[1, 2]`. The last entry is a list that no read saw; it represents all other initial lists.
  *
  * @param appended the maximum number of elements that were appended
  */

@@ -23,9 +23,11 @@ export interface ModelHints<S = Json> {
   readonly interpretsOnlyErrors?: boolean;
 
   /**
-   * Splits a compound operation into sub-operations: the drain of a queue becomes several dequeues.
-   * They take effect in the returned order, within the compound operation's interval. The checker
-   * assigns their ids. Returns null for an ordinary operation.
+   * Splits a compound operation into sub-operations. For example, the drain of a queue becomes
+   * several dequeues. Returns null for an ordinary operation.
+   *
+   * The sub-operations take effect in list order, between the compound operation's call and return.
+   * The checker assigns their ids.
    */
   expand?(operation: Operation): readonly Operation[] | null;
 
@@ -86,9 +88,8 @@ export interface ModelHints<S = Json> {
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * For a register-like object: tells which value each operation requires, and which value it sets.
-   * A cas that failed its comparison does neither. Returns null if some operation cannot be
-   * described in this way, such as an append.
+   * For a register-like object: tells which value each operation expects to find, and which value
+   * it writes. Returns null if some operation, such as an append, cannot be described in this way.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -135,9 +136,9 @@ export interface Growth<S = Json> {
   /** True if appends alone can turn `state` into the value that the read `seen` returned. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
-   * True if `leadsTo(next, seen)` holds, where `next` is the state after `operation`. This saves
-   * computing `next`. Called only if `leadsTo(state, seen)` holds and `operation` does not replace
-   * the state.
+   * True if, after the append `operation`, the state is still a prefix of the result of the read
+   * `seen`. The caller has already checked `leadsTo(state, seen)`, so only the appended part needs
+   * to be compared.
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
@@ -147,15 +148,20 @@ export interface Growth<S = Json> {
   startsFor(operations: readonly Operation[]): readonly S[];
 }
 
-/** For an object whose state is a single value: the value that each operation requires and sets. */
+/**
+ * Tells which value an operation on a register-like object expects to find, and which it writes.
+ */
 export interface Holding {
-  /** The value that the state must have for this operation; undefined if it may have any. */
+  /**
+   * The value that the operation must find. Undefined if no single value is required, as for a
+   * write, or for a cas that failed its comparison.
+   */
   asksFor(operation: Operation): Json | undefined;
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
   /**
-   * True if an operation may depend on `value` without requiring exactly that value. For example,
-   * an append depends on any list. Default: false.
+   * True if a write of `value` may matter even if nothing reads that value. For example, a later
+   * append may need a list to extend. Default: false.
    */
   isNeeded?(value: Json): boolean;
 }
@@ -163,11 +169,14 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** `simplify` draws conclusions from recorded answers. This is when the last of them came. */
+  /** The latest return time of any answer that the rewrite relies on. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
-  /** Returns `ids`, plus the id of each operation that `simplify` used to rewrite one of them. */
+  /**
+   * Returns `ids`, plus the ids of the operations that justify their rewrite. For example, the
+   * rewrite of an append is justified by the read that shows its position in the list.
+   */
   withSources(ids: readonly number[]): readonly number[];
 }
 
@@ -176,10 +185,7 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /**
-   * The look-ahead refuses a step because the step contradicts some operation's answer. This is the
-   * latest return time of those operations so far.
-   */
+  /** The latest return time of any answer that has made this look-ahead refuse a step. */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;

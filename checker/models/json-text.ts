@@ -1,7 +1,7 @@
 /**
- * Serializes a value as JSON with sorted properties; undefined becomes `null`. The search compares
- * values with `jsonKey`. The code that verifies its orders (`Model.firstWrong`) uses this function
- * instead, so that a bug in `jsonKey` cannot go unnoticed.
+ * Serializes a value as JSON with sorted properties; undefined becomes `null`. `Model.firstWrong`
+ * compares values with this function, not with the search's `jsonKey`, so that a bug in `jsonKey`
+ * cannot go unnoticed.
  */
 export function toJsonText(value: unknown): string {
   // The replacer below is slow, and most values do not need it.

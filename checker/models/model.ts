@@ -11,7 +11,7 @@ export interface Violation {
   /** Every operation on the object, including failed ones, in the order of their calls. */
   readonly operations: readonly Operation[];
   readonly clock: ClockKind;
-  /** The earliest answer that no order can explain belongs to this operation. */
+  /** The operation with the earliest answer that no order can explain. */
   readonly violatingOperation: Operation;
   /** The object's initial value. Absent if it is `null`, or if the model has no initial value. */
   readonly initialValue?: Json;

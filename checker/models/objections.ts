@@ -46,7 +46,7 @@ export function isZeroValue(value: Json | undefined): value is undefined | null 
   return value === undefined || value === null || value === 0 || value === '' || value === false;
 }
 
-/** True if a list or object contains null. In an invocation, null stands for a future result. */
+/** True if a list or object contains null, the placeholder for a result in an invocation. */
 function containsNull(value: Json): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).includes(null);
 }
@@ -73,7 +73,7 @@ export function rejectArgument({ f, input }: Operation): string | null {
   return `expected the invoke of ${f} to carry no value, got ${JSON.stringify(input)}`;
 }
 
-/** True if the answer only says "done". That includes "", which Go clients log for no answer. */
+/** True for a plain acknowledgement such as "OK". Go clients log "" when there is no result. */
 export function isConfirmation(answer: Json): boolean {
   return answer === true || answer === 'OK' || answer === 'ok' || answer === '';
 }

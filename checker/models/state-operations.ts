@@ -2,9 +2,9 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Lets `Model.firstWrong` verify that an order leads from state `a` to state `b`. `firstWrong`
- * takes only operations and starts from a new object, so both states are expressed as operations.
- * Pass it `reach(a)`, then the order, then `confirm(b)`.
+ * Expresses states as operations, because `Model.firstWrong` accepts only operations. To verify
+ * that an order leads from state `a` to state `b`, give `firstWrong` the operations of `reach(a)`,
+ * then the order, then the operations of `confirm(b)`.
  */
 export interface StateOperations {
   /** Returns operations that take a newly created object to `state`. */

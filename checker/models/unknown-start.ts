@@ -45,7 +45,7 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
   const first: Operation[] = [];
   for (const { f, input, output, outcome } of order) {
     const at = first.length;
-    // The order is sequential, and every operation in it took effect.
+    // A crashed operation that appears in the order did take effect, so treat it as `ok`.
     const happened = outcome === 'info' ? 'ok' : outcome;
     const one: Operation = {
       ...operation(f, input, output),
@@ -70,8 +70,8 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // A cas that failed its comparison needs any value except the one that it expected. Wrapping its
-  // input in a list gives such a value.
+  // `asked` is undefined for a cas that failed its comparison. Any value other than the expected
+  // one explains that failure, so make one up by wrapping the input in a list.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

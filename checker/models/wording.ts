@@ -74,7 +74,10 @@ export function describeCall(operation: Operation): string {
   return `${callText(operation)} by process ${operation.process}`;
 }
 
-/** Summarizes a list that is too long to show, for example `600 values with 5 and without 7`. */
+/**
+ * Summarizes a long list by its length, and says which of the `relevant` values it contains:
+ * `600 values with 5 and without 7`.
+ */
 export function summarizeList(list: readonly Json[], relevant: readonly Json[]): string {
   const known = new Set(list.map(jsonKey));
   const parts = relevant.map(
@@ -84,8 +87,8 @@ export function summarizeList(list: readonly Json[], relevant: readonly Json[]):
 }
 
 /**
- * Returns a phrase such as `7 was never written`. If the string "7" was written instead, or the
- * other way round, the phrase points that out. Database drivers often return numbers as strings.
+ * Returns a phrase such as `7 was never written`. If the value was written with another type ("7"
+ * instead of 7), the phrase says so, because database drivers often return numbers as strings.
  *
  * @param operations all operations on the object
  */

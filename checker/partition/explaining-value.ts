@@ -8,13 +8,13 @@ import { findInitialValue } from '../models/unknown-start.ts';
 import type { Counterexample } from '../result.ts';
 import { splitIntoObjects } from './objects.ts';
 
-/** The search stops after this many steps, which take far less than a second. */
+/** The step limit for `findExplainingValue`. This many steps take far less than a second. */
 const MAX_STEPS = 200_000;
 const MEMORY_BYTES = 64 * 1024 ** 2;
 
 /**
- * Tests whether a violation could be due to a wrong initial value. Returns an initial value with
- * which the object is linearizable up to and including the violating operation's answer.
+ * Tests whether a violation could be due to a wrong initial value. Returns an initial value that
+ * makes the object linearizable at least until the violating operation has returned.
  *
  * @param name the name of the model that found the violation
  * @returns undefined if there is no such value, or if the search runs out of steps

@@ -22,7 +22,7 @@ export type WorkerResults = ReadonlyMap<Partition, PartitionResult>;
 export class ObjectChecks {
   readonly model: Model;
   readonly limits: CheckLimits;
-  /** Whether the check stopped before all objects were decided, because one has a violation. */
+  /** True if a violation in one object stopped the check before all others were decided. */
   isStopped = false;
   readonly #partitions: readonly Partition[];
   readonly #rounds: RoundRobin;

@@ -17,8 +17,8 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * Starts the timer for minimizing counterexamples. The returned function is true until the given
- * share (0 to 1) of the available time has passed.
+ * Starts the timer for minimizing counterexamples. Returns a function that tells whether time is
+ * left. For example, with the argument 0.5 it is true during the first half of the available time.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */

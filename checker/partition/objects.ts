@@ -18,10 +18,7 @@ interface ObjectRows {
   readonly candidates: Rows;
 }
 
-/**
- * Tells for each operation which object it belongs to, and whether it is a candidate. A candidate
- * is an operation that may appear in a linearization: see `isCandidate`.
- */
+/** Assigns each operation to its object, and marks those that a linearization may need. */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];
@@ -130,7 +127,7 @@ function interpretAll(model: Model, table: OperationTable): Rows {
   return table.interpret(model.interpret, model.interpretsOnlyErrors);
 }
 
-/** Returns the indices at which `marks` is 1. */
+/** Returns each index `i` for which `marks[i]` is 1. */
 function findMarkedPositions(marks: Uint8Array): Int32Array {
   let count = 0;
   for (let position = 0; position < marks.length; position++) count += marks[position] as number;
@@ -141,7 +138,7 @@ function findMarkedPositions(marks: Uint8Array): Int32Array {
   return positions;
 }
 
-/** Keeps the positions at which `marks` is 1. Returns the same array if it keeps all. */
+/** Keeps each position `p` for which `marks[p]` is 1. Avoids a copy if all are kept. */
 function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   let count = 0;
   for (const position of positions) count += marks[position] as number;

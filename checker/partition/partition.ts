@@ -20,8 +20,8 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
- * The search that confirms an engine's violation gets at least this many steps per time slice. One
- * slice is then usually enough, so the reported violation does not depend on the machine's speed.
+ * The minimum number of steps per time slice for a search that confirms an engine's violation. Most
+ * such searches then finish in one slice, so the machine's speed does not affect the report.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -50,7 +50,7 @@ export type Phase =
 /** A phase in which a search decides the object. The search's `status` has the outcome. */
 export type SearchPhase = Searching | Verifying | InWindow;
 
-/** No engine could decide, so the search orders the whole object. */
+/** No engine could decide the object, so the search looks for an order of all its operations. */
 interface Searching {
   readonly kind: 'searching';
   readonly search: Search;
@@ -154,8 +154,8 @@ export class Partition {
   }
 
   /**
-   * Called after the search has found a violation. If `shortcut` proves a violation with fewer
-   * operations, and a new search confirms it, the object switches to that proof.
+   * Replaces the search's proof of a violation by the smaller proof in `shortcut`, if a new search
+   * confirms the smaller one.
    */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
@@ -212,8 +212,8 @@ class RowSubject implements Subject {
     this.#rows = rows;
   }
 
-  // Callers replace the operations with `{ ...subject, operations }`. Such a copy must not keep the
-  // original `rows`. These two are getters because a spread skips the getters of a class.
+  // `rows` and `operations` are getters so that a spread does not copy them. Otherwise
+  // `{ ...subject, operations }` would combine the new operations with the old `rows`.
   get rows(): Rows {
     return this.#rows;
   }

@@ -4,7 +4,7 @@ import { areSteps, TXN } from '../history/steps.ts';
 
 /** Describes how calls of a client's method are recorded. */
 export interface Method {
-  /** The number of arguments after the key that form the input. Later arguments are ignored. */
+  /** How many arguments after the key are recorded as the input. Later arguments are ignored. */
   readonly values: number;
   /** The meaning of the return value: none, the value that was read, or whether a cas succeeded. */
   readonly returns: 'nothing' | 'value' | 'swapped';

@@ -83,9 +83,8 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Runs and records one call. In a history, a process runs one operation at a time, and is never
-   * used again after an `info`. So the call takes a process number from `idle`, or gets a new
-   * number if `idle` is empty.
+   * Runs and records one call. `idle` holds the process numbers that are free for reuse. A number
+   * is never reused after an `info`, because that operation may still be running.
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;
@@ -95,8 +94,9 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // If a read did return, the error means that its answer is not JSON. Record `ok` without a
-      // value, so that the check rejects the history instead of ignoring the read.
+      // An error after a read has returned means that its result could not be converted to JSON.
+      // Record `ok` without a value: the check then rejects the history instead of ignoring the
+      // read.
       end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };

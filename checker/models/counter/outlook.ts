@@ -7,12 +7,11 @@ import { SingleReadOutlook } from './possible-sums.ts';
 const MAX_SUBSET_SUMS = 8;
 
 /**
- * Creates the search's look-ahead for a counter. If all adds have the same sign, the counter is
- * monotonic, so the reads take effect in the order of their results. The look-ahead refuses an add
- * that takes the counter past the next read's result. It also refuses an add if no subset of the
- * remaining adds can then reach that result exactly.
+ * Creates the search's look-ahead for a counter. If all adds have the same sign, the reads must
+ * take effect in the order of their results, so the next read is known. The look-ahead refuses an
+ * add that makes the result of that read unreachable.
  *
- * @returns null if there are both positive and negative adds, unless there is exactly one read
+ * @returns null if the history has adds of both signs and does not have exactly one read
  */
 export function createCounterOutlook(operations: readonly Operation[]): Outlook | null {
   const amounts = operations.map(({ f, input }) => (f === 'add' ? Number(input) : 0));
@@ -36,8 +35,8 @@ class CounterOutlook implements Outlook {
   readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
   /**
-   * Positions from which to scan for the next read and the next add. The reads before
-   * `#reads[#firstRead]` are already linearized, and so are the adds before index `#firstAdd`.
+   * Where to start scanning for the next read (in `#reads`) and the next add (in `#operations`).
+   * All reads and adds before these positions are already linearized.
    */
   #firstRead = 0;
   #firstAdd = 0;
@@ -73,9 +72,8 @@ class CounterOutlook implements Outlook {
   }
 
   /**
-   * False if no subset of the remaining adds sums to `missing`. The subset may only use adds that
-   * began no later than `returnAt`, when the read returned. The add at index `without` is
-   * excluded.
+   * Whether some subset of the remaining adds may sum to `missing`. It ignores the add at index
+   * `without`, and adds that were called after the given read returned.
    */
   #canAddUpTo(missing: number, { returnAt }: Operation, without: number): boolean {
     const sums = [0];

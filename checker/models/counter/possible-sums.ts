@@ -48,7 +48,10 @@ class Sums {
   }
 }
 
-/** True if the read's result, minus the counter's initial value `start`, is outside `range`. */
+/**
+ * True if the read's result is too low or too high. `range` bounds the sum of the adds, and `start`
+ * is the counter's initial value.
+ */
 export function isImpossible(
   { output }: Operation,
   range: SumRange | undefined,
@@ -74,8 +77,8 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /**
- * The look-ahead for a counter with one read: refuses every step if the read's result is outside
- * the range of possible sums.
+ * The search's look-ahead for a counter history that has only one read. If the adds cannot sum to a
+ * value as high or as low as the read's result, it refuses every step.
  */
 export class SingleReadOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;

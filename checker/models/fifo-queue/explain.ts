@@ -32,7 +32,7 @@ export interface QueueItem {
 /** The reason why a queue history is not linearizable, as found by the queue engine. */
 export type QueueConflict = ImpossibleDequeue | WrongOrder | NeverEmpty | LeftOver | Lost;
 
-/** The enqueues and dequeues of a single value already show that a dequeue is impossible. */
+/** A value was dequeued more often than it was enqueued, or before it was enqueued. */
 export interface ImpossibleDequeue {
   readonly kind: 'never enqueued' | 'too often' | 'too early';
   readonly value: Json;
@@ -49,16 +49,15 @@ interface WrongOrder {
   readonly second: QueueItem;
 }
 
-/** A dequeue found the queue empty, although the queue held an item during its whole interval. */
+/** A dequeue reported an empty queue, but the queue was never empty while the dequeue ran. */
 export interface NeverEmpty<Item = QueueItem> {
   readonly kind: 'never empty';
   readonly dequeue: Operation;
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * Null unless `dequeue` is the last step of a drain. Then it can be an item that was enqueued
-   * during the drain and taken by it. The drain must have found the queue empty after this item was
-   * enqueued.
+   * Set only if `dequeue` is the last step of a drain. The drain took this item, so it can only
+   * have found the queue empty after the item was enqueued.
    */
   readonly after: Item | null;
 }
@@ -76,9 +75,7 @@ interface LeftOver {
 interface Lost {
   readonly kind: 'lost';
   readonly enqueues: readonly Operation[];
-  /**
-   * The dequeue that proves the items were gone: it took a later item, or found the queue empty.
-   */
+  /** This dequeue shows that the items had vanished: it took a later item, or found nothing. */
   readonly dequeue: Operation;
   /** The crashed dequeues that were called before `dequeue` returned. */
   readonly crashed: readonly Operation[];

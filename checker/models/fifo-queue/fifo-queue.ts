@@ -66,9 +66,8 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A crashed dequeue has no output, so it may take any value. The exception arises when a prefix
-  // of the history is checked. A dequeue that returns after the prefix counts as crashed, but it
-  // still has its output, and must take that value.
+  // A crashed dequeue usually has no output, and may take any value. But when only a prefix of the
+  // history is checked, dequeues that return later count as crashed and keep their output.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -112,17 +111,16 @@ function validateDrain(operation: Operation): string | null {
 
 /**
  * Drops each crashed enqueue whose value no dequeue returned. A valid order stays valid without
- * such an enqueue. If a crashed dequeue took the value, the order can omit that dequeue as well.
+ * that enqueue, and without any crashed dequeue that took its value.
  *
- * This function never drops a crashed dequeue, even if answered dequeues returned every value. The
- * checker also checks prefixes of the history, where a crashed dequeue may have to take a value.
+ * All crashed dequeues are kept: without them, a prefix of the history might not be linearizable.
  */
 function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // A crashed dequeue can have an output too: it may be part of a drain that returns after the
-    // prefix of the history that is being checked.
+    // When only a prefix of the history is checked, the dequeues of an unfinished drain count as
+    // crashed, but keep their outputs.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }

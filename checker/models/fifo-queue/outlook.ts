@@ -4,23 +4,19 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { foundEmpty } from './facts.ts';
 
-/** `findWrongEmpty` is skipped if (empty dequeues × operations) exceeds this limit. */
+/** `findWrongEmpty` takes quadratic time, so it gives up if it would need more steps than this. */
 const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
   /**
-   * The deadlines for enqueuing this value: the return times of the dequeues that returned it. They
-   * are stored as indexes into `Deadlines`, earliest first. The first enqueue of the value meets
-   * the first deadline, the second enqueue meets the second, and so on.
+   * Each dequeue of this value sets a deadline for one enqueue of it: the dequeue's return time.
+   * The entries are indexes into `Deadlines`, earliest first.
    */
   readonly deadlines: number[];
   /** How many times the value has been enqueued so far. */
   enqueued: number;
-  /**
-   * The number of dequeues that returned this value. Counts only those that began no later than the
-   * first unmet deadline (see `QueueOutlook`).
-   */
+  /** How many dequeues of this value began by the earliest unmet deadline (see `QueueOutlook`). */
   takers: number;
   /**
    * How many copies of this value are left over for crashed dequeues. For example, if the whole
@@ -39,15 +35,17 @@ export function createQueueOutlook(operations: readonly Operation[]): Outlook {
 }
 
 /**
- * Refuses an enqueue if its item would block a later dequeue.
+ * The search's look-ahead for a queue. It refuses an enqueue whose item would block a dequeue.
  *
- * Each answered dequeue sets a deadline: its return time. If it returned 5, then 5 must be enqueued
- * by that time. If it returned null, the queue must be found empty by that time. The deadline is
- * "met" once the order built so far contains that step.
+ * Each answered dequeue sets a *deadline*: its return time. A dequeue of 5 needs an enqueue of 5 by
+ * then, and a dequeue of null needs an empty queue. A deadline is *met* once the order built so far
+ * provides what the dequeue needs.
  *
- * Take the first unmet deadline, say for the value 5. Every item enqueued so far is ahead of 5, so
- * it must leave the queue by that deadline. So each item needs a dequeue that was called by then.
- * That dequeue must either have returned the item's value, or have crashed.
+ * Suppose that the earliest unmet deadline belongs to a dequeue of 5:
+ *
+ * 1. Every item enqueued so far is ahead of 5, so it must leave the queue by that deadline.
+ * 2. So each item needs its own dequeue, called by that deadline.
+ * 3. That dequeue must have returned the item's value, or have crashed.
  */
 class QueueOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;
@@ -60,14 +58,14 @@ class QueueOutlook implements Outlook {
   /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
   /**
-   * `#called` is the number of `#takers` that began no later than the first unmet deadline (see
-   * the class comment). `#crashed` is how many of those crashed.
+   * `#called` counts the dequeues in `#takers` that began by the earliest unmet deadline.
+   * `#crashed` counts the crashed ones among them.
    */
   #called = 0;
   #crashed = 0;
   /**
-   * The number of enqueued items that need a crashed dequeue, because no answered dequeue was
-   * called early enough to take them. Each `QueueValue` contributes `max(0, enqueued - takers)`.
+   * The number of enqueued items that only a crashed dequeue can take, because no answered dequeue
+   * of their value was called early enough.
    */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
@@ -179,9 +177,8 @@ class QueueOutlook implements Outlook {
 }
 
 /**
- * Finds dequeues that wrongly reported an empty queue: more items had been enqueued than the other
- * dequeues could have taken. The queue engine implements the same test separately, in
- * `findLeftOver`.
+ * Finds dequeues that reported an empty queue although some items must still have been in it. The
+ * queue engine has its own version of this test, `findLeftOver`.
  *
  * @returns the earliest return time of such a dequeue, or null if there is none
  */

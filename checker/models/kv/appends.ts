@@ -6,8 +6,8 @@ import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
- * `rewriteAppendsAsCas` gives an append this name (`f`) if no operation observed its value. Such an
- * append sets the state to `[]`, which is a placeholder for "some list that is never read".
+ * The `f` that `rewriteAppendsAsCas` gives to an append whose value nobody observed. Such an append
+ * sets the state to `[]`, a placeholder for "some list that is never read".
  */
 export const UNREAD_APPEND = 'append unread';
 
@@ -18,9 +18,7 @@ interface ObservedAppend {
    * element is shortened to that element: `[1, 2]` is stored as `[2]`.
    */
   readonly before: Json;
-  /**
-   * `at` and `id` are the return time and the id of the first operation that observed the value.
-   */
+  /** The return time and the id of the first operation that observed the appended value. */
   readonly at: number;
   readonly id: number;
 }
@@ -49,8 +47,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // If another answer shows these elements in a different order, this list is impossible. Nothing
-    // writes `[last, last]`, so the rewritten operation is impossible too.
+    // `isSeen` is false if this list contradicts the order of elements in another answer. The list
+    // then becomes `[last, last]`, which nothing writes, so the violation is preserved.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -85,9 +83,8 @@ function collectStates(
 }
 
 /**
- * Returns `ids`, plus the ids of the operations that were used to rewrite them. Each list element
- * that they append or observe adds two operations: the append of that element, and the first
- * operation that observed it.
+ * Implements `Simplified.withSources`. If an operation in `ids` appends or observes a list element,
+ * the result also includes that element's append and its first observer.
  */
 function withSources(
   ids: readonly number[],
@@ -114,7 +111,10 @@ function withSources(
   return [...all];
 }
 
-/** Returns the appended values; null if there are none, or if one may have been written twice. */
+/**
+ * Returns the appended values. Returns null if there are none, or if they do not identify the
+ * lists, for example because a value was appended twice.
+ */
 function collectUniqueAppends(
   operations: readonly Operation[],
   initial: Json,
@@ -135,8 +135,8 @@ function collectUniqueAppends(
 }
 
 /**
- * For each appended value, finds the list that it was appended to. The first operation that
- * observed the value decides: a read of `[1, 2]` shows that 2 was appended to `[1]`.
+ * For each appended value, finds the list that it was appended to. For example, a read of `[1, 2]`
+ * shows that 2 was appended to `[1]`. If answers disagree, the earliest one is used.
  */
 function findObservedAppends(
   operations: readonly Operation[],
@@ -176,9 +176,9 @@ function getObservedValue(operation: Operation): Json | undefined {
 }
 
 /**
- * Returns a pair `[element, list before it]` for each appended element of `list`. A list that ends
- * with an appended element is shortened to that element. For example, if 1, 2 and 3 were appended,
- * `[1, 2, 3]` gives the pairs `[1, null]`, `[2, [1]]` and `[3, [2]]`.
+ * Returns a pair `[element, list before it]` for each appended element of `list`. For example,
+ * `[1, 2, 3]` gives `[1, null]`, `[2, [1]]` and `[3, [2]]`. In the last pair, `[2]` is short for
+ * `[1, 2]`: see `rewriteAppendsAsCas`.
  */
 function listAppends(
   list: Json | undefined,
@@ -194,8 +194,8 @@ function listAppends(
 }
 
 /**
- * True for null and for non-empty lists. An append can only extend a list or null, so a write of
- * such a value may be needed even if nothing reads it.
+ * True if an append can extend `value`. A write of such a value may matter even if nothing reads
+ * it. `[]` is excluded, because it is the placeholder that `UNREAD_APPEND` sets.
  */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
@@ -211,7 +211,7 @@ export function dropUnobservedKvWrites(operations: readonly Operation[]): readon
 /** Tells which value each operation requires and sets, after `rewriteAppendsAsCas`. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
-/** Whether an append may have happened. */
+/** True if any of the operations is an append that did not fail. */
 export function hasAppend(operations: readonly Operation[]): boolean {
   return operations.some(({ f, outcome }) => f === 'append' && outcome !== 'fail');
 }

@@ -18,7 +18,7 @@ export function explainKv(violation: Violation): string | null {
     const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
     if (wasPut) return explainRegister({ ...violation, operations: others });
   }
-  // `explainRepeated` assumes that every element was appended. That is false for an initial list.
+  // `explainRepeated` counts only appends, so it would miss the elements of an initial list.
   return isList(violation.initialValue) ? null : explainRepeated(violation);
 }
 

@@ -64,7 +64,7 @@ export const kv: Model<Json> = {
   growth: {
     replaces: ({ f }) => f !== 'append' && f !== 'get',
     becomes: (operation) => registerHolding.sets(operation) ?? null,
-    // A cas that failed its comparison does not constrain the list.
+    // The operation may also be a failed cas. Unlike a get, it does not reveal the list.
     leadsTo: (state, { f, output = null }) =>
       f !== 'get' || sameJson(state, output) || (isList(output) && beginsWith(output, state ?? [])),
     staysOn: (state, { input = null }, { f, output = null }) => {
@@ -113,8 +113,7 @@ function validateKvOperation(operation: Operation): string | null {
 }
 
 /**
- * A second implementation of `kv`, to verify orders. It stores the key's value as JSON text. A list
- * can also be stored as an array, with the JSON text of each element.
+ * A second implementation of `kv`, to verify orders.
  *
  * @param initial the value before the first operation
  * @returns the first operation of the order whose answer is impossible, or null
@@ -147,7 +146,10 @@ function holds(held: string | readonly string[], value: unknown): boolean {
   return held.every((text, index) => text === toJsonText(value[index]));
 }
 
-/** Returns the JSON text of each element of the list `held`; null if `held` is not a list. */
+/**
+ * Returns the JSON text of each element of a list, or null for any other value. `held` is either
+ * the JSON text of the whole value, or an array that already has one text per element.
+ */
 function toElementTexts(held: string | string[]): string[] | null {
   if (typeof held !== 'string') return held;
   const value: unknown = JSON.parse(held);

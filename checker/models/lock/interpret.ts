@@ -29,11 +29,10 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Validates a lock operation. Its answer may be a token or any other value, but not `false`.
+ * Validates a lock operation. Its answer may be any value except `false`.
  *
- * An argument is usually rejected, because it might name the lock, and that name belongs in `key`.
- * The argument is allowed if the answer is an object: `acquire("a1")` may return
- * `{"uid":"a1","fence":3}`.
+ * An argument is rejected, because it is probably the lock's name, which belongs in `key`. The
+ * exception is a call that returns an object, like `acquire("a1")` with `{"uid":"a1","fence":3}`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

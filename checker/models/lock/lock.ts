@@ -77,7 +77,8 @@ export function dropUnreleasedCrashedAcquires(
 
 /**
  * A second implementation of the lock, to verify orders. Acquires and releases must alternate, and
- * each release must come from the holder. A refusal is valid only where success is impossible.
+ * each release must come from the holder. A refused operation is valid only if it could not have
+ * succeeded.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

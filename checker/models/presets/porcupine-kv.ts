@@ -18,7 +18,7 @@ import { rewriteTextsAsRegister, toTextKey } from './texts.ts';
 
 const OPERATIONS = ['get', 'put', 'append'];
 
-/** Between puts a text only grows, so it must be a prefix of what the next get returns. */
+/** Between puts the string only grows, so it must be a prefix of the next get's result. */
 const growth: Growth = {
   replaces: ({ f }) => f !== 'append' && f !== 'get',
   becomes: (operation) => registerHolding.sets(operation) ?? '',
@@ -36,7 +36,7 @@ const growth: Growth = {
   },
 };
 
-/** The store of Porcupine's kv files: a text per key, initially empty, with get, put and append. */
+/** The model for Porcupine's kv histories: each key holds a string, initially empty. */
 export const porcupineKv: Model = {
   name: 'porcupine-kv',
   describe: 'a text per key with get, put and append, as in Porcupine’s kv files',
@@ -71,8 +71,7 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // Besides `put`, this handles the two operations that `rewriteTextsAsRegister` turns appends
-  // into: `UNREAD_APPEND` and `cas`.
+  // `UNREAD_APPEND` and `cas` are never recorded: `rewriteTextsAsRegister` makes them from appends.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;

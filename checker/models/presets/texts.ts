@@ -6,13 +6,13 @@ import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
 /** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
-/** `toTextKey` starts the `Map` key of a list with this prefix, to distinguish it from a string. */
+/** Starts the `Map` key of every list, so that it cannot collide with the key of a string. */
 const LIST_KEY_PREFIX = '\0';
 
 /**
  * Rewrites the history of a string-valued key as a register history, which has far fewer states.
- * The result of each get is split into the strings that were put and appended. That turns it into a
- * list, which `rewriteAppendsAsCas` can handle.
+ * First it splits the result of each get into a list of the strings that were put and appended.
+ * Then it passes the history to `rewriteAppendsAsCas`.
  *
  * @param initial the string before the first operation
  * @returns null if an answer can be split in several ways
@@ -106,8 +106,8 @@ class TextSplitter {
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
     /**
-     * For each offset up to which `text` can be split: the offset at which the last part starts.
-     * The entry is `several` if there is more than one such split.
+     * This is the "word break" algorithm. `from` maps the end offset of each matched part to its
+     * start offset, or to `several` if the text up to that end can be split in more than one way.
      */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {

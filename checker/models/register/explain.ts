@@ -111,8 +111,8 @@ function explainReplaced(
 }
 
 /**
- * Explains a value that was replaced by a successful cas more often than it was written. For
- * example, 1 was written once, but both `cas(1, 2)` and `cas(1, 3)` succeeded.
+ * Explains a violation in which too many cas operations succeeded on the same value. For example,
+ * 1 was written once, but both `cas(1, 2)` and `cas(1, 3)` succeeded.
  */
 function explainExcessCas(
   { operations, clock, violatingOperation, initialValue = null }: Violation,

@@ -19,7 +19,7 @@ export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
 
-/** Tells which value each operation requires and sets. For registers, and `kv` without appends. */
+/** The `holding` hint for registers, and for `kv` histories without appends. */
 export const registerHolding: Holding = {
   asksFor: (operation) => {
     const { f, output, outcome } = operation;

@@ -95,9 +95,10 @@ function validateRegisterOperation(operation: Operation, known: readonly string[
 }
 
 /**
- * Creates a register's `interpret`. Any operation that failed with `not-found` becomes a read of
- * null. A write that failed with `exists` found a value other than null, so it becomes a
- * `cas(null, value)` with the outcome `mismatch`.
+ * Creates a register's `interpret`, which translates errors into what they reveal:
+ *
+ * - `not-found` becomes a read of null.
+ * - `exists` shows that the value was not null, so it becomes a `cas(null, …)` with a `mismatch`.
  *
  * @param read the name of the model's read operation: `read` or `get`
  * @param hasCas true if the model supports `cas`

@@ -4,13 +4,12 @@ import type { Operation } from '../../history/operation.ts';
 import { isRead } from './facts.ts';
 
 /**
- * Drops crashed writes and cas operations whose value nobody observed. A linearization stays valid
- * without such a write, because no operation looks at the register before the next change.
+ * Drops crashed writes and cas operations whose value nobody observed. Any valid order is also
+ * valid without them.
  *
- * A cas that failed with `mismatch` may have failed because of any crashed write. So a crashed
- * write is kept if it was called before such a cas returned.
+ * One exception: a crashed write is kept if it may explain why a cas failed with `mismatch`.
  *
- * @param isNeeded returns true for a value that an operation depends on without reading it
+ * @param isNeeded returns true for a value whose writes must be kept even if nobody observed it
  */
 export function dropUnobservedWrites(
   operations: readonly Operation[],
@@ -35,8 +34,8 @@ interface CrashedWrites {
 }
 
 /**
- * Groups crashed operations by the value that they set, as candidates for dropping. An operation is
- * left out if it may have made a cas fail, or if `isNeeded` is true for its value.
+ * Groups crashed operations by the value that they set. It skips those that must never be dropped:
+ * operations that may have made a cas fail, and those whose value passes `isNeeded`.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],

@@ -28,8 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get is not pure, because it can change the model's state. After a crashed put the revision is
-  // unknown, and a get makes it known.
+  // A get is not pure here: after a crashed put, it changes the state's revision from unknown to
+  // known.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,
@@ -74,9 +74,8 @@ function stepRevisionKv(
 }
 
 /**
- * Drops unanswered gets. Also drops each crashed put whose value no get returned, unless some put
- * is conditional. A conditional put expects a revision, and any crashed put may have created that
- * revision.
+ * Drops unanswered gets, and crashed puts whose value no get returned. If any put expects a
+ * specific revision, all crashed puts are kept, because one of them may have created that revision.
  */
 function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;

@@ -47,8 +47,8 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   if (isTried && typeof request.output !== 'number') {
     return changeTo({ value: written, min: next, max: null });
   }
-  // Use the recorded revision if it is possible. When generating a history, skip one revision, as
-  // if another key had been changed in between.
+  // When checking a history, use the recorded revision unless it is too low. When generating one,
+  // skip a revision, as if another key had changed in between.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
   return answer(JSON.stringify({ value: written, min: got, max: got }), got);
 }

@@ -48,7 +48,7 @@ export interface IncomparableReads {
   readonly onlyInOther: Json;
 }
 
-/** `first` must come before `second`, but was called after `second` had returned. */
+/** The reads put `first` before `second`, but `first` was called after `second` returned. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
   readonly first: Operation;

@@ -86,10 +86,7 @@ function encodeElement(value: Json): string {
   return typeof key === 'string' ? key : `=${key}`;
 }
 
-/**
- * Returns the elements of a state by undoing `encodeElement`. For example, the text `"abc` becomes
- * the string abc, `=5` becomes the number 5, and `[1,2]` becomes a list.
- */
+/** Returns the set's elements as JSON values. The state stores them as `encodeElement` strings. */
 function decodeElements(state: Json): Json[] {
   return (isList(state) ? state : []).map((element) => {
     const text = String(element);
@@ -140,9 +137,8 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
 }
 
 /**
- * A second implementation of the set, to verify orders. Reads are numbered, and each element
- * remembers the number of the last read that returned it. This detects a read that returns an
- * element twice, without allocating a `Set` for each read.
+ * A second implementation of the set, to verify orders. `elements` maps each element to the number
+ * of the last read that returned it. That detects duplicates within a read without a new `Set`.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */

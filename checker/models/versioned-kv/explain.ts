@@ -36,7 +36,7 @@ export function explainVersion(violation: Violation): string | null {
     const text = describe(wordViolation(violation, 'the key'));
     return `${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
   }
-  // A delete resets the version to 0, so a lower version would prove nothing.
+  // The check below assumes that versions only grow, but a delete resets the version to 0.
   if (happened.some((one) => one.f === 'delete')) return null;
   const newer = happened.find(
     (one) => one.returnAt < callAt && one.outcome === 'ok' && getVersionAfter(one) > version,
