@@ -25,7 +25,7 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * The maximum ratio of skipped records to events. A file above it is refused, because the reader
+ * A file is refused if it has more than this many skipped records per event. The reader has then
  * probably failed to recognize most of its events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
@@ -40,9 +40,8 @@ export interface HistoryFileOptions {
    */
   readonly fields?: string;
   /**
-   * The name of the model that will check the history. The reader uses the model to test whether an
-   * ignored field could change the verdict. The model also decides whether `5.0` in a CSV file is
-   * read as the number 5.
+   * The name of the model that will check the history. The reader needs it to test whether an
+   * unused field could change the verdict, and to decide whether `5.0` in a CSV file equals 5.
    */
   readonly model?: string;
   /** Whether values are `[key value]` tuples of `jepsen.independent`. Default: detected. */
@@ -59,10 +58,7 @@ export interface EventStreamOptions extends HistoryFileOptions {
    * Files to read after this one as if they were concatenated, such as the rest of a rotated log.
    */
   readonly continuedBy?: readonly string[];
-  /**
-   * Whether to read `5.0` in a table as 5. Set this when reading a file again because
-   * `FileFacts.hasFloats` was true.
-   */
+  /** Whether to read `5.0` in a table as 5. Set it if a first pass reported `hasFloats`. */
   readonly hasFloats?: boolean;
   /** A pipe can be read only once. Its bytes are saved here, so that they can be read again. */
   readonly copy?: PipeCopy;
@@ -107,7 +103,7 @@ export class EventStream {
   readonly #cells: CellParser;
   readonly #list: EventList;
   readonly #independent: IndependentKeys;
-  /** `#records` and `#interpreter` assume JSON Lines until the format is detected. */
+  /** Until the format is detected, `#records` and `#interpreter` are set up for JSON Lines. */
   #records: RecordReader;
   #interpreter: Interpreter;
   /** For each file, the total number of lines in the files before it. */

@@ -89,9 +89,8 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Refuses the file if an unused field could be the key, the time or the like, and reading it that
- * way changes the verdict. This test needs a model. If the caller names none, it uses the first
- * built-in model that accepts the history's operations.
+ * Refuses the file if the verdict depends on an unused field, for example one that may be the key.
+ * If `options` names no model, the verdict comes from the first built-in model that fits.
  */
 async function finishReading(
   facts: FileFacts & ReadFile,

@@ -2,13 +2,14 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** The smallest time that `justAfter` returns, in nanoseconds. */
+/** Separates a call at time 0 from a preceding return at time 0. In nanoseconds. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
- * Checks that the events of a history are consistent. Each of the fields `time`, `recorder` and
- * `key` must be set on all events or on none. Indices must increase and times must not decrease,
- * unless the caller can sort the operations by time.
+ * Checks that the events of a history are consistent:
+ *
+ * - Each of the fields `time`, `recorder` and `key` is set on all events or on none.
+ * - Indices increase and times never decrease. This rule is waived if the caller sorts by time.
  */
 export class EventOrder {
   /** True once an index or a time has decreased. From then on, only times order the events. */
@@ -18,9 +19,8 @@ export class EventOrder {
   /** The line of the last event, from 1. */
   line = 0;
   /**
-   * The timestamp of the last event: its time, or its index if the history has no times. If events
-   * have no `recorder`, their order breaks ties: a call at the same time as the preceding return
-   * gets a slightly later timestamp.
+   * The time of the last event, or its index if the history has no times. In a history without
+   * `recorder`, a call that has the same time as the preceding return is moved slightly later.
    */
   at = 0;
   #lastReturnAt = -1;

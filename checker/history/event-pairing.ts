@@ -55,9 +55,7 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
-  /**
-   * The processes that have a name instead of a number. The name at index `i` is stored as `~i`.
-   */
+  /** The processes that are named by a string. The name at index `i` is encoded as `~i`. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }

@@ -5,10 +5,7 @@ import { isPlainObject } from './json.ts';
 export const MAX_DEPTH = 500;
 export const TOO_DEEP: string = `expected value to be nested ${MAX_DEPTH} deep at most`;
 
-/**
- * Returns a message if the event is malformed, or null. `EventOrder` checks whether events are
- * consistent with each other.
- */
+/** Describes what is wrong with a malformed event. Returns null for a well-formed one. */
 export function findShapeProblem(event: unknown): string | null {
   if (typeof event !== 'object' || event === null || Array.isArray(event)) {
     return `expected an event, that is an object with index, process, type and f, got ${show(event)}`;
@@ -43,7 +40,7 @@ export function readValidIndex(event: unknown): number | null {
 }
 
 /**
- * Returns a message if the value is not valid JSON, or null. Integers from 2^53 on are refused,
+ * Describes why a value is not valid JSON, or returns null. Integers from 2^53 up count as invalid,
  * because JavaScript may round two different ones to the same number.
  */
 function findValueProblem(value: unknown, depth = 0): string | null {

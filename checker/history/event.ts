@@ -16,18 +16,22 @@ export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 /**
  * One line of a history, in Jepsen's vocabulary.
  *
- * Operation a precedes b if a returned before b was invoked. `time` is in nanoseconds. If times are
- * equal or missing, the order of the events decides: the checker assumes that one program recorded
- * them as they happened. That does not hold for a history merged from several programs (see
- * `recorder`). There, a return and a call with the same time are concurrent. A history whose times
- * decrease also counts as merged. The times of one process must never decrease.
+ * Operation a precedes b if a returned before b was invoked. `time` is in nanoseconds, and must
+ * never decrease within one process.
  *
- * A register starts as `null`. The `value` of a `cas` is `[from, to]`; the `ok` of a read has the
- * value that was read. A cas whose comparison failed is `{"type":"fail","error":"mismatch"}`: at
- * some moment between its call and its return, the value was not `from`. Any other failure is
- * ignored, unless its error reveals the object's state, as `empty` does for a dequeue. A read
- * without an answer is `fail`, because it had no effect. A write or cas without an answer is
- * `info`, and its process must not be used again.
+ * - If one program recorded the history, the order of events decides wherever times are equal or
+ *   missing.
+ * - If several programs did, a return and a call with the same time are concurrent. The checker
+ *   assumes this case if events have a `recorder`, or if times decrease.
+ *
+ * How to record the operations of a register, which starts as `null`:
+ *
+ * - The `ok` of a read has the value that was read. The `value` of a `cas` is `[from, to]`.
+ * - A cas whose comparison failed is `{"type":"fail","error":"mismatch"}`.
+ * - A read without an answer is `fail`, because it had no effect.
+ * - A write or cas without an answer is `info`. Its process must not be used again.
+ *
+ * The checker ignores a `fail` unless its error reveals the object's state, as `mismatch` does.
  */
 export interface HistoryEvent extends RecordedEvent {
   /** The event's position in the history, from 0. */
@@ -44,7 +48,7 @@ export interface RecordedEvent {
    */
   readonly process: number | string;
   readonly type: EventType;
-  /** The operation: `read`, `write`, `cas` … A nemesis event has the kind of fault, or `phase`. */
+  /** The operation, such as `read` or `cas`. In a nemesis event: the kind of fault, or `phase`. */
   readonly f: string;
   /** The object that the operation acts on. All events without a key act on the same object. */
   readonly key?: string;

@@ -6,7 +6,7 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** `EventOrder` adds this to a call at time 0 that follows a return at time 0. */
+/** `EventOrder` moves a call at time 0 by this much, to order it after a return at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
 /** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
@@ -28,8 +28,9 @@ export interface HistoryPart {
 /**
  * Merges several histories (`parts`) that share a clock, or sorts a single unsorted history.
  * Operations are ordered by time alone, so a return and a call in the same nanosecond are
- * concurrent. For ids, the events are numbered through all parts, one part after another. Each
- * operation gets the number of its invocation.
+ * concurrent.
+ *
+ * An operation's id is the position that its `invoke` would have if the parts were concatenated.
  *
  * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
@@ -70,9 +71,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
 }
 
 /**
- * Restores the recorded time of an event. `EventOrder` adds a tiny amount to a call that has the
- * same time as the preceding return. This function removes that amount. It keeps fractions that
- * were really recorded, such as those from `performance.now()`.
+ * Returns an event's time as it was recorded. This removes the tiny amount that `EventOrder` adds
+ * to a call to order it after a return with the same time.
  */
 function restoreTime(at: number): number {
   const whole = Math.floor(at);
@@ -160,8 +160,7 @@ function shiftToZero({ callsAt, returnsAt }: Columns): number {
 
 /** Returns the row numbers, sorted by time. */
 function sortRowsByTime(times: Float64Array): Int32Array {
-  // Rows are mostly in order already. The sort of a plain array exploits that, so it is faster here
-  // than the sort of a typed array.
+  // The rows are nearly sorted. For such input, a plain array sorts faster than a typed array.
   const rows = Array.from(times, (_, row) => row);
   return Int32Array.from(rows.sort((a, b) => (times[a] as number) - (times[b] as number)));
 }

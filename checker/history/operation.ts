@@ -18,11 +18,12 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  * is impossible, because a had returned before c was called. The same rule holds within one
  * process, and for operations that take no time.
  *
- * A coarse clock gives many events the same time. If one program recorded all events, their order
- * breaks the tie: a call that follows a return gets a slightly larger `callAt`. If several programs
- * did (`HistoryEvent.recorder`), ties stay concurrent. That can hide a violation, but never adds
- * one. Suppose a returned at 1.2 ms and c was called at 1.7 ms. A millisecond clock records both as
- * 1, so c may read null.
+ * A coarse clock can give a return and a later call the same time:
+ *
+ * - If one program recorded both events, their order is known. The call gets a slightly larger
+ *   `callAt`.
+ * - If several programs recorded the history (`HistoryEvent.recorder`), the two operations count as
+ *   concurrent. That can hide a violation, but never adds one.
  */
 export interface Operation {
   /**
@@ -31,9 +32,8 @@ export interface Operation {
    */
   readonly id: number;
   /**
-   * During a check, a model's `expand` may split an operation into sub-operations, such as a drain
-   * into dequeues. Only sub-operations have this field. `id` is the id of the original operation,
-   * and `index` counts its sub-operations from 0.
+   * Set only on a sub-operation, such as one of the dequeues that a model splits a drain into. `id`
+   * is the id of the whole operation, and `index` counts its sub-operations from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
@@ -68,9 +68,8 @@ export interface Operation {
 }
 
 /**
- * What an operation means to a model: its outcome and its output. The model also sets `f` and
- * `input` if it treats the operation as a different one. For example, it may treat a failed cas as
- * a read.
+ * A model's interpretation of an operation. `f` and `input` are set only if the model treats it as
+ * another operation, for example a failed cas as a read.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;

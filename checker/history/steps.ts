@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * True if a step in a transaction's `ok` (`step`) matches the corresponding step in its `invoke`
- * (`asked`). A read that was invoked with a null key matches any key.
+ * Whether a transaction completed the step that it invoked. `step` comes from the `ok`, and `asked`
+ * from the `invoke`. A read that was invoked with a null key matches any key.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);

@@ -26,8 +26,8 @@ export class SubOperationIds {
 }
 
 /**
- * Returns a copy of `operation` that is marked as the next sub-operation after it. The copy gets an
- * id that none of `others` has.
+ * Returns a copy of `operation` with the next sub-operation index, and with an id that none of
+ * `others` has.
  */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
@@ -56,9 +56,7 @@ export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }
 
-/**
- * Compares by the id that users see. Sub-operations that share that id are compared by position.
- */
+/** Orders operations by the id that users see, and the parts of one operation by their index. */
 export function compareRecorded(a: Operation, b: Operation): number {
   return recordedId(a) - recordedId(b) || partIndex(a) - partIndex(b);
 }

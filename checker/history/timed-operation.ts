@@ -26,8 +26,8 @@ export interface TimedOperation {
   /** When the operation returned. Leave it out if the outcome is unknown, as after a timeout. */
   readonly returnAt?: number | undefined;
   /**
-   * The default is `info` if `returnAt` is missing. Otherwise it is inferred from `error`, and is
-   * `ok` if there is no error.
+   * Default: `info` if `returnAt` is missing, `ok` if there is no `error`, and otherwise inferred
+   * from `error`.
    */
   readonly outcome?: Outcome | undefined;
   /**
@@ -47,11 +47,11 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** True for every call. True for a return only if its operation took no time. */
+  /** False only for the return of an operation that took time. At equal times, it sorts first. */
   readonly isNew: boolean;
 }
 
-/** Returns a message if the operation's error or times are invalid, or null. */
+/** Describes what is wrong with the operation's error or times. Returns null if they are valid. */
 function findOperationProblem(operation: TimedOperation): string | null {
   const { callAt, returnAt, outcome } = operation;
   const error: unknown = operation.error ?? '';

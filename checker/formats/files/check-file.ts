@@ -24,8 +24,8 @@ const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
 /**
- * Only this many operations are searched for a transaction. Looking at the first one is not enough,
- * because a test may begin with plain setup operations.
+ * How many operations to examine when deciding whether a history has transactions. One is not
+ * enough, because a test may begin with plain setup operations.
  */
 const MAX_SEARCHED_OPERATIONS = 100;
 

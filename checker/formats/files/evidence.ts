@@ -13,7 +13,7 @@ import type { CheckFilesOptions } from './options.ts';
 export interface Evidence {
   /** The number of operations that were answered. */
   readonly answers: number;
-  /** The number of answers that showed a value written by a client. */
+  /** The number of answers that contain a value that some client wrote. */
   readonly writtenValues: number;
   /** The number of answers that granted a lock. */
   readonly acquisitions: number;
@@ -25,8 +25,8 @@ export interface Evidence {
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
   /**
-   * For each error text, the number of failed `cas` operations that the check ignored. The user may
-   * know that one of these errors means that the comparison failed.
+   * Counts the failed `cas` operations that the check ignored, by error text. The user may
+   * recognize one of these errors as a failed comparison.
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -100,8 +100,8 @@ export class EvidenceCounter {
   }
 
   /**
-   * Whether the store seems to append to a string at the key of the violation. That could explain
-   * the violation, because the `kv` model appends to lists.
+   * Whether clients appended strings to the violating key and read a string back. If so, the user
+   * probably chose the wrong model: `kv` appends to lists, not to strings.
    */
   readsAppendedStrings(violation: { readonly key: string | null } | null): boolean {
     if (violation === null) return false;

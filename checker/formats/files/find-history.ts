@@ -59,18 +59,15 @@ export function expandPath(path: string): readonly string[] {
 }
 
 /**
- * Whether a path may hold only part of a history. A folder always holds a whole history, and so
- * does a file of a splitbrain run.
+ * Whether a path may need to be merged with other files. A folder never does, nor does a file of a
+ * splitbrain run: each holds a whole history.
  */
 export function mayBePart(path: string): boolean {
   const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
   return !isWhole && canReadAgain(path);
 }
 
-/**
- * Whether a path can be read twice. Standard input, pipes and sockets cannot. A missing file can,
- * in the sense that the second attempt fails like the first.
- */
+/** False for standard input, pipes and sockets, which can be read only once. */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   return path !== STANDARD_INPUT && stats?.isFIFO() !== true && stats?.isSocket() !== true;
@@ -108,7 +105,7 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // Several sets of files may be the history. Take the largest; the others are probably notes.
+  // No file name clearly indicates a history, so take the largest set of files.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

@@ -69,8 +69,7 @@ export async function* groupFiles(
     if (settings.stream) throw new ArgumentError('--merge reads whole files; leave out --stream');
     return yield await groupAll(filesByPath.flat(), settings);
   }
-  // Each folder that the user named is grouped separately. All files that the user named directly
-  // form one more set of candidates.
+  // Look for groups within each folder, and among the files that the user named directly.
   const named = filesByPath.filter(({ length }) => length === 1).flat();
   for (const candidates of [named, ...filesByPath.filter(({ length }) => length > 1)]) {
     const files = [...new Set(candidates)].filter(mayBePart);
@@ -127,9 +126,10 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
 }
 
 /**
- * Puts logs into one group if their times overlap and they share no process. If the logs come from
- * a folder (`isFolder`), their times need not overlap. Logs are read in order of start time, and
- * each stays in memory only until its group is complete.
+ * Puts logs into one group if their times overlap and they share no process. To save memory, each
+ * group is yielded as soon as it is complete.
+ *
+ * @param isFolder whether the logs come from one folder. If so, their times need not overlap.
  */
 async function* groupByTime(
   logs: readonly Log[],
@@ -217,8 +217,8 @@ async function loadLog(summary: LogSummary, options: EventStreamOptions): Promis
 }
 
 /**
- * Pairs each call with the event after it. That event is the call's return if the file has one
- * record per operation.
+ * Returns the call and return time of each operation. Assumes that each call is directly followed
+ * by its return, as in a file with one record per operation.
  */
 function toIntervals(events: readonly HistoryEvent[]): Interval[] {
   return events.flatMap(({ type, time = 0 }, at) => {
@@ -227,10 +227,10 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Makes up process names for a file that has none. The caller merges only files that share no
- * process. A file without overlapping operations comes from one client, so it gets no name and can
- * be merged. Any other file may hold a whole test. All such files get the same name, so they are
- * never merged with each other.
+ * Makes up process names for a file that has none. Files that share a name are not merged.
+ *
+ * - If no operations overlap, the file probably holds one client. It gets no name.
+ * - Otherwise the file may hold a whole test. All such files get the same name.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -247,8 +247,8 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
 }
 
 /**
- * Whether a log is from a different test than `others`. That is assumed if it has several processes
- * and is in a different folder.
+ * Guesses whether a log comes from a different test than `others`. The guess is yes if the log has
+ * several processes and is in a different folder.
  */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;

@@ -24,7 +24,7 @@ interface Preview {
   readonly isCut: boolean;
   /** The time of the first event in nanoseconds; null if it has no time. */
   readonly startsAt: bigint | null;
-  /** The closed stream that read these events. It knows the unit and origin of their times. */
+  /** The stream that read these events, now closed. It is kept for the unit and origin of times. */
   readonly stream: EventStream;
 }
 
@@ -61,7 +61,7 @@ export async function findSplitLog(
   return [];
 }
 
-/** Reads the first events of a file. Ignores errors, which recur when the whole file is read. */
+/** Reads the first events of a file. Errors are ignored here, and reported by the full read. */
 export async function previewFile(file: string, options: EventStreamOptions): Promise<Preview> {
   const stream = new EventStream(file, options);
   const empty = { file, events: [], format: null, isCut: false, startsAt: null, stream };
@@ -129,8 +129,8 @@ async function guessOrder(
 }
 
 function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
-  // A file that begins in mid-line has no detected format, so assume that it matches. Do not assume
-  // this after a Jepsen log: its reader skips unknown lines, and would hide a bad file.
+  // A file that begins in mid-line has no detected format, so assume that it has the format of
+  // `first`. Do not assume a Jepsen log, because its reader silently skips unknown lines.
   return format === first.format || (isCut && first.format !== 'jepsen-log');
 }
 

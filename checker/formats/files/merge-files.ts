@@ -63,8 +63,9 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
 }
 
 /**
- * Dates without a time zone are read as UTC, but they may be local time. Throws if a file with such
- * dates starts more than half an hour before or after a file whose time zone is known.
+ * Refuses files whose clocks may be in different time zones. A date without a zone is read as UTC,
+ * but may be local time. So a file with such dates must start within half an hour of the files
+ * whose zone is known.
  */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);

@@ -20,11 +20,11 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly model?: string;
   /** The consistency that transactions must have. Default: `strict-serializable`. */
   readonly consistency?: Consistency | 'all';
-  /** Whether the initial values are unknown, and may differ between keys. Default: false. */
+  /** The initial value of every object. Default: the model's initial value. */
   readonly initialValue?: Json;
-  /** Whether every object starts with an unknown value of its own. Default: false. */
+  /** Whether the initial values are unknown, and may differ between keys. Default: false. */
   readonly isInitialUnknown?: boolean;
-  /** The values of individual keys at the start. */
+  /** The initial values of individual keys. */
   readonly initialValues?: Readonly<Record<string, Json>>;
   /** Whether the files form one history. Default: detected from their times and processes. */
   readonly merge?: boolean;

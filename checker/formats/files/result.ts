@@ -6,7 +6,7 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 import { ArgumentError } from './options.ts';
 
-/** If a history takes less time per operation, its times are probably not in nanoseconds. */
+/** If the average time per operation is below this, the times are probably not nanoseconds. */
 const MIN_OPERATION_NS = 1_000;
 
 /** The result for one history. Test for `'result' in …` to see whether it could be checked. */
@@ -62,8 +62,8 @@ export interface CheckedHistory {
   /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
   readonly calledAt?: string;
   /**
-   * The line on which the violating operation was called. May be omitted if the file has exactly
-   * one event per line, because the event's index then gives the line.
+   * The line of the violating operation's call. May be omitted if each line of the file is one
+   * event.
    */
   readonly calledInLine?: number;
   readonly details: ViolationDetails;
@@ -97,8 +97,10 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit if the user should verify it, or else null. The user should verify it if it
- * was guessed, or if the history has a violation and its times seem too small for nanoseconds.
+ * Returns the time unit if it is doubtful, or else null. A unit is doubtful in two cases:
+ *
+ * 1. It was guessed.
+ * 2. The history has a violation, and its times seem too small to be nanoseconds.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
  * @param lastNs the time of the last call; null unless times count from the start of the test

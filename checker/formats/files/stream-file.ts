@@ -20,8 +20,8 @@ const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether a history is still being recorded. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * Input counts as live (still being recorded) if its timestamps advance by less than this many
- * seconds per real second. The limit is above 1 because delayed events can arrive in a burst.
+ * A history counts as still being recorded if its timestamps advance by less than this many seconds
+ * per real second. The limit is above 1 because delayed events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
@@ -30,8 +30,8 @@ const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream
  * Checks a file or standard input while reading it, without keeping it in memory. Stops checking at
  * the first violation.
  *
- * @throws FileFormatError if the file is malformed before the first violation, or if later lines
- *   have earlier times and so could explain the violation
+ * @throws FileFormatError if the file is malformed before the first violation, or if its events are
+ *   out of time order, which could cause a false violation
  */
 export async function streamFile(file: string, settings: CheckSettings): Promise<FirstCheck> {
   const model = chooseModel(file, settings);
@@ -44,8 +44,8 @@ export async function streamFile(file: string, settings: CheckSettings): Promise
       return (await streamOnce(file, model, changed)).result.verdict;
     } catch (error) {
       if (!hasKind(error, 'unsorted')) throw error;
-      // The new `fields` may select another time field, by which the events are out of order. Only
-      // an in-memory check can sort them.
+      // With the new `fields`, the events are out of time order. A streaming check cannot sort
+      // them, so load the whole file.
       const { history, locate } = await readPart(file, changed);
       return locateErrors(locate, () => check(history, model, settings).verdict);
     }
@@ -150,9 +150,10 @@ interface RemainingInput {
 }
 
 /**
- * Whether the remaining input has an event that is older than the violation. This happens if files
- * were concatenated, and such an event could make the history valid. Input that is still being
- * recorded may never end, so the function stops reading once it has caught up with the recorder.
+ * Whether the remaining input has an event that is older than the violation. Such events occur in
+ * concatenated files, and could make the history valid.
+ *
+ * If the input is still being recorded, the function reads only until it has caught up.
  *
  * @param violating the event that made the violation certain
  */
@@ -218,9 +219,8 @@ async function addCounterexample(
 }
 
 /**
- * Reads the events of the key that has the violation. It continues until all operations concurrent
- * with the violating operation have returned, because the checker may have used their answers.
- * Returns null if there are too many events.
+ * Reads the events of the violating key, until every operation that overlaps the violating
+ * operation has returned. Returns null if there are too many events.
  */
 async function readEventsUpTo(
   { key, violatingOperation }: StreamViolation,

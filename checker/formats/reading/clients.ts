@@ -12,7 +12,7 @@ export class ClientRenamer {
   /** The first new name that a client got, such as `0.1`. The user sees it as an example. */
   renamed: string | null = null;
   readonly #timeouts = new Map<Process, number>();
-  /** The number of locks that each client holds. Null for a client that timed out with a lock. */
+  /** How many locks each client holds. Null if the client timed out while it may hold a lock. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 

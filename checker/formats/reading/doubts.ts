@@ -5,22 +5,18 @@ import { addFields } from './reading.ts';
 
 /** A plausible alternative way to read a file, such as taking an unused field as the key. */
 export interface Doubt {
-  /**
-   * The event field that this alternative reads differently, such as `key`. Alternatives for
-   * different fields can be combined.
-   */
+  /** The event field that this alternative is about, such as `key` or `time`. */
   readonly role: string;
   /** The alternative in words, for messages: `id is the key`. */
   readonly claim: string;
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries that rule out this alternative, such as `ignore=id`. If the alternative
-   * changes the verdict, the file is refused and these entries are suggested. If this property is
-   * unset, the user gets only a remark.
+   * The `--fields` entries that rule out this alternative, such as `ignore=id`. Leave it unset for
+   * an unlikely alternative, which should cause only a remark and never refuse the file.
    */
   readonly otherwise?: string | undefined;
-  /** If set, try this alternative only if the file, as originally read, got this verdict. */
+  /** If set, the alternative is tried only if the first check gave this verdict. */
   readonly only?: CheckVerdict;
 }
 
@@ -40,8 +36,8 @@ export interface DoubtfulVerdict {
 }
 
 /**
- * These limit how many combinations of `Doubt`s are tried. Each combination costs one more check,
- * so the limit is lower for a long history.
+ * Limits on how many combinations of alternative readings are tried. Each combination costs one
+ * more check, so a long history gets fewer.
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
@@ -49,8 +45,8 @@ const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000,
  * Checks the history again for each alternative way to read the file. An alternative is ignored if
  * it makes the file malformed.
  *
- * @returns a remark for each alternative that could not be decided, and for each unlikely
- *   alternative that changes the verdict
+ * @returns remarks for the user about alternatives that may change the verdict, but are unlikely or
+ *   could not be checked
  * @throws FileFormatError if a plausible alternative changes the verdict
  */
 export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {

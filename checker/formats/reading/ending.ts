@@ -70,8 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // The user said that this value means just `fail` or `info`. So drop a text such as
-    // "not found", which the model would take as an answer about the object's state.
+    // The user declared that this value means `fail` or `info`. Drop an error text such as
+    // "not found", so that the model does not treat it as an answer.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -102,14 +102,14 @@ function matches(text: string, pattern: string): boolean {
   return at >= 0 && text.slice(at).endsWith(last);
 }
 
-/** Interprets the value `false` in an answer field such as `acquired` or `found`. */
+/** Returns how an operation ended if its record says `acquired=false`, `found=false` or similar. */
 function interpretFalse(name: string, f: string): Ending {
   if (LOCKS.includes(f)) return { outcome: 'fail', error: undefined };
   if (/found/i.test(getLastName(name))) {
     return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
   }
-  // For a cas, `false` means that the comparison failed. The exception is `applied=false`, which
-  // can also mean that the leader changed.
+  // For a cas, `false` means that the comparison failed. But `applied=false` is ambiguous: a store
+  // may also report it after a leader change.
   if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
   return { outcome: undefined, error: `${name}=false` };
 }

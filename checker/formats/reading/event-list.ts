@@ -6,11 +6,11 @@ import type { Doubt } from './doubts.ts';
 type Timed = { time?: number };
 
 /**
- * A field that was guessed to be the time is accepted once the first completion has it too. If no
- * completion comes, the field is accepted after this many calls.
+ * If the time field was guessed, events are buffered until a completion confirms the guess by
+ * having that field too. This is the maximum number of calls to buffer.
  */
 const MAX_WAITING_CALLS = 1_000;
-/** If a supposed time decreases from a value below this limit, it may really be a counter. */
+/** If a guessed time field decreases while it is below this value, it may be a counter instead. */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
@@ -78,12 +78,12 @@ export class EventList {
   }
 
   /**
-   * Proposes another way to read the file if its times leave the order of events in doubt: they go
-   * backwards, or a call has the same time as a return.
+   * Proposes another way to read the file if its times go backwards, or if a call and a return have
+   * the same time.
    *
    * @param guessed the path of the time field, if it was guessed
-   * @param isOneRecorder whether the file has an `index` or `recorder` field. Such a field settles
-   *   the order of events with equal times.
+   * @param isOneRecorder whether the file has an `index` or `recorder` field. If so, equal times
+   *   are not ambiguous.
    */
   doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
     if (this.#fellFrom === null) {
@@ -109,9 +109,8 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // Detect a clock that went backwards: a return should not be older than the last call, nor a
-    // call older than the last return. Calls with a `recorder` field are exempt. They may come from
-    // a file with one record per operation, where consecutive records overlap in time.
+    // Detect a clock that went backwards, by comparing a return with the last call, and a call with
+    // the last return. Skip calls that have a `recorder`, because they need not be in time order.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

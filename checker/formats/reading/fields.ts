@@ -29,8 +29,8 @@ interface RecordLayout {
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
   /**
-   * The properties that hold no known field. An entry of `endings` with `isFlag` is listed here
-   * too, because it is ignored if its value is not a boolean.
+   * The properties that may be unused. This includes flags such as `acked`, which are unused if
+   * their value is not a boolean.
    */
   readonly others: readonly string[];
   /** Whether no property needs renaming, so that the record itself can be used as the `Draft`. */
@@ -87,7 +87,7 @@ export class FieldFinder {
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
   /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
-  /** The prefix of the path to the operation name. With `--fields f=op.kind`, it is `op.`. */
+  /** The path of the object that holds the operation name: `op.` for `--fields f=op.kind`. */
   #parentPath = '';
   readonly #layouts: RecordLayout[] = [];
 
@@ -95,8 +95,7 @@ export class FieldFinder {
   constructor(reading: Reading, isJepsen: boolean) {
     this.#reading = reading;
     this.#usual = isJepsen ? JEPSEN_FIELDS : ALL_NAMES;
-    // Two kinds of `--fields` entry name no path: an empty one such as `time=`, and
-    // `recorder=process`, which makes each process its own recorder.
+    // Skip the `--fields` entries that name no path, such as `time=` and `recorder=process`.
     const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
     this.#named = [...reading.ignored, ...paths.flatMap(([, path]) => splitExpression(path))];
     this.#finders = paths.map(([field, path]) => [field, this.#createFinder(field, path)]);
@@ -143,8 +142,8 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // splitbrain writes fields such as `node` and `term`. Another tool may use these names for
-    // something else, so in its files they count as unused fields.
+    // Fields such as `node` and `term` have a known meaning only in splitbrain's own files. In
+    // other files, treat them as unused.
     for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
       const isOurs =
         Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);
@@ -156,7 +155,8 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // A 0 or 1 usually means false or true. But when a read completes, it may be the value read.
+      // A flag of 0 or 1 means false or true. In a read's completion, though, the number may be the
+      // value that was read.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -172,9 +172,7 @@ export class FieldFinder {
     return { draft, endingFields, others };
   }
 
-  /**
-   * Returns a cached layout if possible, which is much faster than classifying every name again.
-   */
+  /** Returns the layout of a record. Layouts are cached, because classifying names is slow. */
   findLayout(properties: Properties): RecordLayout {
     for (const layout of this.#layouts) if (hasNames(properties, layout.names)) return layout;
     const layout = this.#createLayout(Object.keys(properties));

@@ -11,15 +11,16 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Splits the `[key value]` tuples that `jepsen.independent` writes in place of plain values. A
- * tuple looks like any other pair, such as the argument of a cas. So events are buffered until some
- * event shows whether the file uses tuples. A read invoked with `[key nil]` is such an event.
+ * Splits the `[key value]` tuples of `jepsen.independent` into key and value.
+ *
+ * A tuple looks like the `[from to]` of a cas. So events are buffered until one of them shows
+ * whether the file uses tuples. For example, a read invoked with `[key nil]` shows that it does.
  */
 export class IndependentKeys {
   /** Whether values are tuples; null while undecided. */
   isOn: boolean | null;
   readonly #heldBack: HistoryEvent[] = [];
-  /** The number of events split so far, for the position in error messages. */
+  /** The number of events split so far. Error messages use it as the event's position. */
   #count = 0;
   /** The key of each process's last invocation. */
   readonly #keys = new Map<number | string, string>();

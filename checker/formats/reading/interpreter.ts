@@ -36,8 +36,8 @@ export class Interpreter {
   /** The number of log records that were skipped because they are not events. */
   skipped = 0;
   /**
-   * Whether the file's operations lack process names. Null until the first record that holds a
-   * whole operation, and so always null in a file of single events.
+   * Whether the file's operations lack process names. Stays null if calls and completions are
+   * separate records.
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
@@ -204,8 +204,7 @@ export class Interpreter {
   }
 
   /**
-   * @param word what the event's `type` means, such as `invoke`. If the type is unknown, `word` is
-   *   null, and `#checkShape` later rejects the event.
+   * @param word the meaning of the event's `type`, such as `invoke`; null if the type is unknown
    */
   #readEvent(
     draft: Draft,
@@ -263,9 +262,9 @@ export class Interpreter {
     }
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
     if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
-    // If a failed operation never returned, drop its error. The model would take an error such as
-    // "not found" as an answer about the object's state.
     const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
+    // An operation that never returned has no answer. Drop its error, because the model would treat
+    // an error such as "not found" as an answer.
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
@@ -307,8 +306,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Stop looking for a time field if the first event had none, or if the field that was guessed
-    // is missing from a later event.
+    // Stop guessing the time field as soon as an event has no such field.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

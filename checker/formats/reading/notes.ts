@@ -7,13 +7,13 @@ export interface ReadingNotes {
   readonly fields: readonly string[];
   /** The fields that were not used. */
   readonly unused: readonly string[];
-  /** Sentences on other assumptions, and on ways to read the file that change the verdict. */
+  /** Further notes for the user, such as `spaces around cells do not count`. */
   readonly remarks: readonly string[];
-  /** The errors that were treated as timeouts, each with its number of operations. */
+  /** For each error text that was treated as a timeout, the number of operations that had it. */
   readonly timeouts: Readonly<Record<string, number>>;
 }
 
-/** Limits how many different error texts are counted. Texts with ids may all be different. */
+/** Limits how many different error texts are counted, because each may contain a unique id. */
 const MAX_DISTINCT_ERRORS = 20;
 const MAX_ERROR_LENGTH = 60;
 

@@ -14,11 +14,11 @@ export interface Reading {
   readonly outcomes: ReadonlyMap<string, string>;
   /** The paths to ignore. */
   readonly ignored: readonly string[];
-  /** Fields that default to null, for programs that omit null values. */
+  /** The event fields that a record may omit. An omitted field is read as null. */
   readonly optional: readonly string[];
   /** The strings that mean "no value", such as `NA`. Null if the reader should detect them. */
   readonly nulls: readonly string[] | null;
-  /** The unit of a time field, unless its name includes a unit, as `start_ms` does. */
+  /** The default unit of times. A unit in a field's name, as in `start_ms`, overrides it. */
   readonly unit: Unit | undefined;
 }
 
@@ -78,8 +78,8 @@ export function addFields(text: string | undefined, more: string): string {
 }
 
 /**
- * Lists every path that an expression may refer to. A `+` or `-` may be an operator or part of a
- * name, so `start+took` gives `['start+took', 'start', 'took']`.
+ * Lists every path that an expression may refer to. For example, `start+took` may be one field's
+ * name or the sum of two fields, so it gives `['start+took', 'start', 'took']`.
  */
 export function splitExpression(expression: string): string[] {
   const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');

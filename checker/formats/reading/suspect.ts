@@ -24,8 +24,8 @@ export class ColumnStats {
 }
 
 /**
- * A sampled operation, with the text of one unused field in its call (`atCall`) and in its
- * completion (`atEnd`). The text is '' if the field is absent.
+ * An operation, with the values that one unused field has in its call (`atCall`) and in its
+ * completion (`atEnd`). A missing value is ''.
  */
 interface Row {
   readonly call: HistoryEvent;
@@ -120,8 +120,8 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // Some fields are unlikely keys: for example, a field that differs in every operation, or one
-  // that changes often in a long history. Try such a field as the key only after a violation.
+  // If the field is an unlikely key, try it only if the verdict is `violation`. For example, a
+  // field that differs in every operation is an unlikely key.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -164,8 +164,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether an unused field may hold the result of reads. That is plausible if the field appears when
- * a read completes, and either no other operation has it or its value matches a write.
+ * Whether an unused field may hold the result of reads. The field must appear when a read
+ * completes. In addition, it must occur only in reads, or hold a value that was written.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -218,9 +218,9 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // `bad` lists the field values that may mean a timeout. Propose that meaning only if they are
-    // rare, because many timeouts make almost any history valid. Do not propose it if they merely
-    // mark a type of operation, for example if every write has them.
+    // Guess that the values in `bad` mean a timeout, but only if both conditions hold:
+    // 1. The values are rare. Many timeouts would make almost any history valid.
+    // 2. The values do not just mark a type of operation, such as all writes.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -238,16 +238,16 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
   const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
   const bad = all.filter((word) => (/^\d+$/.test(word) ? !success.test(word) : !isNoError(word)));
   if (!areBits && bad.length < all.length) return bad.length === 0 ? [] : [bad];
-  // No value clearly means success. If the field has only one value and some operations lack it,
-  // that value may be an error.
+  // A field that appears in only some operations, always with the same value, may mark an error.
   if (!areBits && isSparse && all.length === 1) return [[...all]];
   const falseFirst = all.toSorted((a, b) => Number(!!parseBoolean(a)) - Number(!!parseBoolean(b)));
   return areBits || all.every((word) => /^\D+$/.test(word)) ? falseFirst.map((one) => [one]) : [];
 }
 
 /**
- * Adds `--fields` entries to `doubt`. They declare that the values in `bad` mean failure, and that
- * all other values mean success.
+ * Extends `doubt` with the guess that the values in `bad` mean failure, and all others success.
+ *
+ * @param usual the outcome for a value that is not a known error
  */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
@@ -255,8 +255,8 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // An operation that timed out may or may not have happened. So reading operations as timeouts can
-  // remove a violation, but cannot create one.
+  // Reading operations as timeouts can remove a violation, but never create one. So such a guess
+  // matters only if the verdict is `violation`.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

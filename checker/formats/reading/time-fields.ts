@@ -17,15 +17,15 @@ const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
 /**
- * The paths of a time and a duration, as in `start+took`. The time's unit or the duration's unit is
- * unknown, so the reader assumed that they are the same.
+ * Records the assumption that a time and a duration have the same unit. `time` and `duration` are
+ * their paths: `start` and `took` in `start+took`.
  */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
   /**
-   * The duration's unit. Set only if the time may well have a different unit: a time with a
-   * fraction, such as 12.5, is often in seconds.
+   * The assumed unit. Set only if the time has a fraction, such as 12.5, and so may really be in
+   * seconds.
    */
   readonly doubted: Unit | undefined;
 }
@@ -60,12 +60,11 @@ function toUnit(word: string): Unit {
 }
 
 /**
- * Creates a function that reads a time from a record. `expression` is a path, or a sum such as
- * `start+took` or `time-took:ms`. Relative times are converted to nanoseconds if their unit is
- * known. Times since 1970 stay as they are.
+ * Creates a function that reads a time from a record. That function throws a SyntaxError if it
+ * cannot add a duration to a time because a unit is unknown.
  *
+ * @param expression a path, or a time plus or minus a duration: `start+took`, `time-took:ms`
  * @param unit the unit of times whose field name does not state one
- * @returns a function that throws a SyntaxError if the time and the duration cannot be added
  */
 export function createTimeFinder(
   expression: string,
@@ -113,8 +112,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // The time and the duration are assumed to share a unit. Add them as if they were seconds,
-      // because that keeps nine decimal places.
+      // Both numbers have the same unit, so any unit works for adding them. Seconds keep the most
+      // decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
@@ -124,9 +123,10 @@ export function createTimeFinder(
 }
 
 /**
- * Returns the unit of a Unix timestamp, or null if `time` does not count from 1970. The unit in the
- * field's name (`named`) can decide this. For example, 1,500,000,000 is normally a date in 2017,
- * but in a field named `start_us` it means 1,500 seconds.
+ * Returns the unit of a Unix timestamp, or null if `time` does not count from 1970.
+ *
+ * @param named the unit in the field's name. For example, 1,500,000,000 is normally a date in 2017,
+ *   but in a field named `start_us` it means 1,500 seconds.
  */
 function detectEpochUnit(time: string | number, named: Unit | undefined) {
   const unit = detectUnitSince1970(time);

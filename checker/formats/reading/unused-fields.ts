@@ -23,8 +23,8 @@ const MAX_COLUMNS = 200;
 /** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
   /**
-   * Whether any record so far had an unused field. While this is false, callers may call the
-   * cheaper method `count` instead of `add`.
+   * False until some record has an unused field. Until then, callers may use the cheaper `count()`
+   * instead of `add()`.
    */
   isActive = false;
   readonly #columns = new Map<string, ColumnStats>();
@@ -91,8 +91,7 @@ export class UnusedFields {
   }
 
   /**
-   * Lists other ways to read the file, each of which takes an unused field as the key, the time,
-   * the outcome or the like.
+   * Lists other ways to read the file. Each gives a role, such as key or time, to an unused field.
    */
   doubts({ paths }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
@@ -111,8 +110,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // Jepsen's files are ordered by their lines. So if ordering by `time` changes the verdict,
-      // the user gets only a remark, and the file is not refused.
+      // In Jepsen's files, the line order is authoritative. So an unused `time` field can cause a
+      // remark, but never makes the reader refuse the file.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

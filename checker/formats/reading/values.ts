@@ -19,8 +19,8 @@ const CAPITALS = /^[A-Z_-]+$/;
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * A text such as `NA` is normally read as null. But it may be a real value that a client wrote in
-   * another file. This list has one entry for each such text, to try it as a real value.
+   * Alternative readings, one for each placeholder such as `NA` that was read as null. The
+   * placeholder may instead be a real value that a client wrote in another file.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
@@ -94,8 +94,8 @@ export class ValueReader {
   }
 
   /**
-   * Builds `[from, to]` for a cas whose two values are in separate properties, if that is
-   * unambiguous.
+   * Builds the `[from, to]` argument of a cas from two properties, such as `old` and `new`. Does
+   * nothing if it is unclear which properties to use.
    */
   #pairCas(draft: Draft, others: UnusedValues, field: string): void {
     const [[from, ...moreFrom] = [], [to, ...moreTo] = []] = CAS_NAMES.map((names) => {

@@ -73,8 +73,8 @@ export const CAS_NAMES: readonly RegExp[] = [
 ];
 
 /**
- * The kinds of field that say how an operation ended. An `answer` field holds the operation's own
- * result, as in `acquired=false`.
+ * The kinds of field that say how an operation ended. For example, `acquired=false` is an `answer`:
+ * the request worked, but the lock was not granted.
  */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
@@ -106,7 +106,7 @@ export function classifyWord(word: unknown): WordKind | null {
   return WORDS(word) ?? (findingIn(word) === null ? null : 'unclear');
 }
 
-/** Classifies field names such as `acked`, which give the outcome only if the value is boolean. */
+/** Classifies the name of a flag, such as `acked`, that may say how an operation ended. */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);

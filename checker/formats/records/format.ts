@@ -70,8 +70,8 @@ export function detectFormat(
 }
 
 /**
- * Whether a line indicates the `log` format. It does if it is a table header, an event in logfmt,
- * JSON after a log prefix, or a JavaScript or Python object such as `{'f': 'read'}`.
+ * Whether a line indicates the `log` format. Such lines are table headers, logfmt events, JSON
+ * after a log prefix, and JavaScript or Python objects such as `{'f': 'read'}`.
  */
 function isLog(text: string, countsJson: boolean): boolean {
   if (PRINTED.test(text) || hasEventFields(parseHeader(text)?.columns ?? [])) return true;

@@ -7,7 +7,7 @@ import {
   toSeconds,
 } from './time-units.ts';
 
-/** How many non-zero gaps between events to observe before deciding the unit of their times. */
+/** The time unit is guessed from this many gaps between events. Gaps of 0 do not count. */
 const MIN_STEPS = 8;
 /** The largest plausible average gap between events, even for one client with long timeouts. */
 const MAX_STEP_S = 100;
@@ -72,10 +72,7 @@ export class EventTimes {
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
   }
 
-  /**
-   * Whether the times are dates without a time zone. Such dates are read as UTC. If that is wrong,
-   * it matters only when files are merged.
-   */
+  /** Whether the times are dates without a time zone. Such dates are read as UTC. */
   get isLocal(): boolean {
     return this.unit === 'iso' && !hasZone(String(this.#first));
   }

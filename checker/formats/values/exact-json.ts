@@ -1,8 +1,8 @@
 import { normalizeDecimal } from './decimal.ts';
 
 /**
- * Matches a timestamp property with too many digits for a double. Such timestamps are common, so
- * they are quoted first, which is faster than examining every number.
+ * Matches a timestamp property with too many digits for a double. Such timestamps are common, and
+ * quoting them with this pattern is faster than examining every number in the text.
  */
 const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;
@@ -31,10 +31,7 @@ export function parseExactJson(text: string): unknown {
   return JSON.parse(MAYBE_LONG.test(timed) ? timed.replace(STRING_OR_NUMBER, quoteLong) : timed);
 }
 
-/**
- * Puts a timestamp in quotes if `JSON.parse` may round it. Losing zeros at the end of a fraction
- * does not count as rounding.
- */
+/** Puts a timestamp in quotes if it has so many digits that `JSON.parse` may round it. */
 function quoteTime(property: string, name: string, time: string): string {
   const plain = time.includes('.') ? normalizeDecimal(time) : time;
   return plain.length > EXACT_DIGITS + 1 ? `${name}"${plain}"` : property;
@@ -61,9 +58,8 @@ export function parseVerbatimNumber(text: string): number | string {
 }
 
 /**
- * Like `JSON.parse`, but a number in an unusual spelling, such as `1.10`, becomes a string.
- * `parseVerbatimNumber` does the same to a whole table cell. So the `1.10` in the cas argument
- * `[1.10,2]` equals the cell `1.10`.
+ * Like `JSON.parse`, but a number in an unusual spelling, such as `1.10`, becomes a string. That
+ * way, `1.10` gives the same value inside the list `[1.10,2]` as in a table cell of its own.
  *
  * @throws SyntaxError if the text is not JSON
  */

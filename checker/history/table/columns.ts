@@ -36,9 +36,7 @@ export interface Columns {
   readonly outputs: (Json | undefined)[];
   /** The errors of failed operations. The array ends at the last row that has an error. */
   readonly errors: (string | undefined)[];
-  /**
-   * `logIndices` and `terms` can be shorter than the other columns: each ends at its last value.
-   */
+  /** `logIndices` and `terms` may be shorter than the other columns, if the last rows lack them. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }
@@ -63,7 +61,7 @@ export function allocateColumns(rows: number, old?: Columns): Columns {
   const double = (number: number) => new Float64Array(memory, 8 * rows * number, rows);
   const integer = (number: number) =>
     new Int32Array(memory, rows * (8 * DOUBLES + 4 * number), rows);
-  // Each property is listed, because an object built with `...` is slower to access.
+  // Do not use object spread here: V8 is slower to access an object that was built with it.
   const columns = {
     ids: double(0),
     processes: double(1),

@@ -2,16 +2,15 @@ import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * Limits the size of the lookup array, which needs an entry for every number from the smallest id
- * to the largest. Sparser ids go into a `Map`. A history of a single key needs about 2 entries per
- * operation, because ids are event indices and an operation has two events.
+ * Ids are looked up in an array that spans from the smallest id to the largest. If that array would
+ * need this many entries per operation or more, a `Map` is used instead.
  */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function indexById(ids: Float64Array): (id: number) => number {
   const [min, max] = findRange(ids);
-  // This is `!(… < …)` instead of `>=`, so that the `Map` is also used if the range is NaN.
+  // The comparison is negated so that a range of NaN also selects the `Map`.
   if (!(max - min < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
     for (let position = 0; position < ids.length; position++)
@@ -26,10 +25,7 @@ export function indexById(ids: Float64Array): (id: number) => number {
   return (id) => (table[id - min] ?? 0) - 1;
 }
 
-/**
- * Returns the operations that have these ids, sorted by call time. It creates `Operation` objects
- * only for them.
- */
+/** Returns the operations that have these ids, sorted by call time. */
 export function pickByIds(rows: Rows, ids: readonly number[]): readonly Operation[] {
   const findPosition = indexById(rows.ids.subarray(0, rows.length));
   return rows.pick(Int32Array.from(new Set(ids), findPosition).sort()).list;

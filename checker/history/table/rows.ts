@@ -18,9 +18,9 @@ export interface Rows extends Iterable<Operation> {
    * Returns a view of one operation. Do not copy it with object spread: its fields may be getters.
    */
   at(position: number): Operation;
-  /** The operations at these positions. */
+  /** Returns a table of the operations at these positions. */
   pick(positions: Int32Array): Rows;
-  /** The operations at the positions, in that order. */
+  /** Iterates over the operations at these positions, in the given order. */
   inOrder(positions: Int32Array): Iterable<Operation>;
 }
 

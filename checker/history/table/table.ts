@@ -5,12 +5,12 @@ import { NameNumbers } from './name-numbers.ts';
 import { FAIL, OUTCOMES, outcomeNumber } from './outcomes.ts';
 import type { Rows } from './rows.ts';
 
-/** Operations stored as columns, or a selection of them. */
+/** A table of operations, stored as columns. It may be a view of some rows of a larger table. */
 export class OperationTable implements Rows {
   readonly length: number;
   readonly #columns: Columns;
   readonly #names: Names;
-  /** For a selection, the row in `#columns` of each operation. Null if the table has all rows. */
+  /** Maps each position in this table to its row in `#columns`. Null if the two are the same. */
   readonly #positions: Int32Array | null;
   #list: readonly Operation[] | null = null;
   #ids: Float64Array | null = null;
@@ -175,7 +175,7 @@ function decodeProcess(process: number, names: readonly string[]): number | stri
 
 /** Copies the columns that a model's `interpret` can change, and shares the others. */
 function copyMeanings(columns: Columns): Columns {
-  // Each property is listed, because an object built with `...` is slower to access.
+  // Do not use object spread here: V8 is slower to access an object that was built with it.
   return {
     ids: columns.ids,
     processes: columns.processes,

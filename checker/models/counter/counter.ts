@@ -62,8 +62,10 @@ function stepCounter(sum: Json, { f, input, output }: Operation): Json | typeof 
 
 /**
  * Returns the values that the counter may have started with, or null if there are more than `max`.
- * Take the read that returned first. Subtract from its result all adds that returned before it was
- * called. Then subtract any subset of the adds that overlap it: each subset gives one candidate.
+ *
+ * 1. Take the result of the read that returned first.
+ * 2. Subtract the adds that returned before that read was called.
+ * 3. Subtract any subset of the adds that overlap that read. Each subset gives one value.
  */
 function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
@@ -74,8 +76,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // An overlapping add may come before or after the read. If the history has no other read,
-    // "after" always works, so the add gives no new candidates.
+    // This add overlaps the read, so try the sums with and without it. If the history has only one
+    // read, it is enough to order the add after that read.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }

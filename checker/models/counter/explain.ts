@@ -7,10 +7,9 @@ import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';
 const NOUN = 'the counter';
 
 /**
- * Explains why a read of a counter is impossible. It tries no orders: it argues only from the
- * operations' values and their call and return times.
+ * Explains why a read of a counter is impossible, using only the operations' values and times.
  *
- * @returns null if that is not enough to prove the violation
+ * @returns null if the values and times do not prove the violation
  */
 export function explainCounter(violation: Violation): string | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
@@ -56,9 +55,8 @@ function explainRange(read: Operation, sum: number, adds: readonly Operation[]):
 }
 
 /**
- * Explains a read that contradicts an earlier read. This applies only if all adds have the same
- * sign, so that the counter moves in one direction. The later read must then have moved on from the
- * earlier one by at least the adds that ran entirely between them.
+ * Explains a read that contradicts an earlier read. For example, if one read saw 5 and then an add
+ * of 2 completed, a later read must see at least 7. This works only if all adds have the same sign.
  */
 function explainEarlierRead(
   violation: Violation,

@@ -61,7 +61,9 @@ export class EdnKinds {
   }
 }
 
-/** An EDN atom as a JSON value. `kind` is set if the value is a string. */
+/**
+ * A number, keyword, symbol or constant, as JSON. If `value` is a string, `kind` is its EDN type.
+ */
 interface Atom {
   readonly value: Json;
   readonly kind: EdnKind | null;

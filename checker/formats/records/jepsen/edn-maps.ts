@@ -24,7 +24,7 @@ export class EdnMapSplitter {
   #mapLine = 0;
   #mapText = '';
 
-  /** The unfinished map or list, if any: its first line and what is missing. */
+  /** Describes the map or list that is still unclosed. Null if there is none. */
   get open(): { readonly line: number; readonly problem: string } | null {
     const unclosed = (bracket: string) =>
       `expected ${bracket} to close the bracket that opens here`;

@@ -12,7 +12,7 @@ const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
 const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
 const ATOM = /[^\s,()[\]{}"\\;]+/y;
-/** The only entries of an operation whose values the checker compares. */
+/** The checker compares only these entries of an operation's map. */
 const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
 const TAG = /^#[a-zA-Z]/;
 
@@ -24,10 +24,9 @@ const TAG = /^#[a-zA-Z]/;
  * - Some numbers become strings: see `readAtom`.
  * - Tags and metadata are ignored.
  *
- * Different values can become the same string, like `:x` and `":x"`. The parser refuses such a
- * collision. In an operation's map it checks only `:value` and `:key`, because the checker compares
- * nothing else. Two collisions are allowed: the set `#{1 2}` equals the list `[1 2]`, and the map
- * key `1` equals the map key `"1"`.
+ * The parser refuses an operation's `:value` or `:key` if two different values, such as `:x` and
+ * `":x"`, would become the same string. It does not distinguish a set from a list, or the map key
+ * `1` from `"1"`.
  *
  * @param kinds the EDN types of the strings seen earlier in the same file
  * @throws SyntaxError if the text is not exactly one form
@@ -141,14 +140,14 @@ class Parser {
         this.#at += 1;
         return true;
       }
-      // `#_` comments out the next form. Skip both here, because the closing bracket may follow.
+      // `#_` comments out the next form. Skip that form, then look for the closing bracket again.
       if (!this.#text.startsWith('#_', this.#at)) return false;
       this.#at += 2;
       this.#discard();
     }
   }
 
-  /** Skips the next form. Its strings are not added to `#kinds`, because they are never used. */
+  /** Skips the next form, without recording the EDN types of its strings. */
   #discard(): void {
     const kinds = this.#kinds;
     this.#kinds = null;
@@ -193,8 +192,8 @@ class Parser {
   }
 
   /**
-   * Throws for an invalid token. But inside a value that the checker never compares, such as a
-   * logged exception, it returns the token as a string.
+   * Handles an invalid token. Inside a value that the checker ignores, such as a logged exception,
+   * the token is returned as a string. Anywhere else it is a SyntaxError.
    */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;

@@ -41,8 +41,8 @@ interface Step {
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
 /**
- * These request types name no key, so they are skipped. Leases still count: each put with a lease
- * also produces a delete, which stands for the lease's expiry.
+ * The request types that are skipped because they name no key. The expiry of a lease is modeled
+ * elsewhere, as a delete of each key that was put with the lease.
  */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
@@ -113,7 +113,7 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // Skip empty values: a request for keys only returns "" instead of each key's real value.
+  // Skip empty values, because a keys-only request returns "" in place of every value.
   return found.filter(({ output }) => output !== '');
 }
 

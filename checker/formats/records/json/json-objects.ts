@@ -21,8 +21,8 @@ export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
   /**
-   * How many brackets enclose each event: 0 in JSON Lines, 1 in a list, 2 in `{"events":[…]}`. In
-   * the last case, it is null from the end of the list to the end of the outer object.
+   * How many brackets enclose each event: 0 in JSON Lines, 1 in a list, 2 in `{"events":[…]}`. Null
+   * while skipping the properties that follow the `events` list.
    */
   #outside: number | null = 0;
   #listLine = 0;

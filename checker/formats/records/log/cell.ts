@@ -28,8 +28,8 @@ const VALUES = ['value', 'input', 'output'];
 const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
 /**
- * Parses a cell into a JSON value; other text stays a string. `5.0` becomes 5, so this is only for
- * cells whose spelling does not matter, such as times.
+ * Parses a cell as JSON if possible, or else returns its text. Use it only where spelling does not
+ * matter, as in times: `5.0` becomes 5.
  */
 function parseCell(cell: string, hasDecimalCommas = false): unknown {
   const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
@@ -42,7 +42,7 @@ function parseCell(cell: string, hasDecimalCommas = false): unknown {
  * column:
  *
  * - A key stays a string.
- * - An operation's value becomes a number only in its plain spelling: `1.1` does, `1.10` does not.
+ * - An operation's value becomes a number only if it is in normal form: `1.1`, but not `1.10`.
  * - Other fields, such as times, become numbers if possible.
  */
 export class CellParser {
@@ -67,9 +67,8 @@ export class CellParser {
   }
 
   /**
-   * True if one column of values writes all its integers like `5.0`, and another writes them like
-   * `5`. Then `5.0` means 5: pandas writes floats in any column that has empty cells. The result is
-   * final only after the last row.
+   * Whether one column writes integers like `5.0` and another like `5`. pandas does this when a
+   * column has empty cells, so both mean 5. Read this only after the last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

@@ -45,7 +45,7 @@ export function parseHeader(line: string): Header | null {
 
 /** Reads the rows of CSV or TSV. */
 export class Table {
-  /** A quoted cell can span lines. While one is open, this is the line on which its row began. */
+  /** The first line of the current row while a quoted cell spans several lines. Otherwise null. */
   openLine: number | null = null;
   #open = '';
   readonly #header: Header;

@@ -43,8 +43,8 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // Wrappers like `{"arrayValue":{"values":[…]}}` take three levels for each level of the value.
-  // So the limit here is 3 * MAX_DEPTH. A deeper value stays wrapped, and is refused later.
+  // The limit is 3 * MAX_DEPTH because a wrapper such as `{"arrayValue":{"values":[…]}}` uses three
+  // levels of JSON for one list. A deeper value stays wrapped, and is refused later.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
