@@ -44,8 +44,8 @@ export interface ModelHints<S = Json> {
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
 
   /**
-   * Lets `firstWrong` verify that an order leads from one given state to another. Ignored for
-   * custom models.
+   * Operations that set a state and read a state. The streaming check puts them around an order, to
+   * verify that it leads from one state to another. Only built-in models have them.
    */
   readonly states?: StateOperations;
 

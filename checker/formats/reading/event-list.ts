@@ -6,8 +6,8 @@ import type { Doubt } from './doubts.ts';
 type Timed = { time?: number };
 
 /**
- * If the time field was guessed, events are buffered until a completion confirms the guess by
- * having that field too. This is the maximum number of calls to buffer.
+ * How many calls are buffered while we wait for the first completion. A time field that was guessed
+ * from calls is accepted only if a completion also has it.
  */
 const MAX_WAITING_CALLS = 1_000;
 /** If a guessed time field decreases while it is below this value, it may be a counter instead. */

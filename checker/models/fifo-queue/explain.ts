@@ -56,8 +56,8 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * Set only if `dequeue` is the last step of a drain. The drain took this item, so it can only
-   * have found the queue empty after the item was enqueued.
+   * An item that was enqueued before the queue was found empty. Set only for a drain, which takes
+   * its items first and finds the queue empty last.
    */
   readonly after: Item | null;
 }

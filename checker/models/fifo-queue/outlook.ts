@@ -58,7 +58,8 @@ class QueueOutlook implements Outlook {
   /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
   /**
-   * `#called` counts the dequeues in `#takers` that began by the earliest unmet deadline.
+   * The return time of an answered dequeue is a deadline for enqueuing its value. `#called` counts
+   * the `#takers` that were called no later than the first deadline whose value is still missing.
    * `#crashed` counts the crashed ones among them.
    */
   #called = 0;

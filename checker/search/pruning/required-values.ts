@@ -85,8 +85,8 @@ export class RequiredValues {
   }
 
   /**
-   * False if the operation must not overwrite the current value: another operation still requires
-   * that value, and no remaining operation can write it again.
+   * Whether the operation may overwrite the current value. It may if a remaining operation can
+   * write that value again, or if no other operation still has to see it.
    */
   canReplace(state: number, position: number): boolean {
     const value = this.#findValue(state);
