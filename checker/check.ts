@@ -8,7 +8,7 @@ import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
 import { createPartitions } from './partition/partition.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
 
-/** If the time or memory runs out, the verdict is `inconclusive`. */
+/** The options of `check`. If it runs out of time or memory, the verdict is `inconclusive`. */
 export interface CheckOptions {
   /** The time limit of the whole check. Default: {@link DEFAULT_TIME_LIMIT_MS}. */
   readonly timeLimitMs?: number;

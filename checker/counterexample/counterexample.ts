@@ -23,7 +23,7 @@ import { StepBudget } from './step-budget.ts';
  * check would be too hard for a person to follow.
  */
 const MAX_MEMORY_BYTES = 64 * 1024 ** 2;
-/** Minimizing gets this share of the time for counterexamples. Confirming them gets the rest. */
+/** The fraction of `minimizingMs` that is spent on minimizing. The rest is for confirming. */
 const MINIMIZING_SHARE = 0.7;
 
 /** The limits of a check that also apply to building a counterexample. */
@@ -31,7 +31,7 @@ export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
   /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
-  /** True until the fraction `share` (0 to 1) of the time allowed for minimizing has passed. */
+  /** True while minimizing has time left. With a `share` of 0.5, it may use only half its time. */
   readonly canContinue: (share: number) => boolean;
 }
 
@@ -58,16 +58,16 @@ export function buildCounterexample(
     const canContinue = () => limits.canContinue(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, canContinue };
   };
-  // If there is time, the explanation later looks for failed operations that may have taken effect.
-  // Decide that now, so that the explanation does not depend on how long minimizing takes.
+  // Whether the explanation may spend time on testing if a failed operation took effect after all.
+  // This is decided before minimizing, so that slow minimizing does not change the text.
   const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
   const objectModel = acceptPendingAnswers(partition.context.model);
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
-  // A shortcut may have found the violation in a window, which is a short run of operations. A
-  // window begins in mid-history, so it brings its own model with a different initial state.
+  // If a shortcut found the violation in a window (a short run of operations), use the window's
+  // model. A window begins in the middle of the history, so its start state is different.
   const model = window === undefined ? objectModel : acceptPendingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
@@ -118,7 +118,7 @@ function takeRecordedPrefix(
   );
 }
 
-/** @throws Error if `prefix` is not a linearization of the history before the violation */
+/** Verifies by replay that `prefix` linearizes the history before the violation. Throws if not. */
 function expectOrder(
   { prefix, violatingOperation }: FirstViolation,
   rows: Rows | readonly Operation[],

@@ -29,7 +29,7 @@ const MAX_STEPS = 200_000;
 /** What is known about a violation. */
 export interface Findings {
   readonly history: ObjectHistory;
-  /** Set if an engine found the violation. */
+  /** The verdict and evidence of the engine that found the violation, if an engine did. */
   readonly decision: ViolationDecision | undefined;
   readonly culprits: Culprits;
   readonly first: FirstViolation;
@@ -48,7 +48,7 @@ interface Reason {
   readonly text: string;
   /** The final punctuation. Default: a period. */
   readonly end?: string;
-  /** True if the text names only a range of answers that contains the first wrong one. */
+  /** True if the text says "one of these answers is wrong" instead of naming a single answer. */
   readonly isRange?: boolean;
 }
 
@@ -157,8 +157,8 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // A model may rewrite a failure such as `not-found` into a different, successful operation. The
-    // recorded name is then lost, so the text just says "an operation".
+    // Say "an operation" if the recorded name is lost. That happens when a model treats a failure
+    // such as `not-found` as a successful operation of another kind.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }

@@ -10,11 +10,11 @@ import type { StepBudget } from './step-budget.ts';
 export interface FirstViolation {
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: Operation;
-  /** The operation ids of a linearization of the history before `violatingOperation` returned. */
+  /** An order (as operation ids) that explains every answer before the first wrong one. */
   readonly prefix: readonly number[];
   /**
-   * Set if the budget ran out. The first violation then lies somewhere between the return of
-   * `violatingOperation` and this time.
+   * The latest time at which the first wrong answer may have arrived. It is present only if the
+   * budget ran out. `violatingOperation` is then just the earliest candidate.
    */
   readonly latestAt?: number;
 }
@@ -38,8 +38,8 @@ export function findFirstViolation(
     .filter(({ returnAt }) => returnAt !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.returnAt - b.returnAt || compareRecorded(a, b));
   let prefix = found?.prefix ?? [];
-  // The binary search keeps two bounds, both counted in returns. The prefix with `valid` returns is
-  // linearizable, and the prefix with `invalid` returns is not.
+  // Binary search over the number of answers. The history is linearizable up to answer number
+  // `valid`, but not up to answer number `invalid`.
   let valid = found === null ? 0 : returned.indexOf(found.violatingOperation);
   let invalid = returned.length;
   let stride = found === null ? 1 : Number.POSITIVE_INFINITY;

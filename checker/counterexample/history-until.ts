@@ -3,12 +3,13 @@ import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 
 /**
- * Returns the history as it was at the time `moment`. Operations that were called later are
- * dropped. An operation that is still pending becomes `info`, but keeps its eventual output. It may
- * or may not have taken effect yet, but if it has, it must produce that output. With this rule,
- * every prefix of a linearizable history is linearizable.
+ * Returns the prefix of the history up to the time `moment`. If the history is linearizable, so is
+ * this prefix.
  *
- * @param hasReturned says whether an operation that was called by `moment` has also returned
+ * A write that is still pending at `moment` is treated as crashed (`info`). It keeps its recorded
+ * output: if it takes effect, it must produce that output.
+ *
+ * @param hasReturned tells which operations count as completed at `moment`
  */
 export function takePrefix(
   operations: readonly Operation[],

@@ -33,7 +33,7 @@ export function minimize(operations: readonly Operation[], context: RefuteContex
 
 interface Pass {
   readonly operations: readonly Operation[];
-  /** True if some attempt ran out of time or memory, so the result may not be minimal. */
+  /** True if the check of some removal hit a limit, so `operations` may not be minimal. */
   readonly isUnsure: boolean;
 }
 

@@ -36,8 +36,8 @@ export function reduceToWindow(
 }
 
 /**
- * Shrinks `operations` to those in `window` and those that use the same values. Any other operation
- * stays only if removing it could create a false violation (see `Unit`).
+ * Returns the operations in `window`, plus those that use the same values. It also keeps any
+ * operation whose removal could create a false violation.
  */
 function keepOnly(
   operations: readonly Operation[],

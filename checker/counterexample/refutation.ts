@@ -17,8 +17,8 @@ import type { StepBudget } from './step-budget.ts';
  */
 const MAX_OPERATIONS = 1_000_000;
 /**
- * Limits how fast `findEarliest` lengthens the history prefixes that it checks. Each is at most
- * this many times as long as the longest prefix that is known to be linearizable.
+ * The maximum factor by which the checked prefix of the history grows in one step. If a prefix of
+ * 100 answers is linearizable, `findEarliest` next checks about 400 at most.
  */
 const PREFIX_GROWTH = 4;
 
@@ -31,11 +31,11 @@ interface Refutation {
   readonly operations: readonly Operation[];
   /** The search that proved that the operations have no linearization. */
   readonly search: Search;
-  /** Set if an engine found the violation. */
+  /** The violation as an engine reported it; absent if another method found it. */
   readonly violation?: EngineViolation;
-  /** Set if a shortcut found the violation in a window, which is a short run of operations. */
+  /** The short run of operations in which a shortcut found the violation, if one did. */
   readonly window?: RefutedWindow;
-  /** True if the full history may have an earlier violation than these operations show. */
+  /** True if this violation may not be the earliest one in the history. */
   readonly mayBeLate?: boolean;
 }
 

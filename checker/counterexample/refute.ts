@@ -24,8 +24,8 @@ export interface RefuteContext {
 }
 
 /**
- * If no engine could decide the whole object, a subset of at most this many operations goes
- * straight to the search.
+ * The maximum number of operations for which `isRefuted` skips the engines and just searches. It
+ * does so only if the engines already failed to decide the whole object.
  */
 const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */

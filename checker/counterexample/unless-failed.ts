@@ -63,10 +63,10 @@ export function suggestFailedOperations(
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
 /**
- * Finds the latest failed cas that would explain the violation if it were the retry of a successful
- * attempt. Returns that cas, plus the operations in `lost` that must also have taken effect.
+ * Returns a failed cas that may be a client's retry: a successful first attempt would explain the
+ * violation. The result also has any operations from `lost` that this explanation needs.
  *
- * @param repeated failed cas operations that may be retries, latest first
+ * @param repeated the failed cas operations to test, latest first
  * @param lost failed operations that may have taken effect, latest first
  */
 function findExplainingAttempt(
@@ -104,7 +104,7 @@ function minimizeLost(
   return needed;
 }
 
-/** True if the failure may really be a timeout, so the operation may still have taken effect. */
+/** True for a failed operation that may have only timed out, and so may have taken effect. */
 function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }

@@ -16,10 +16,11 @@ export type ValueLookup = (operation: Operation) => UsedValues;
 const REGISTERS = ['register', 'cas-register', 'kv', 'etcd-log', 'knossos-cas-register'];
 
 /**
- * Returns a function that tells which value an operation requires and which it writes. Minimizing
- * uses it to remove all operations on one value together.
+ * Returns a function that tells which value an operation reads and which it writes. Minimizing uses
+ * it to remove all operations on one value together.
  *
- * @returns null if such a removal could turn a linearizable history into a violation, as in a list
+ * @returns null if values cannot be removed independently, as in a list, where one read returns
+ *   many values
  */
 export function createValueLookup(
   model: Model,

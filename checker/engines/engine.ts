@@ -64,7 +64,7 @@ export interface Engine {
   /** The names of the models that it can decide. */
   readonly models: readonly string[];
   /**
-   * Returns null if it cannot decide this history: then the next engine tries, and finally the
+   * Returns the verdict for one object, or null to pass the object on to the next engine or the
    * search.
    *
    * @param initialValue the initial value of a register. Default: null
@@ -73,8 +73,8 @@ export interface Engine {
 }
 
 /**
- * Up to this many culprits are verified as they are. With more culprits, reads of a set or list are
- * first reduced to the elements that show the violation, which makes verifying faster.
+ * The maximum number of culprits that are verified with their complete set or list reads. Above it,
+ * the reads are cut down to the elements that show the violation, to save time.
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 

@@ -6,10 +6,10 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
-/** `insertCrashed` gives up after this many attempts per answered operation, on average. */
+/** The budget of `insertCrashed`: this many attempts times the number of answered operations. */
 const TRIES_PER_OPERATION = 20;
 
-/** The engine inserts crashed operations into the log's order only for these fast models. */
+/** The models that are fast enough to try inserting crashed operations into the log's order. */
 const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**

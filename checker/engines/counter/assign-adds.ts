@@ -49,9 +49,8 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /**
- * Finds a range of time windows (see `Windows`) in which too many adds must take effect. Each
- * window has room for one add. The range ends at window `last`, and extends backwards over windows
- * whose adds cannot move past that end.
+ * Returns a range of the counter's increments that has more adds than increments. For example,
+ * three adds may each fit only increment 4 or 5. The range ends at increment number `last`.
  */
 function findOverfullRange(
   assigned: readonly number[],

@@ -46,7 +46,7 @@ function decideDifferentAmounts(operations: readonly Operation[]): Decision | nu
   return order === null ? refuteRead(operations) : { verdict: 'valid', order };
 }
 
-/** Reports the earliest read that is outside its range of possible sums; null if there is none. */
+/** Returns a violation for the first read whose result is too high or too low, or else null. */
 function refuteRead(operations: readonly Operation[]): Decision | null {
   const ranges = computeSumRanges(operations);
   const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
@@ -58,8 +58,8 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
 }
 
 /**
- * Detects a read that saw fewer adds than an earlier read. In `Windows`, this shows as a time
- * window that ends before it begins.
+ * Returns a violation if a read saw fewer adds than an earlier read; otherwise null. The time
+ * window for some increment then ends before it begins.
  */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));

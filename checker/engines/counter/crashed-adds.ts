@@ -10,9 +10,8 @@ const MAX_PAIR_ATTEMPTS = 8;
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * The adds with an unknown outcome. Each may take effect at any time after its call, or never.
- * Among adds of the same amount, an earlier one can always replace a later one, so they are used in
- * call order.
+ * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Adds
+ * of the same amount are used in call order, because an earlier one fits wherever a later one does.
  */
 export class CrashedAdds {
   readonly #byAmount = new Map<number, Operation[]>();

@@ -19,12 +19,12 @@ export interface Level {
    */
   readonly to: number;
   /**
-   * The answered adds that were called in time to count toward this level, but too late for the
-   * previous level.
+   * The answered adds that were called after the previous level's `to`, and no later than this
+   * level's `to`. This is the first level that can include them.
    */
   readonly called: readonly Operation[];
   /**
-   * How much pending or crashed adds must contribute to this level. For example, if `value` is 10,
+   * The part of `value` that must come from pending or crashed adds. For example, if `value` is 10
    * and the adds that returned before the time `from` total 7, then `room` is 3.
    */
   readonly room: number;

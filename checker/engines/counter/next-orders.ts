@@ -3,21 +3,18 @@ import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.t
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
 /**
- * `extendOrder` looks for subsets of adds that raise the counter to its next value. These constants
- * limit how many subsets it collects, and how many adds it tries. It makes one pass without crashed
- * adds and one with them, and the limits apply to each pass.
+ * The maximum number of extensions that `extendOrder` collects in one pass. It makes two passes:
+ * one without crashed adds and one with them.
  */
 const MAX_EXTENSIONS = 16;
+/** The maximum number of adds that `extendOrder` tries in one pass. */
 const MAX_SUBSET_ATTEMPTS = 800;
 
 /** A partial linearization: it ends with the reads of one counter value (see `Level`). */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
-  /**
-   * Answered adds that are linearized already, but may have been pending when the reads of the
-   * current counter value took effect. They return at or after `Level.from`.
-   */
+  /** The answered adds in this order that were still pending when its latest read was called. */
   readonly ahead: readonly Operation[];
   /** The crashed adds that this partial linearization uses, counted by amount. */
   readonly used: UsedAddCounts;
@@ -94,8 +91,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Skip the other adds of this amount: they return later, so they are no better. But if this
-      // add was called late, it delays the reads that follow it, so try the others too.
+      // Among adds of the same amount, try only the one that returns first. The exception is an add
+      // that was called after `earliest`: it delays the reads, so another may fit better.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };
@@ -109,7 +106,7 @@ export function extendOrder(
 }
 
 /**
- * False if the adds linearized so far would push the counter above a value that a later read saw.
+ * True if the adds linearized so far keep the counter at or below the value of each later read.
  *
  * @param ahead the linearized adds that may still be pending during later reads
  * @param usedSum the total amount of the linearized crashed adds

@@ -11,8 +11,8 @@ import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
  */
 const BEAM_WIDTH = { first: 2, max: 128 };
 /**
- * At a dead end, the beam search goes back by between `min` and `max` levels. A level is a counter
- * value that some read returned.
+ * How far the beam search backtracks at a dead end, counted in levels. A level is a counter value
+ * that some read returned.
  */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
 /**
@@ -48,7 +48,7 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   );
   if (last === null) return null;
   const order = listOrderedIds(last, levels, answered);
-  // Verify the order: it can be wrong if an add of 0 must come between two reads of one value.
+  // Replay the order, because the beam search does not place adds of 0 reliably.
   return replay(operations, order, counter) === null ? order : null;
 }
 
@@ -90,8 +90,8 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
 }
 
 /**
- * Selects the partial linearizations that the beam search keeps. It takes up to `width` of those
- * with the fewest crashed adds, and up to `width` of those with one more crashed add.
+ * Returns the partial linearizations that the beam search keeps, in two groups of at most `width`.
+ * The first group uses the fewest crashed adds, and the second uses one more.
  */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(

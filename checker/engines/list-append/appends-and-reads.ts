@@ -20,8 +20,8 @@ export function separateReads(operations: readonly Operation[]): AppendsAndReads
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // A `kv` key that was never appended to holds null, so a get that returned `[]` may be wrong.
-      // This engine does not distinguish null from `[]`, so it leaves such a history undecided.
+      // Leave the history undecided if a `kv` get returned `[]`. An unwritten key holds null, and
+      // this engine cannot distinguish null from `[]`.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

@@ -68,8 +68,8 @@ export function listConflictValues(
     const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
     return [one, other].map((list) => jsonKey(list[position] ?? null));
   }
-  // Two operations are in the wrong order. An append is represented by its element. A read is
-  // represented by the first element that it lacks, whose append must come after the read.
+  // Two operations are in the wrong order. For an append, return the element that it appended. For
+  // a read, return the first element that it missed.
   return [conflict.first, conflict.second].map((operation) => {
     const isAppend = operation.f === 'append';
     return jsonKey((isAppend ? operation.input : longest[getReadList(operation).length]) ?? null);
@@ -90,9 +90,8 @@ export function findInversion(
 }
 
 /**
- * Finds an operation that precedes `second` in the order, although real time says that it must
- * follow. It prefers a read, which keeps the counterexample smaller: an append would need an extra
- * read to prove its position.
+ * Returns an operation that comes before `second` in `order`, but was called after `second`
+ * returned. It prefers a read, because an append needs one more culprit to prove its position.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

@@ -50,8 +50,8 @@ function violation(operations: AppendsAndReads, conflict: ListConflict): Decisio
 }
 
 /**
- * Removes from an operation all list elements that are not in `values`. Unlike `restrictToValues`,
- * it also handles a `get` of the `kv` model, whose output becomes null if no element remains.
+ * Returns the operation with only the list elements that are in `values`. For a `get` of the `kv`
+ * model, an output with no elements left becomes null.
  */
 function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null {
   const isGet = operation.f === 'get';

@@ -57,7 +57,7 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
   const releases = answered.filter(({ f }) => f === 'release');
   const crashed = own.at(-1);
   if (crashed?.outcome === 'info') {
-    // Count a crashed acquire only if an answered release would otherwise have no acquire.
+    // If there is one release too many, the crashed acquire must have taken effect.
     if (crashed.f === 'acquire' && releases.length === acquires.length + 1) acquires.push(crashed);
     // A crashed release is harmless: it may take effect after everything else.
     if (crashed.f === 'release' && acquires.length > releases.length) releases.push(crashed);
@@ -109,7 +109,7 @@ export function getReleaseReturn({ release }: CriticalSection): number {
   return release?.returnAt ?? Number.POSITIVE_INFINITY;
 }
 
-/** Unlike `a - b`, this also works if both numbers are Infinity. */
+/** Compares two times for sorting. `a - b` would be NaN if both are Infinity. */
 function compare(a: number, b: number): number {
   return a < b ? -1 : Number(a > b);
 }

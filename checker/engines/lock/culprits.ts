@@ -52,11 +52,10 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 }
 
 /**
- * Returns the indexes at which one process's operations can be split without separating an acquire
- * from its release. At such an index, the process does not hold the lock.
+ * Returns the indexes at which `own`, the operations of one process, can be split. The process
+ * does not hold the lock there, so no acquire is separated from its release.
  *
- * An index is skipped if its operation can swap places with a neighbor (see `touchesPrevious`),
- * because a release could then belong to either of two acquires.
+ * An operation that overlaps a neighbor in time does not qualify, because their order is unknown.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -67,7 +66,7 @@ function findCutPoints(own: readonly Operation[]): number[] {
   });
 }
 
-/** True if the operation was called the instant the previous one returned, so the two can swap. */
+/** True if `own[index]` overlaps the previous operation in time, so either may come first. */
 function touchesPrevious(own: readonly Operation[], index: number): boolean {
   const [before, operation] = [own[index - 1], own[index]];
   return before !== undefined && operation !== undefined && before.returnAt >= operation.callAt;
@@ -96,8 +95,8 @@ export function collectRefusalCulprits(
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // This section may have ended before `since`. Blame it only if its operations can swap places
-      // with other operations of the same process (see `touchesPrevious`).
+      // This section may have ended before `since`, so it is normally not a culprit. It is one if
+      // its process has other operations that could be paired with its acquire or release.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -106,8 +105,8 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // This section had to end the instant its release was called. Add the operations that forced it
-    // to end so early.
+    // This section released the lock at the earliest possible time. Blame the refused operations
+    // that kept it from holding the lock longer.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -121,9 +120,9 @@ export function collectRefusalCulprits(
 }
 
 /**
- * Returns the time at which it becomes certain that an operation was wrongly refused. Normally that
- * is when the operation returns. If an acquire is still pending then, it might already hold the
- * lock. The proof must then wait until the `next` critical section has acquired the lock.
+ * Returns the time by which the history proves that a refusal was wrong. Normally that is when the
+ * refused operation returns. But an acquire that is pending then might hold the lock. In that case
+ * the proof also needs the return of the acquire in `next`, the next critical section.
  */
 function findProofTime(
   operations: readonly Operation[],

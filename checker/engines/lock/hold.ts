@@ -58,8 +58,8 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // The refused release may have come before this section, unless the section had to begin
-      // early to explain the refused acquire (`waiting`). In that case, blame both operations.
+      // The release was refused while its process held the lock. Also blame the refused acquire
+      // (`waiting`) if it forced this section to begin before that release was called.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -79,11 +79,10 @@ export function findHolds(
 }
 
 /**
- * Picks the critical section for position `at` of `order`, and moves it there. There is a choice
- * only if several sections can begin and end at the same instant. It prefers the first one whose
- * acquire was called by the time `holdBy`.
+ * Returns the critical section that takes the lock next, and moves it to `order[at]`. If several
+ * sections tie, it prefers one that can hold the lock by the time `holdBy`.
  *
- * @param holdBy the return time of the next refused acquire: the lock must be held by then
+ * @param holdBy the time at which the next refused acquire returned
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;
@@ -104,7 +103,7 @@ export class RefusedOperations {
   /** All refused operations, in call order. */
   readonly all: readonly Operation[];
   readonly #acquires: readonly Operation[];
-  /** Entry i is the first to return among `#acquires[i]` and all acquires called after it. */
+  /** Entry i is the acquire with the earliest return in `#acquires.slice(i)`. */
   readonly #firstReturns: readonly Operation[];
   readonly #releases = new Map<Operation['process'], Operation[]>();
 
@@ -125,7 +124,7 @@ export class RefusedOperations {
     }
   }
 
-  /** Returns the first to return among the refused acquires that were called after `moment`. */
+  /** Among the refused acquires called after `moment`, finds the one that returned first. */
   acquireAfter(moment: number): Operation | undefined {
     return this.#firstReturns[countCalledBy(this.#acquires, moment)];
   }

@@ -13,18 +13,17 @@ interface LostItem {
   readonly reason: Item | Operation;
 }
 
-/** A violation: more items vanished from the queue than the crashed dequeues can have taken. */
+/** A violation: items vanished from the queue, and too few dequeues crashed to explain that. */
 export interface TooManyLost {
   readonly lost: readonly LostItem[];
-  /** The crashed dequeues that were called before the last item in `lost` had to be gone. */
+  /** The crashed dequeues that were called early enough to have taken an item in `lost`. */
   readonly crashed: readonly Operation[];
 }
 
 /**
- * Assigns a crashed dequeue to each item that vanished from the queue (see `LostItem`). The item
- * with the earliest deadline for leaving gets the dequeue that was called first, and so on.
- *
- * @returns all items, with `dequeue` filled in for the lost items
+ * Returns all items, after pairing each vanished item with a crashed dequeue that may have taken
+ * it. The item that had to leave the queue first gets the dequeue that was called first, and so on.
+ * Returns a violation if some item gets no dequeue.
  */
 export function assignCrashedDequeues({
   items,

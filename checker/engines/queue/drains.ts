@@ -35,9 +35,8 @@ export function findReversed(items: readonly Item[]): { first: Item; second: Ite
 }
 
 /**
- * A drain takes its items one after another, so no item can leave the queue before the previous
- * item of the same drain. Returns the items with their earliest dequeue times (`dequeueFrom`)
- * raised accordingly.
+ * Returns the items with a corrected earliest dequeue time (`dequeueFrom`). An item in a drain
+ * cannot leave the queue before the previous item of that drain.
  */
 export function delayDrained(items: readonly Item[]): readonly Item[] {
   const delayed = new Map<Item, Item>();

@@ -6,12 +6,11 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * For each dequeue that found the queue empty, finds the first moment at which it can take effect.
- * It cannot take effect while an item is certainly in the queue, that is, between the item's latest
- * possible enqueue and its earliest possible dequeue.
+ * Returns, for each dequeue that found the queue empty, the first moment during that dequeue at
+ * which the queue could be empty.
  *
- * These moments add no constraints on the order of the items: real time already orders any two
- * items that lie on opposite sides of a moment.
+ * These moments do not restrict the order of the items. If one item must leave before a moment and
+ * another must enter after it, real time already orders the two.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */

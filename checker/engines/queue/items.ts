@@ -8,8 +8,8 @@ import { countLeading } from '../count-leading.ts';
 /** An enqueue paired with its dequeue. */
 export interface Item extends QueueItem {
   /**
-   * Null if the item's value is enqueued only once. Otherwise it lists all enqueues and dequeues of
-   * that value, and `pairRepeated` guesses which pair belongs to this item.
+   * All enqueues and dequeues of this item's value, if that value was enqueued more than once. Null
+   * if the value is unique.
    */
   readonly repeated: RepeatedValue | null;
 }
@@ -18,7 +18,7 @@ export interface Items {
   readonly items: readonly Item[];
   /** The dequeues that found the queue empty. */
   readonly emptyDequeues: readonly Operation[];
-  /** Each crashed dequeue may have taken an item that no answered dequeue returned. */
+  /** The dequeues with an unknown outcome. Each may have removed an item. */
   readonly crashedDequeues: readonly Operation[];
 }
 
@@ -115,9 +115,9 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Creates one item for each copy of a value that is enqueued more than once. It is unknown which
- * enqueue made which copy, but the times have bounds. For example, the second copy cannot enter the
- * queue until two enqueues were called, and has entered it once two have returned.
+ * Creates one item for each copy of a value that is enqueued more than once. Its times come from
+ * counting operations. For example, the second copy enters the queue after two enqueues were
+ * called, and has entered it once two have returned.
  *
  * These items can prove a violation. They cannot prove linearizability, because two of them may
  * rely on the same operation.
@@ -145,9 +145,7 @@ function createRepeatedItems(repeated: RepeatedValue): Item[] {
   return items;
 }
 
-/**
- * Finds the first point at which a value was dequeued more often than it can have been enqueued.
- */
+/** Returns a violation if the dequeues of a value ever outnumber its enqueues; otherwise null. */
 function findSurplusDequeue({ enqueues, dequeues }: RepeatedValue): ImpossibleDequeue | null {
   const byReturn = dequeues.toSorted((a, b) => a.returnAt - b.returnAt);
   for (const [n, { returnAt, output: value = null }] of byReturn.entries()) {

@@ -3,13 +3,10 @@ import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 
-/** A dequeue found the queue empty, although too few other dequeues ran to have emptied it. */
+/** A violation: a dequeue found the queue empty, but more items had gone in than come out. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /**
-   * Values that were enqueued more often than they can have been dequeued. The list has only as
-   * many as are needed to prove that the queue was not empty.
-   */
+  /** Values with more enqueues than dequeues: just enough to prove that the queue was not empty. */
   readonly values: readonly Json[];
 }
 
@@ -21,9 +18,9 @@ interface ValueCount {
 }
 
 /**
- * Finds the first dequeue that found the queue empty although an item must have been left. It
- * counts, for each value, the earlier enqueues and the dequeues that may have removed the value. A
- * crashed dequeue may have removed one item of any value.
+ * Finds the first dequeue that found the queue empty while it still held an item. It compares the
+ * number of enqueues and dequeues of each value. A crashed dequeue may have removed one item of any
+ * value.
  *
  * @param operations in call order
  */
@@ -53,8 +50,8 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
         count.taken += 1;
       }
     }
-    // Update `returned`, the number of enqueues that returned before this dequeue was called. It
-    // can also decrease, because `empties` is sorted by return time and not by call time.
+    // Count the enqueues that returned before this dequeue was called. The second loop lowers the
+    // count if this dequeue was called earlier than the previous one in `empties`.
     while ((enqueues[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < dequeue.callAt) {
       const { count } = enqueues[returned] as (typeof enqueues)[number];
       if (count.enqueued >= count.taken) left += 1;

@@ -54,9 +54,12 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
   /**
-   * An item can join `order` once it passes three tests: no remaining item was enqueued before it,
-   * none was dequeued before it, and none comes before it in the same drain. This array counts the
-   * tests that each item has passed.
+   * For each item, how many of these three conditions it meets. With all three, it can join
+   * `order`.
+   *
+   * - No remaining item was enqueued before it.
+   * - No remaining item was dequeued before it.
+   * - No remaining item comes before it in the same drain.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const index of nextInDrain.values()) firstIn[index] = 0;

@@ -35,8 +35,8 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // This engine assumes that a crashed dequeue can have taken any value. That is false if the
-    // dequeue has an output, which happens in a prefix of a history (see `takePrefix`).
+    // Give up if a crashed dequeue has a known output, as it can in a prefix of a history. This
+    // engine assumes that a crashed dequeue may have taken any value.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
     // If there are crashed dequeues, test only the items that they cannot have taken: those with a
     // unique value that an answered dequeue returned.

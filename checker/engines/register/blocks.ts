@@ -57,7 +57,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** Marks each visited operation with `start + 1`, so that 0 means "not visited". */
+  /** For each operation, the number of the walk that visited it (from 1); 0 if none has. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -125,7 +125,7 @@ class BlockWalker {
     return null;
   }
 
-  /** True if operation `at` returned before an earlier member of its block was even called. */
+  /** True if operation `at` returned before the call of an operation that it must follow. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

@@ -113,9 +113,8 @@ export function countCalledAtReturn({ callsAt, returnsAt, length }: Rows): Int32
 }
 
 /**
- * `countCalledAtReturn` divides time into equal buckets, about one per call. This returns the
- * number of buckets per unit of time. It returns 0 if that number is not finite, for example
- * because all calls have the same time. All calls then share one bucket.
+ * Returns the number of buckets per unit of time, so that there is about one bucket per call. If
+ * all calls have the same time, it returns 0, which puts them all into one bucket.
  */
 function computeBucketsPerUnit(firstAt: number, lastAt: number, length: number): number {
   const perUnit = (length - 1) / (lastAt - firstAt);

@@ -1,6 +1,6 @@
 /**
- * One of two blocks (see `Blocks`) that cannot be ordered. One operation of this block must come
- * before the other block, and one must come after it.
+ * One side of a conflict between two blocks. A block is a write, the cas operations that build on
+ * it, and the reads of their values.
  */
 export interface BlockEnds {
   /** The block's id, which is the version number of its first write (see `Writers`). */
@@ -24,10 +24,7 @@ export interface ConflictingBlocks {
 /** Two operations of one block (see `Blocks`) whose order contradicts real time. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
-  /**
-   * The values that were read and written require this operation to come before `second`. But it
-   * was called after `second` returned.
-   */
+  /** The operation that must take effect first, although it was called after `second` returned. */
   readonly first: number;
   readonly second: number;
 }

@@ -79,8 +79,8 @@ function* listCandidates(
 }
 
 /**
- * Lists pairs of operations that might show this block's conflict just as well (see `BlockEnds`).
- * To keep the counterexample small, it picks only operations that are culprits anyway.
+ * Returns candidates for the two operations (`early` and `late`) that show a block's conflict. It
+ * picks among the existing culprits, so that the counterexample does not grow.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,

@@ -23,8 +23,8 @@ export function insertMismatches(register: Register, order: Int32Array): Int32Ar
 }
 
 /**
- * Finds where to insert each failed cas. Gap n is the position after the order's first n
- * operations.
+ * Returns, for each failed cas, the index in `order` at which to insert it (its "gap"). Returns
+ * null if some cas fits nowhere.
  */
 function findGaps(
   { columns, writers }: Register,
@@ -40,8 +40,8 @@ function findGaps(
   );
   let returned = 0;
   /**
-   * The earliest position in `order` for the current failed cas. This cas must come after all other
-   * failed cas operations that returned before it was called.
+   * The lowest index in `order` at which the next failed cas may be inserted. It must follow every
+   * failed cas that returned before it was called.
    */
   let lowest = 0;
   for (const [one, at] of mismatches.entries()) {
@@ -67,8 +67,8 @@ function getCalledAtReturn(
 }
 
 /**
- * Returns an array whose entry n tells which write the register holds after the first n operations
- * of `order`. A write is identified by its version (see `Writers`).
+ * Returns an array whose entry n identifies the last write among the first n operations of `order`.
+ * The entry is the version number of that write, or 0 for the initial value.
  */
 function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);

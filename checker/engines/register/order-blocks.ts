@@ -21,11 +21,11 @@ export function orderBlocks(
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
   /**
-   * Entry i is the block whose forward zone begins just before the call of operation i. Storing the
-   * zones by position avoids a sort.
+   * The blocks in which some operation returned before another was called (a forward zone). Each is
+   * stored at the index of the first call after its first return, which avoids a sort.
    */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** Entry i is the block whose backward zone begins with the call of operation i. */
+  /** The blocks whose operations all overlap (a backward zone), at the index of their last call. */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },

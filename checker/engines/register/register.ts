@@ -19,20 +19,17 @@ export interface Writers {
   readonly writerByVersion: Int32Array;
   /** For each operation, the version that it wrote, or NONE. */
   readonly versionWritten: Int32Array;
-  /** For each value, 1 if it was written more than once. Being the initial value counts as once. */
+  /** For each value, 1 if it has several writes. The initial value counts as already written. */
   readonly isRepeated: Uint8Array;
 }
 
-/** An operation is required if it certainly took effect. */
+/** The operations that certainly took effect. */
 interface RequiredOperations {
   /** For each operation, 1 if every linearization contains it. */
   readonly isRequired: Uint8Array;
-  /**
-   * Maps a crashed write or cas to a reader that proves that it took effect. The reader saw the
-   * written value, and certainly took effect itself.
-   */
+  /** For each crashed write or cas that certainly took effect, an operation that read its value. */
   readonly provenBy: ReadonlyMap<number, number>;
-  /** Set if an operation that certainly took effect read a value that nothing wrote. */
+  /** A violation in which an operation read a value that nothing wrote; null if there is none. */
   readonly problem: NeverWritten | null;
 }
 

@@ -5,10 +5,9 @@ import type { Operation } from '../../history/operation.ts';
 export interface ValueOperations {
   readonly add: Operation | null;
   readonly remove: Operation | null;
-  /**
-   * `found` has the `contains` operations that returned true, `missed` those that returned false.
-   */
+  /** The `contains` operations that returned true. */
   readonly found: readonly Operation[];
+  /** The `contains` operations that returned false. */
   readonly missed: readonly Operation[];
 }
 

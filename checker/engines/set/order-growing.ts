@@ -6,13 +6,13 @@ import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
 
 /**
- * The time span in which the add of one value can take effect. The field `from` is the operation
- * whose call begins the span, and `to` is the operation whose return ends it.
+ * The time span in which an add can take effect. It begins when the operation `from` is called, and
+ * ends when the operation `to` returns.
  */
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
-  /** The index of the first sorted read that saw the value; the number of reads if none did. */
+  /** The index of the first read (by size) that saw the value, or `reads.length` if none did. */
   readonly readIndex: number;
   readonly from: Operation;
   readonly to: Operation;

@@ -47,8 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // This read must contain all values of the previous read. Comparing counts is enough: until the
-    // first conflict, the previous read has every value that was seen before.
+    // Check that this read contains all values of the previous read. `known` counts the values that
+    // it shares with earlier reads. Until the first conflict, the previous read has all of those.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

@@ -32,7 +32,7 @@ const UNSUPPORTED_COMPRESSIONS = [
   ['compressed with lz4', '\x04"M\x18', 'lz4 -dc'],
   ['a 7z archive', "7z\xbc\xaf'\x1c", '7z x -so'],
 ] as const;
-/** Windows tools write these encodings, for example PowerShell 5 when it redirects with `>`. */
+/** The UTF-16 and UTF-32 encodings. For example, PowerShell 5 writes UTF-16 files with `>`. */
 type WideEncoding = 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
 
 const UTF_32_BYTES = 4;
