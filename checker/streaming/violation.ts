@@ -30,8 +30,8 @@ interface ViolationContext {
   /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
   /**
-   * Confirming and minimizing a violation share one time budget. Returns true until the given
-   * fraction of that budget (0 to 1) is used up.
+   * True while time is left to confirm and minimize the violation. `share` is the fraction of the
+   * time budget that may be spent: with 0.5, the result turns false halfway through.
    */
   readonly canContinue: (share: number) => boolean;
 }
@@ -105,7 +105,10 @@ function findCounterexample(
   return counterexample;
 }
 
-/** True if the operations in `window` have no linearization from `start`. False on a timeout. */
+/**
+ * Tries to prove that `window` is not linearizable from `start`. Returns true if the proof finishes
+ * within the budget.
+ */
 function isRefutedFrom(
   start: SegmentStart,
   window: readonly Operation[],

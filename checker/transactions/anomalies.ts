@@ -4,7 +4,7 @@ import type { Anomaly, Dependency } from './result.ts';
 export interface Edge extends Omit<Dependency, 'reason'> {
   /** The key's number, or -1 for a real-time or process edge. */
   readonly key: number;
-  /** True if no read proves this edge: the checker assumed it while ordering the writes. */
+  /** True if this edge comes from a write order that the search chose, rather than from a read. */
   readonly isInferred?: boolean;
 }
 
@@ -20,8 +20,8 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * If the order of some writes is unknown and every order gives a cycle, this has the edges of all
-   * those cycles. `edges` is then only one of the cycles.
+   * The edges of all cycles that together rule out every order of the writes. Empty if one cycle
+   * proves the violation without a search.
    */
   readonly support: readonly Edge[];
 }

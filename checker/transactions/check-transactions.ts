@@ -11,13 +11,13 @@ import { Transactions } from './transactions.ts';
 import { findWitnesses } from './versions/reads.ts';
 
 /**
- * The time limit applies only to the search that orders writes whose order no read reveals. The
- * rest of the check takes linear time.
+ * The options of `checkTransactions`. The time limit applies only to the search for an order of the
+ * writes, because the rest of the check takes linear time.
  */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
   /**
-   * Default: `strict-serializable`. With `all`, every level is checked, and the weakest violated
-   * one is explained.
+   * The level to check. Default: `strict-serializable`. `all` checks every level, and explains the
+   * weakest one that is violated.
    */
   readonly consistency?: Consistency | 'all';
   /** What every register holds at the start. Default: null. Lists start empty. */

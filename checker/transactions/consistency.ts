@@ -12,7 +12,7 @@ export type Consistency = (typeof CONSISTENCIES)[number];
 
 export const DEFAULT_CONSISTENCY: Consistency = 'strict-serializable';
 
-/** Completes the sentence "The transactions are …". */
+/** The adjective for each level, for messages such as "The transactions are serializable". */
 export const ADJECTIVES: Readonly<Record<Consistency, string>> = {
   'strict-serializable': 'strictly serializable',
   'strong-session-serializable': 'strong session serializable',

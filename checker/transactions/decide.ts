@@ -28,9 +28,8 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * To save time, the check first assumes that writers commit in real-time order. If that gives a
- * cycle, it retries without assuming this for the writers on the cycle. After this many tries, it
- * drops the assumption entirely.
+ * The maximum number of attempts that assume, for speed, that writers commit in real-time order. If
+ * an attempt finds a cycle, the next one drops the assumption for the writers on that cycle.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -67,10 +66,7 @@ export function decide(
 
 interface Attempt {
   readonly consistency: Consistency;
-  /**
-   * For each transaction, 1 if it is assumed to commit in real-time order. The entry is reset to 0
-   * if the transaction turns out to be on a cycle.
-   */
+  /** For each transaction, 1 if this attempt assumes that it commits in real-time order, else 0. */
   readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
 }
@@ -136,8 +132,8 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // If no read saw some appends, any serial order of them is valid. Only snapshot isolation has
-    // to search for their order, because it forbids concurrent writers of one key.
+    // Decide whether this key needs a search for the order of its writes. A list needs one only
+    // under snapshot isolation, which forbids concurrent appends to the same key.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }

@@ -24,10 +24,7 @@ export class Explainer {
   readonly #consistency: Consistency;
   readonly #keys = new Map<number, Writes>();
 
-  /**
-   * @param witnesses maps each crashed transaction that must have committed to a transaction that
-   *   read its write
-   */
+  /** @param witnesses for each crashed transaction whose write was read, one of the readers */
   constructor(
     history: Transactions,
     witnesses: ReadonlyMap<number, number>,
@@ -159,8 +156,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // The edge relies on the order of the register's versions up to `version`. Their writers prove
-    // that order, because each writer read the version that it replaced.
+    // Add the writers of `version` and of the versions before it. They prove the order of these
+    // versions, because each writer read the value that it replaced.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);

@@ -165,8 +165,8 @@ class Database {
   }
 
   /**
-   * Whether index `at` of `#values` lies between the writes of two transactions. A read of a list
-   * may end only there, because it must see all appends of a transaction or none.
+   * True if index `at` of `#values` is a boundary between transactions. A list read must end at
+   * such a boundary, because it sees all of a transaction's appends or none.
    */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];

@@ -20,7 +20,7 @@ const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
 export interface Key {
   readonly name: Json;
-  /** `APPEND` for a list, `WRITE` for a register, `READ` for a key that is never written. */
+  /** How the key is used: `APPEND` (a list), `WRITE` (a register) or `READ` (never written). */
   kind: number;
   readonly firstStep: number;
   lastStep: number;
@@ -38,10 +38,11 @@ export class Transactions {
   readonly initialValue: Json;
   readonly keys: Key[] = [];
   /**
-   * For each transaction, the index of its first step. The next entry marks the end of its steps.
+   * The index of each transaction's first step. The steps of row r run from `firstSteps[r]` to just
+   * before `firstSteps[r + 1]`.
    */
   readonly firstSteps: Int32Array;
-  /** For each step, the row of its transaction. The next four arrays are indexed by step too. */
+  /** For each step, the row of the transaction that it belongs to. */
   readonly rows: Int32Array;
   readonly keyNumbers: Int32Array;
   readonly kinds: Uint8Array;
@@ -82,8 +83,8 @@ export class Transactions {
   }
 
   /**
-   * True if the `key` field of each event only repeats a key from the event's steps. If false, the
-   * field is a namespace for the keys in the steps, as with `jepsen.independent`.
+   * True if an event's `key` field is just a label: it names one of the keys in the event's steps.
+   * In `jepsen.independent` histories it is a namespace for those keys instead.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {

@@ -32,7 +32,7 @@ const MIN_SHARE = 0.25;
 /**
  * Runs a check for a matcher. By default, the check's time limit ends before the test's timeout.
  *
- * @param promise returns the adjective for the message, such as `linearizable`
+ * @param promise a function that names the checked property for messages, such as `linearizable`
  */
 export function match<Options extends TimeLimitOption, Result extends CheckResult>(
   context: MatcherContext | undefined,
@@ -73,10 +73,10 @@ export function runningTask(): VitestTask | undefined {
 }
 
 /**
- * Returns a time limit that ends before the test times out, or undefined if it has no timeout.
+ * Returns the time that a check may take before the test times out; undefined without a timeout.
  *
- * The elapsed time is overestimated if hooks or earlier retries ran, because vitest's `startTime`
- * includes them. So the limit is always at least `MIN_SHARE` of the timeout.
+ * The result is at least `MIN_SHARE` of the timeout, because vitest's `startTime` can be too early:
+ * it includes hooks and earlier retries.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -72,8 +72,8 @@ export async function checkWithWorkers(
 }
 
 /**
- * Decides objects in the calling thread. If at least two are still undecided after `aloneMs`, it
- * stops and returns them, so that workers can take over.
+ * Decides objects in the calling thread for `aloneMs`, and returns the undecided ones for the
+ * workers. If only one is left, it finishes that one too, because workers would be no faster.
  */
 function tryAlone(
   objects: ObjectChecks,

@@ -8,7 +8,7 @@ export interface Threads {
   /** The module whose default export the threads run. */
   readonly worker: URL;
   readonly timeLimitMs: number;
-  /** The shared stop flag: see {@link Task}. */
+  /** A flag that all threads share: one 32-bit integer, non-zero once they should stop. */
   readonly stop: SharedArrayBuffer;
   readonly signal?: AbortSignal;
 }

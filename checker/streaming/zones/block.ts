@@ -11,15 +11,13 @@ export interface Value {
   readonly writer: Operation | null;
   /** If `writer` is a cas, the value that it expects to replace. Otherwise undefined. */
   readonly replacedKey: JsonKey | undefined;
-  /**
-   * Null until `writer` is known to have taken effect, because it returned or its value was seen.
-   */
+  /** The block that this value belongs to. Null until its write is known to have taken effect. */
   block: Block | null;
   /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
   /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** The value that a cas replaced with this one. Null for the first value of a `Block`. */
+  /** The value before this one in its block. If cas(1, 2) wrote this value, `previous` is 1. */
   previous: Value | null;
   next: Value | null;
   /**
@@ -42,8 +40,8 @@ export interface Block {
   /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * An operation that is called after this time cannot join this block, because an operation of a
-   * later block has already returned. Infinity until a later block is known.
+   * The time by which a later block had certainly begun; Infinity if none is known. Operations that
+   * use this block's values must be called by then.
    */
   closedAt: number;
 }

@@ -4,9 +4,8 @@ import { type Block, listUnsettledOperations, makeBlock, makeValue, type Value }
 import type { SettledOperations } from './settled-queue.ts';
 
 /**
- * Tracks the values that can still be read from a register. The values are grouped into blocks:
- * chains such as write(1), cas(1, 2), cas(2, 3). An operation joins the block of the value that it
- * read or wrote. If real-time order forbids that, the history is not linearizable.
+ * Tracks the values that can still be read from a register. It groups the values and their
+ * operations into blocks: chains such as write(1), cas(1, 2), cas(2, 3).
  */
 export class Blocks {
   /** All readable values, including those of pending and crashed writes. */
@@ -25,8 +24,8 @@ export class Blocks {
   }
 
   /**
-   * Registers the value of a new write. Returns false if the same value can still be read from an
-   * earlier write, because reads would then be ambiguous.
+   * Records the value of a write that was just called. Returns false if the value is a duplicate of
+   * one that is still readable.
    */
   addValue(key: JsonKey, writer: Operation, replacedKey: JsonKey | undefined): boolean {
     if (this.#values.has(key)) return false;
@@ -35,12 +34,9 @@ export class Blocks {
   }
 
   /**
-   * Processes the return of an operation that read or wrote the value `key`.
+   * Records the return of an operation that read or wrote the value `key`.
    *
-   * If `key` is not in `#values`, the answer is impossible. Either no write of that value has been
-   * called, or the value was overwritten before this operation was called.
-   *
-   * @returns false if no order explains the answer
+   * @returns false on a violation, such as a read of a value that nobody wrote
    */
   passReturn(operation: Operation, key: JsonKey, isRead: boolean): boolean {
     const value = this.#values.get(key);
@@ -61,9 +57,8 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas is sure to fit into the linearization. It needs a moment at which the
-   * register does not hold `key`, the value that the cas expected. Such a moment exists if `key`
-   * was written after the cas was called, or overwritten before the cas returned.
+   * True if a failed cas certainly had a reason to fail: its expected value, `key`, was missing
+   * from the register at some moment between its call and its return.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -86,9 +81,7 @@ export class Blocks {
     return [...settled, { operations, firstReturnAt, lastCallAt, isPart: true }];
   }
 
-  /**
-   * Removes and returns all operations known to have taken effect. Call it after the last event.
-   */
+  /** Removes and returns the operations of all remaining blocks, at the end of the history. */
   settleAll(): SettledOperations[] {
     return this.#settleBlocks(() => true);
   }
@@ -105,10 +98,10 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the first operations of `block`, as far as their order is final. This keeps
-   * a block from growing forever, for example if every write is a cas.
+   * Removes and returns the operations at the start of `block` whose position is final. Without
+   * this, an endless chain of cas operations would fill the memory.
    *
-   * @param block must be the only active block, so that no other block can precede it
+   * @param block the only active block
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -128,8 +121,8 @@ export class Blocks {
   }
 
   /**
-   * Adds a value to its block, once the value's writer has certainly taken effect. If cas(1, 2)
-   * wrote the value, then the write of 1 took effect too, so 1 is added first.
+   * Adds a value to its block, together with the values that led to it. For example, if cas(1, 2)
+   * took effect, so did write(1), and both 1 and 2 are added.
    *
    * @returns the block; null if the cas cannot have succeeded
    */
@@ -158,12 +151,11 @@ export class Blocks {
 }
 
 /**
- * Holds each block from its first return until its position in the linearization is final.
+ * Holds the active blocks. A block is active from the first return of one of its operations until
+ * its position in the linearization is final.
  *
- * 1. Block X must precede block Y if an operation of X returned before one of Y was called.
- * 2. An order exists unless two blocks must precede each other (Gibbons and Korach 1997).
- * 3. So if X must precede Y, no operation that is called after Y's first return can join X. That
- *    time is X's `closedAt`.
+ * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
+ * also precede X, the history is not linearizable (Gibbons and Korach 1997).
  */
 class ActiveBlocks {
   #blocks: Block[] = [];
@@ -184,7 +176,7 @@ class ActiveBlocks {
   /**
    * Updates each block's `closedAt` after an operation has joined the block `grown`.
    *
-   * @returns false if two blocks must now precede each other, which is a violation
+   * @returns false on a violation: block X must precede block Y, and Y must also precede X
    */
   update(grown: Block): boolean {
     for (const block of this.#blocks) {

@@ -13,16 +13,15 @@ interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * The end of the linearization when this failed cas returned. Operations after this position may
-   * have to be reordered so that the cas fits. Null if the cas is sure to fit.
+   * The position from which the linearization may need reordering to make this cas fit. Null if the
+   * cas is sure to fit.
    */
   readonly uncertainFrom: Position | null;
 }
 
 /**
- * Holds each failed cas from its return until it is linearized. A failed cas needs a position at
- * which the register does not hold the expected value. The cas is "uncertain" if the linearization
- * may have no such position.
+ * The failed cas operations that have returned but are not linearized yet. Each waits for a moment
+ * when the register differs from its expected value, which explains why it failed.
  */
 export class FailedCas {
   /** The failed cas operations that are not linearized yet, sorted by return time. */
@@ -33,8 +32,8 @@ export class FailedCas {
   }
 
   /**
-   * Operations after this position may have to be reordered so that a failed cas fits between them.
-   * Null if every failed cas is sure to fit.
+   * The position from which the linearization may need reordering to make a failed cas fit. Null if
+   * every failed cas is sure to fit.
    */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
@@ -48,10 +47,10 @@ export class FailedCas {
   }
 
   /**
-   * Appends a failed cas to the linearization as soon as both conditions hold:
-   * - The register's value, `held`, differs from the value that the cas expected.
-   * - All operations that returned before the cas was called are linearized.
+   * Calls `append` for each failed cas that can come next in the linearization. Such a cas expected
+   * a value other than `held`, and all operations that precede it are already linearized.
    *
+   * @param held the register's current value
    * @param oldestReturn gives the earliest return time among the operations not yet linearized
    */
   appendPossible(
@@ -67,8 +66,8 @@ export class FailedCas {
   }
 
   /**
-   * True if the given operation must wait until a failed cas is linearized. It waits only for a cas
-   * that precedes it in real time and might not fit into the linearization.
+   * True if a failed cas has to be linearized before the given operation, because it returned
+   * before that operation was called. Ignores each cas that is sure to fit.
    */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {
@@ -77,7 +76,7 @@ export class FailedCas {
     return false;
   }
 
-  /** Must be called when operations are removed from the start of the order. */
+  /** Adjusts the stored positions after the linearization drops its first `removed` operations. */
   shiftPositions(removed: number): void {
     for (const [operation, { value, uncertainFrom }] of this.#waiting) {
       if (uncertainFrom === null) continue;

@@ -8,19 +8,18 @@ import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /**
- * Operations wait while an earlier failed cas has no position in the linearization. If more than
- * this many wait, the `Frontier` engine takes over.
+ * The maximum number of operations that may queue up behind a failed cas that is not linearized
+ * yet. With more, the `Frontier` engine takes over.
  */
 const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
- * Builds a linearization from operations that are settled: no future operation can precede them. At
- * each cut (checkpoint), it verifies the linearization so far and discards it.
+ * Builds the linearization of a register while the history is still being recorded. At each cut
+ * (checkpoint), it verifies the linearization so far and discards it.
  *
- * A failed cas needs a position at which the register does not hold the expected value. If such a
- * position may not exist, operations that were called after the cas returned wait until one is
- * found.
+ * A failed cas is linearized once the register differs from its expected value. Later operations
+ * may have to wait for that.
  */
 export class OrderBuilder {
   /** The value that the register holds at the end of the order. */
@@ -87,8 +86,8 @@ export class OrderBuilder {
   }
 
   /**
-   * Extends the linearization with operations whose position is final. Returns false if the
-   * linearization has no room for a failed cas.
+   * Extends the linearization with operations whose position is final. Returns false if they are
+   * stuck behind a failed cas; another engine must then take over.
    */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
@@ -123,8 +122,7 @@ export class OrderBuilder {
   }
 
   /**
-   * Verifies the linearization so far and discards it. Keeps the last operations if they may have
-   * to be reordered so that a failed cas fits between them.
+   * Verifies and discards the part of the linearization that can no longer change.
    *
    * @param mustHold selects the operations that the linearization must contain
    * @throws Error if the linearization is wrong, which is a bug in this checker

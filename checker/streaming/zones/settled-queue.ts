@@ -32,8 +32,7 @@ export class SettledQueue {
   }
 
   /**
-   * Removes and returns a block that no other queued block must precede. Returns null if no block
-   * can be appended to the linearization yet.
+   * Removes and returns a block that can come next in the linearization; null if there is none yet.
    *
    * @param canBegin says whether a block's first operation can be appended now
    */

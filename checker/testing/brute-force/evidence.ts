@@ -3,9 +3,8 @@ import type { Spec } from '../histories/spec.ts';
 import { tryOrders } from './try-orders.ts';
 
 /**
- * Checks that the culprits (a counterexample's operations) prove a violation. Brute force tries to
- * explain their answers, and must fail. It may use any other operation of the history, because even
- * a correct read looks wrong without the write that it saw.
+ * Checks that the culprits (a counterexample's operations) prove a violation. No order may explain
+ * their answers, even with the help of other operations from the history.
  *
  * @param operations the whole history of one object
  * @throws Error if the culprits prove nothing

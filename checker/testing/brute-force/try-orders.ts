@@ -8,8 +8,8 @@ export const MAX_FOR_BRUTE_FORCE = 30;
  * Decides whether a small history of one object is linearizable, by trying all orders with
  * memoization. Shares no code with the checker.
  *
- * @param mustHappen selects the answered operations that an order must contain. Default: all. An
- *   order may omit any other operation. If it includes one, the recorded answer must fit.
+ * @param mustHappen selects the answered operations that an order must contain. Default: all.
+ *   The others are optional: each is either left out, or included with its recorded answer.
  */
 export function tryOrders(
   operations: readonly Operation[],
@@ -41,8 +41,8 @@ export function tryOrders(
       const earlier = before[i] ?? 0;
       if ((left & (1 << i)) === 0 || (earlier & left & needed) !== 0) continue;
       const next = apply(state, operation, spec);
-      // Also remove the optional operations that were skipped: those in `earlier` cannot take
-      // effect after this operation.
+      // Remove this operation from `left`, along with all that precede it. Any of those that were
+      // skipped have missed their chance to take effect.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
     deadEnds.add(configuration);

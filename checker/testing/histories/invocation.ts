@@ -22,7 +22,7 @@ export interface Invocation {
 export interface GeneratorContext {
   readonly chance: Chance;
   readonly style: OperationStyle;
-  /** The number of operations so far. It also serves as a value that nobody has written yet. */
+  /** A value that nobody has written yet: the number of operations so far. */
   readonly fresh: number;
   /** The state of the object, as JSON text. */
   readonly state: string;

@@ -10,8 +10,8 @@ export interface ModelTest {
   /** Draws the next operation of a random history. */
   readonly draw: (context: GeneratorContext) => Invocation;
   /**
-   * Turns a right answer into a wrong one. Set it if the generic `changeValue` in wrong-answer.ts
-   * would give answers that are malformed for this model.
+   * Turns a right answer into a wrong one that is still well-formed for this model. Default:
+   * `changeValue` in wrong-answer.ts.
    */
   readonly change?: (seen: unknown, chance: Chance) => unknown;
   /** A few distinct example states of the model. */

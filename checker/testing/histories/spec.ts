@@ -4,8 +4,8 @@ export interface Request {
   readonly f: string;
   readonly input: unknown;
   /**
-   * The recorded answer, set only during brute force. A `Spec` needs it if several answers are
-   * right. For example, a lock may return any fencing token that is larger than the last one.
+   * The answer in the history, which brute force passes along. It lets a `Spec` choose among
+   * several right answers, such as the fencing tokens of a lock.
    */
   readonly output?: unknown;
   readonly outcome?: string;
@@ -14,10 +14,7 @@ export interface Request {
 /** The answer of a sequential object, and its next state. */
 export interface Answer {
   readonly outcome: 'ok' | 'mismatch' | 'fail';
-  /**
-   * The value in the `ok` event, as JSON text. Null if the operation returns nothing about the
-   * state, as with a write.
-   */
+  /** The value that the operation returns, as JSON text. Null if it has no result, like a write. */
   readonly seen: string | null;
   readonly state: string;
   /** An error, such as `not-found`, that the simulated store may return in place of this answer. */

@@ -92,8 +92,8 @@ function createRegisters(): SyntheticStore {
 }
 
 /**
- * Avoids object spread, as the file readers do. That gives the events the same V8 memory layout in
- * a benchmark as in a real check.
+ * Builds one event. It lists the fields one by one, so that V8 stores benchmark events in the same
+ * layout as events from a file.
  */
 function momentOf(
   { process, f, key }: Pick<Moment, 'process' | 'f' | 'key'>,

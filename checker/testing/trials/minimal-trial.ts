@@ -40,8 +40,8 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
 };
 
 /**
- * Checks that the history up to `moment` stays linearizable when any one unit is removed. A unit is
- * a group of operations that the minimizer removes together.
+ * Checks that minimizing cannot create a violation. It removes each unit (a group of related
+ * operations) in turn, and expects the history up to `moment` to stay linearizable.
  */
 function expectUnits(
   operations: readonly Operation[],

@@ -16,7 +16,7 @@ export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   if (decision !== null && decision.verdict !== answer) {
     throw new Error(`expected ${answer}, but its values say ${decision.verdict}`);
   }
-  // With a smaller budget, `decideByValue` uses only some of the reads of a set or list.
+  // Try again with so few steps that `decideByValue` has to skip some reads of a set or list.
   const verdict = decideByValue(operations, model, 2 * operations.length)?.verdict ?? answer;
   if (verdict !== answer) throw new Error(`expected ${answer}, but few reads say ${verdict}`);
   if (decision?.verdict === 'valid') {

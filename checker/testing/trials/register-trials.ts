@@ -42,10 +42,7 @@ export const searchRegisters: Trial = (testCase) => {
   return verdict === 'inconclusive' ? 'unknown' : verdict;
 };
 
-/**
- * Checks that the history is linearizable until just before the violating operation returns, and
- * not after that.
- */
+/** Checks that the history first becomes non-linearizable when the violating operation returns. */
 function compareViolation({ history, operations }: TestCase, counterexample: Counterexample): void {
   const { key, violatingOperation, linearizedPrefix } = counterexample;
   const ofKey = selectKey(history, key);

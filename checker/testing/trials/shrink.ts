@@ -1,9 +1,8 @@
 import type { HistoryEvent } from '../../history/event.ts';
 
 /**
- * Removes operations as long as the history still fails, and renumbers the events.
- *
- * @returns a history that fails, but no longer does if any single operation is removed
+ * Returns a minimal history for which `fails` is still true. It removes one operation at a time,
+ * and renumbers the events.
  */
 export function shrink(
   history: readonly HistoryEvent[],

@@ -52,7 +52,7 @@ function expectNotExhausted({ exhausted }: StreamResult): void {
   throw new Error(`expected no limit to be reached, but ${exhausted}`);
 }
 
-/** @throws Error if the violation was not verified, or its counterexample proves nothing */
+/** Checks that the stream confirmed its violation, and that the counterexample proves it. */
 function expectRefuted(
   { refutedBy, counterexample }: StreamViolation,
   { operations, spec }: TestCase,
@@ -104,8 +104,8 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
 }
 
 /**
- * In these models, answers reveal the order of writes late or never. A streaming check then has to
- * track very many orders, so these models get shorter histories.
+ * The models that get shorter histories. Their write order stays unknown for a long time, so a
+ * streaming check has to track very many orders.
  */
 const ORDERED = ['fifo-queue', 'list-append'];
 

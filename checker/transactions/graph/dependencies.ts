@@ -13,11 +13,11 @@ export interface Chain {
 }
 
 /**
- * Adds the dependency edges of one key. Reads reveal chains of consecutive versions, but not always
- * the order between those chains.
+ * Adds the dependency edges of one key.
  *
- * @param hasSnapshots false under read committed, where a read may return any earlier version
- * @returns the chains whose order is unknown: all except the chain of the initial version
+ * @param hasSnapshots true if each transaction reads from one snapshot
+ * @returns the chains (runs of consecutive versions) that still have to be ordered. The chain of
+ *   the initial version is left out, because it always comes first.
  */
 export function addKeyEdges(
   graph: Graph,
@@ -53,8 +53,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Only lists need a ww edge between consecutive versions. In a register, the next writer has read
-  // this version, so its wr edge already orders the two transactions.
+  // Add a ww edge from this version's writer to the next writer. A register needs none: its next
+  // writer also read this version, and so gets a wr edge.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {

@@ -48,8 +48,8 @@ export class Graph {
   }
 
   /**
-   * Returns the node at which a transaction reads. Only snapshot isolation has a separate node for
-   * that. At other levels, this is the transaction's commit node.
+   * Returns the graph node for a transaction's reads: its snapshot node under snapshot isolation,
+   * and otherwise its commit node.
    */
   snapshotNode(row: number): number {
     return row + this.#snapshotOffset;
@@ -98,7 +98,7 @@ export class Graph {
   /**
    * Converts a cycle of graph edges to dependencies between transactions. Omits helper edges.
    *
-   * @param firstInferred edges with this index or higher are marked as assumed, not proven by reads
+   * @param firstInferred the index of the first edge that the search for a write order added
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);

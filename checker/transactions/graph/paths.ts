@@ -24,9 +24,9 @@ export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
-  /** For each node, the number of the last `find` call that reached it. */
+  /** For each node, which call of `find` reached it most recently. Calls are numbered from 1. */
   readonly #searches: Int32Array;
-  /** For each node, the next edge on its shortest path. `#targets` has the next node. */
+  /** For each node, the first edge of the shortest path from there to the destination of `find`. */
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
   #search = 0;
@@ -38,7 +38,7 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
-  /** Whether the last call of `find` discovered a path from `node` to the goal of that call. */
+  /** True if the latest `find(from, to)` found a path from `node` to `to`. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }

@@ -7,16 +7,14 @@ import type { NodeOrder } from './node-order.ts';
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
-  /** The cycle that rules out putting `late` first. Null if this choice is only a guess. */
+  /** Why this choice was forced: the cycle that the opposite order gives. Null for a guess. */
   readonly reason: Conflict | null;
 }
 
-/**
- * A cycle that appeared when the search chose an order for two chains of versions. `reasons` has
- * the earlier cycles that forced any `Choice` on this cycle.
- */
+/** A dependency cycle that the search ran into while it tried an order of the writes. */
 interface Conflict {
   readonly edges: readonly Edge[];
+  /** The earlier cycles that forced the search to add some of these edges. */
   readonly reasons: readonly Conflict[];
   /** The indices in `#choices` of the guesses that this cycle depends on. */
   readonly guesses: Set<number>;
@@ -45,15 +43,14 @@ export class WriteOrders {
   }
 
   /**
-   * Searches for an order of the transactions in which each key's chains of versions do not
-   * interleave.
+   * Searches for an order of the writes that causes no dependency cycle.
    *
-   * @param keys the chains of each key
+   * @param keys for each key, the chains of versions to put in order
    * @returns a cycle if there is no such order, or `'late'` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // At first, order two chains only if the opposite order gives a cycle. Guessing too early could
-    // cause much backtracking on unrelated keys before a simple violation is found.
+    // Make all forced choices before the first guess. Early guesses could cause much backtracking
+    // on unrelated keys before a simple violation is found.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -69,7 +66,10 @@ export class WriteOrders {
     return 'found';
   }
 
-  /** Orders two chains without guessing: if one order gives a cycle, chooses the other. */
+  /**
+   * Tries both orders of two chains. If one order gives a cycle, it chooses the other. If both
+   * work, it leaves the chains unordered. If both fail, it returns a cycle.
+   */
   #probe(early: Chain, late: Chain): Conflict | null {
     const at = this.#choices.length;
     for (const [one, other] of [
@@ -114,10 +114,10 @@ export class WriteOrders {
   }
 
   /**
-   * Guesses that `early` precedes `late`. If that gives a cycle, goes back to the latest guess that
-   * the cycle depends on, and reverses that guess.
+   * Puts chain `early` before chain `late`, as a guess. On a cycle, it backtracks and reverses the
+   * latest guess that contributed to the cycle.
    *
-   * @returns null on success, or a cycle that depends on no guess and so proves a violation
+   * @returns null on success, or a cycle that proves a violation
    */
   #separate(early: Chain, late: Chain): Conflict | null {
     let conflict = this.#choose({ early, late, reason: null });
@@ -170,8 +170,8 @@ export class WriteOrders {
   }
 
   /**
-   * Builds the violation when both orders of two chains give a cycle. It shows the cycle of the
-   * order that was tried first, which is easier to follow.
+   * Returns the cycle to report after both orders of two chains have failed. It picks the cycle
+   * from the first attempt, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

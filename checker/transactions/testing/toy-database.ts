@@ -5,11 +5,11 @@ import type { Chance } from '../../testing/histories/chance.ts';
 export interface Plan {
   readonly transactions: number;
   readonly clients: number;
-  /** The number of keys in use at a time. A key is replaced after `writesPerKey` writes. */
+  /** The number of keys in use at a time. After `writesPerKey` writes, a new key takes over. */
   readonly keys: number;
   readonly writesPerKey: number;
   readonly isRegister: (key: Json) => boolean;
-  /** How many commits old a snapshot may be. With 0, the database is strictly serializable. */
+  /** The maximum age of a snapshot, in commits. With 0, the database is strictly serializable. */
   readonly lag: number;
   /**
    * How the database uses stale snapshots:
@@ -23,15 +23,15 @@ export interface Plan {
 }
 
 /**
- * Old keys are regularly replaced by new ones. An old key's data is freed after this many further
- * replacements. By then, no running transaction uses the key.
+ * How many generations of old keys keep their data, because a running transaction may still use
+ * them. A generation lasts `writesPerKey` writes.
  */
 const KEPT_GENERATIONS = 1000;
 
 interface Running {
   readonly process: number;
   readonly steps: readonly Step[];
-  /** Null if the transaction failed; undefined until it has run. */
+  /** The steps with their read results. Null if the transaction failed; undefined until it runs. */
   answer?: readonly Step[] | null;
 }
 
@@ -72,7 +72,10 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
 class ToyDatabase {
   readonly #chance: Chance;
   readonly #plan: Plan;
-  /** The number of writes generated for each slot. A slot is a key and the keys that replace it. */
+  /**
+   * The number of writes drawn so far for each slot. A slot is a series of keys that replace each
+   * other: with `keys: 3`, slot 0 uses key 0, then key 3, then key 6.
+   */
   readonly #drawn: number[] = [];
   readonly #writes = new Map<Json, { readonly value: Json; readonly commit: number }[]>();
   #commits = 0;

@@ -13,8 +13,8 @@ const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (k
 
 /**
  * Compares the checker with brute force on one small history, at every consistency level. Also
- * verifies each counterexample: its transactions must still be a violation when the outcomes of all
- * other transactions are changed to unknown.
+ * checks that each counterexample proves its violation, whether or not the other transactions
+ * committed.
  *
  * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree

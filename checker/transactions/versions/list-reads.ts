@@ -6,7 +6,9 @@ import type { Version, Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
-/** Formats a list for an explanation. A long list is cut to the few elements before `end`. */
+/**
+ * Formats a list for an explanation. It shows only a few elements, those leading up to index `end`.
+ */
 export function formatList(list: readonly Json[], end: number = list.length): string {
   const start = Math.max(0, end - MAX_SHOWN_ELEMENTS);
   const shown = list.slice(start, start + MAX_SHOWN_ELEMENTS).map(valueText);
@@ -21,8 +23,8 @@ export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
   /**
-   * For each length of the list, the version that added its last element. Entry 0 is the initial
-   * version.
+   * The version that appended each element: entry n is for the nth element of the list, counted
+   * from 1. Entry 0 is the initial, empty version.
    */
   readonly #owners: Version[];
 
@@ -31,7 +33,11 @@ export class ListReads {
     this.#owners = [writes.initial];
   }
 
-  /** @param own the elements that this transaction appended before the read */
+  /**
+   * Returns the version of the list that a read saw, or the reason why the read is wrong.
+   *
+   * @param own the elements that the reading transaction itself appended before the read
+   */
   findVersion(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
     const writes = this.#writes;
     const list = value ?? [];
@@ -104,8 +110,8 @@ export class ListReads {
   }
 
   /**
-   * Reports a wrong read of a list. If the list has an impossible element, such as a duplicate or a
-   * value that nobody appended, the report blames that element.
+   * Reports a wrong read of a list. A duplicate or unwritten element takes priority: if the list
+   * has one, it is reported instead of `name` and `why`.
    */
   #wrong(
     name: WrongRead['name'],

@@ -14,8 +14,8 @@ const NOTHING: readonly Json[] = [];
  * Records which transactions read each version of a key. Also links the versions whose order
  * follows from those reads.
  *
- * @param hasSnapshots true if each transaction reads from one snapshot, and may not overwrite data
- *   that is newer than its snapshot
+ * @param hasSnapshots true if each transaction reads from one snapshot, and aborts if it would
+ *   overwrite newer data
  * @returns an anomaly that involves only this key, or null
  */
 export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null {
@@ -80,7 +80,7 @@ function findRegisterVersion(
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key that is never written could be a list or a register, so a read of `[]` is valid.
+  // If nobody writes this key, it may be an empty list, so accept `[]` as its initial value.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&
@@ -136,8 +136,7 @@ function addUpdates(writes: Writes): Cycle | null {
 
 /**
  * Finds the crashed (`info`) transactions that must have committed, because another transaction
- * read their writes. That reader is the "witness". All other crashed transactions are treated as
- * aborted, which can never cause a violation.
+ * (the "witness") read one of their writes.
  *
  * @returns a map from the row of each such crashed transaction to the row of its witness
  */

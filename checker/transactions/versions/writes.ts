@@ -15,7 +15,7 @@ export class Version {
   readonly values: Json[];
   /** The rows of the transactions whose read returned this version. */
   readonly readers: number[] = [];
-  /** The row of a transaction whose read included a value of this version; -1 if there is none. */
+  /** The row of one transaction that read this version, or a list that includes it; -1 if none. */
   seenBy = -1;
   /** The adjacent versions, if reads reveal them. */
   previous: Version | null = null;
@@ -47,7 +47,7 @@ export class Writes {
   readonly initial: Version;
   /** One version per writing transaction, even a failed one, sorted by the transaction's row. */
   readonly versions: Version[] = [];
-  /** Set if a value was written more than once. A read of that value cannot identify its writer. */
+  /** A value that was written to this key more than once; undefined if all values are unique. */
   repeated: Json | undefined = undefined;
   readonly #writers = new Map<JsonKey, Version>();
 
@@ -120,8 +120,8 @@ export class Writes {
   }
 
   /**
-   * Records which version wrote `value`. If the value was written before, sets `repeated` instead.
-   * Writes of failed transactions do not count as repetitions.
+   * Records that `version` wrote `value`. If the value is a duplicate, it goes into `repeated`
+   * instead. A value from a failed transaction may be written again.
    */
   #add(value: Json, version: Version): void {
     const isTaken =
