@@ -1,6 +1,6 @@
 /**
- * `splitbrain/checker`: is this history linearizable, or serializable? Pure: runs wherever
- * JavaScript does. The readers of files are in `formats/`.
+ * `splitbrain/checker` checks whether a history is linearizable or serializable. It does no I/O, so
+ * it also runs in a browser. To read history files, see `formats/`.
  */
 export {
   type CheckAsyncOptions,

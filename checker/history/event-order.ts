@@ -2,14 +2,14 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** Separates a call at time 0 from a preceding return at time 0. In nanoseconds. */
+/** A tiny delay in nanoseconds. It orders a call at time 0 after a return at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
  * Checks that the events of a history are consistent:
  *
  * - Each of the fields `time`, `recorder` and `key` is set on all events or on none.
- * - Indices increase and times never decrease. This rule is waived if the caller sorts by time.
+ * - Events arrive in order of index and time, unless the caller will sort them by time.
  */
 export class EventOrder {
   /** True once an index or a time has decreased. From then on, only times order the events. */
@@ -19,8 +19,9 @@ export class EventOrder {
   /** The line of the last event, from 1. */
   line = 0;
   /**
-   * The time of the last event, or its index if the history has no times. In a history without
-   * `recorder`, a call that has the same time as the preceding return is moved slightly later.
+   * The time of the last event, or its index if the history has no times. If one program recorded a
+   * return and then a call at the same time, the call gets a slightly later time to keep that
+   * order.
    */
   at = 0;
   #lastReturnAt = -1;

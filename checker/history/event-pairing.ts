@@ -20,7 +20,9 @@ export abstract class EventPairing {
   readonly #infos = new Map<number, number>();
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
-  /** @param canSort true if the subclass sorts the operations by call time at the end */
+  /**
+   * @param canSort whether to accept events out of time order. The subclass must then sort them.
+   */
   constructor(canSort: boolean) {
     this.#order = new EventOrder((process) => this.#openCallAt(process), canSort);
   }
@@ -55,7 +57,7 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
-  /** The processes that are named by a string. The name at index `i` is encoded as `~i`. */
+  /** The names of all processes that have a name instead of a number. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }
@@ -101,6 +103,7 @@ export abstract class EventPairing {
   }
 
   #getProcessNumber(process: number | string): number {
+    // Named processes get the numbers -1, -2, …, so they cannot collide with numbered ones.
     return typeof process === 'number' ? process : ~this.#processNames.intern(process);
   }
 
@@ -141,15 +144,18 @@ export class Processes {
   /** What `getRow` returns for a process that may invoke a new operation. */
   static readonly FREE = -1;
   /**
-   * One entry per process. It is `row + 1` while an operation is pending, RETIRED after an `info`,
-   * and otherwise 0.
+   * The state of each process, indexed by its number:
+   *
+   * - 0: it is idle.
+   * - `row + 1`: it is running the operation in `row`.
+   * - `RETIRED`: its last operation crashed.
    */
   #table: Int32Array = new Int32Array(FIRST_SIZE);
   readonly #others = new Map<number, number>();
 
   /**
-   * Returns the row of the process's pending operation. If it has none, returns FREE. If the
-   * process ended with an `info`, returns a number below FREE.
+   * Returns the row of the process's pending operation. Returns -1 (`FREE`) if the process is idle,
+   * and -2 if its last operation crashed.
    */
   getRow(process: number): number {
     return this.#get(process) - 1;

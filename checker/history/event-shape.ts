@@ -67,7 +67,7 @@ function findValueProblem(value: unknown, depth = 0): string | null {
   return null;
 }
 
-/** True for a valid event type. Comparisons are faster than a `Set`, and this runs per event. */
+/** True for a valid event type. This runs for every event, and `===` is faster than a `Set`. */
 function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }

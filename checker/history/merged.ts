@@ -19,8 +19,8 @@ export interface HistoryPart {
   /** The number of events in all earlier parts. Default: 0. */
   readonly eventsBefore?: number;
   /**
-   * If the part has a name, its processes are distinct from those of earlier parts. For example, if
-   * an earlier part also has a process 0, this part's process 0 becomes `0 of <name>`.
+   * A name that distinguishes this part's processes from those of earlier parts. If process 0 is
+   * already taken, this part's process 0 is renamed to `0 of <name>`.
    */
   readonly name?: string;
 }
@@ -30,7 +30,7 @@ export interface HistoryPart {
  * Operations are ordered by time alone, so a return and a call in the same nanosecond are
  * concurrent.
  *
- * An operation's id is the position that its `invoke` would have if the parts were concatenated.
+ * Events are numbered through all parts, in order. An operation's id is the number of its `invoke`.
  *
  * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */

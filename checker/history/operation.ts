@@ -1,9 +1,12 @@
 import type { Json } from './event.ts';
 
 /**
- * `ok`: the operation happened between its call and its return. `mismatch`: a cas happened, but
- * found a different value and changed nothing. `info`: it may have happened, at any time after its
- * call, or never. `fail`: it did not happen.
+ * How an operation ended:
+ *
+ * - `ok`: it happened between its call and its return.
+ * - `mismatch`: it was a cas that found a different value, and changed nothing.
+ * - `info`: it crashed. It may have happened at any time after its call, or never.
+ * - `fail`: it did not happen.
  */
 export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
 
@@ -32,8 +35,8 @@ export interface Operation {
    */
   readonly id: number;
   /**
-   * Set only on a sub-operation, such as one of the dequeues that a model splits a drain into. `id`
-   * is the id of the whole operation, and `index` counts its sub-operations from 0.
+   * The operation that this sub-operation is part of, as a dequeue is part of a queue's drain. `id`
+   * identifies the whole operation, and `index` is this part's position in it, from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
@@ -45,7 +48,10 @@ export interface Operation {
   /** The value of the `ok`; undefined for every other outcome. */
   readonly output: Json | undefined;
   readonly outcome: Outcome;
-  /** In nanoseconds, or the event's index if the history has no times. */
+  /**
+   * When the operation was called, in nanoseconds. In a history without times, it is the index of
+   * the `invoke` event.
+   */
   readonly callAt: number;
   /**
    * When the operation returned, in the unit of `callAt`. It is Infinity if the outcome is `info`,
@@ -53,8 +59,8 @@ export interface Operation {
    */
   readonly returnAt: number;
   /**
-   * The error of a `fail`. It may reveal the object's state, as `empty` does: see
-   * `Model.interpret`.
+   * Why the operation failed. Some errors reveal the object's state: `empty` means that the queue
+   * had no elements. See `Model.interpret`.
    */
   readonly error?: string | undefined;
   /**
@@ -68,8 +74,8 @@ export interface Operation {
 }
 
 /**
- * A model's interpretation of an operation. `f` and `input` are set only if the model treats it as
- * another operation, for example a failed cas as a read.
+ * What an operation means to a model: its outcome and its output. A model may also replace `f` and
+ * `input`, for example to treat a failed cas as a read.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;

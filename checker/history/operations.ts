@@ -16,7 +16,9 @@ export function toOperations(history: History): OperationList {
   return { operations: table.list, lines, clock };
 }
 
-/** The input of a check: events, timed operations, or the result of `paired`. */
+/**
+ * The input of a check: events, whole operations with their times, or an already paired history.
+ */
 export type History = Iterable<RecordedEvent> | readonly TimedOperation[] | Paired;
 
 /**
@@ -31,7 +33,7 @@ export function paired(history: History): Paired {
   if (problem !== null) throw new TypeError(`expected a history, got ${problem}`);
   if ('table' in history) return history;
   if (areOperations(history)) return pairTimedOperations(history);
-  // Most operations have two events.
+  // Estimate the number of operations as half the number of events.
   const pairing = new Pairing(Array.isArray(history) ? history.length >> 1 : 0);
   let position = 0;
   for (const event of history) pairing.add(withIndex(event, position++));

@@ -19,8 +19,8 @@ const KINDS: ReadonlyMap<unknown, number> = new Map(
 );
 
 /**
- * Returns `READ`, `APPEND` or `WRITE`, or undefined if the value is not a step. A read that has no
- * answer yet may omit its value.
+ * Returns the kind of a transaction step: `READ`, `APPEND` or `WRITE`. Returns undefined for
+ * anything that is not a step. A step is `[f, key, value]`; a read may also be `[f, key]`.
  */
 export function kindOf(step: unknown): number | undefined {
   if (!Array.isArray(step)) return undefined;
@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * Whether a transaction completed the step that it invoked. `step` comes from the `ok`, and `asked`
- * from the `invoke`. A read that was invoked with a null key matches any key.
+ * True if a step of a transaction's `ok` (`step`) matches the step of its `invoke` (`asked`). Reads
+ * match if they have the same key, or if the key in `asked` is null.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
@@ -46,16 +46,14 @@ export function repeats(step: Step, kind: number, asked: Json): boolean {
   return asked[1] === null || sameJson(asked[1] as Json, step[1]);
 }
 
-/**
- * Reconstructs the steps of an `invoke` from those of its `ok`, by setting read results to null.
- */
+/** Returns a transaction's steps as they were invoked: `["r","x",5]` becomes `["r","x",null]`. */
 export function stripAnswers(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => (kindOf(step) === READ ? [step[0], step[1], null] : step));
 }
 
 /**
- * True if `asked` equals `steps` with every read result set to null. Nested objects and lists are
- * compared with `Object.is`, so equal copies of them give false.
+ * True if `asked` is the same transaction as `steps`, but with null as the result of each read. A
+ * key or value that is a list or object must be the same instance in both.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;

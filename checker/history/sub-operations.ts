@@ -8,7 +8,10 @@
  */
 import type { Operation } from './operation.ts';
 
-/** New ids for sub-operations count down from -2. `models/state-operations.ts` reserves -1. */
+/**
+ * The first id for new sub-operations; later ids count down. It is not -1, because
+ * `models/state-operations.ts` uses that id.
+ */
 const FIRST_EXTRA_ID = -2;
 
 /** Gives ids to the sub-operations on one object. */
@@ -26,8 +29,8 @@ export class SubOperationIds {
 }
 
 /**
- * Returns a copy of `operation` with the next sub-operation index, and with an id that none of
- * `others` has.
+ * Returns a copy of `operation` to use as the sub-operation that follows it. The copy gets a new
+ * id, different from all ids in `others`.
  */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
@@ -56,13 +59,14 @@ export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }
 
-/** Orders operations by the id that users see, and the parts of one operation by their index. */
+/** A comparator that sorts operations by id, and keeps sub-operations together and in order. */
 export function compareRecorded(a: Operation, b: Operation): number {
   return recordedId(a) - recordedId(b) || partIndex(a) - partIndex(b);
 }
 
 /**
- * Maps ids of sub-operations to the ids of their recorded operations, and removes duplicates.
+ * Returns the ids that users see, without duplicates. The id of a sub-operation is replaced by the
+ * id of the whole operation.
  *
  * @param operations must include every operation that `ids` refers to
  */

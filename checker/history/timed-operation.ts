@@ -26,8 +26,8 @@ export interface TimedOperation {
   /** When the operation returned. Leave it out if the outcome is unknown, as after a timeout. */
   readonly returnAt?: number | undefined;
   /**
-   * Default: `info` if `returnAt` is missing, `ok` if there is no `error`, and otherwise inferred
-   * from `error`.
+   * How the operation ended. By default, it is `info` if `returnAt` is missing. Otherwise `error`
+   * decides, and no error means `ok`.
    */
   readonly outcome?: Outcome | undefined;
   /**
@@ -47,7 +47,7 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** False only for the return of an operation that took time. At equal times, it sorts first. */
+  /** True for a call, and for the return of an operation that took no time. */
   readonly isNew: boolean;
 }
 

@@ -34,7 +34,7 @@ const SURELY_EDN = /^\s*(?:;|#[\w.]+\s*\{|#_|[[(\s]*\{\s*:[\w./?-]+(?![\w./?-]|\
 /** Matches a line that does not start like JSON, EDN or a comment. */
 const TEXT = /^\s*[^\s[({;#'\uFEFF]/;
 
-/** In Jepsen's formats, fields have fixed names and line order defines the order of events. */
+/** True for Jepsen's own formats. They have fixed field names, and list the events in order. */
 export function isJepsenFormat(format: FormatName | undefined): boolean {
   return format === 'edn' || format === 'jepsen-log';
 }
@@ -44,7 +44,7 @@ export function isJepsenFormat(format: FormatName | undefined): boolean {
  *
  * @param lines the non-blank lines so far
  * @param isLast whether the format must be decided now, without waiting for more lines
- * @param hasFields whether the user passed `--fields`. If so, any non-Jepsen file is a `log`.
+ * @param hasFields whether the user passed `--fields`. JSON Lines is then read as the `log` format.
  * @returns null if more lines are needed
  */
 export function detectFormat(

@@ -2,7 +2,7 @@ import type { Line } from '../bytes/lines.ts';
 
 /** One parsed object or row of a file, before its fields are interpreted. */
 export interface FileRecord {
-  /** Null for a line of plain text. */
+  /** The parsed fields, or null if the line is only plain text. */
   readonly object: object | null;
   /** The record's first line, counted from 1. */
   readonly line: number;

@@ -4,12 +4,12 @@
 type Form = readonly [what: string, beginning: RegExp, fix: string];
 
 const TYPE = `["']?:?invoke["']?`;
-/** How many characters at the start of a file are matched against the patterns. */
+/** How many characters of a file are examined to recognize an unsupported format. */
 const MAX_SEARCHED_LENGTH = 4_000;
 
 /**
- * Matches the end of an object that began in another file, such as `"value":1}`. Skipping such a
- * line would lose an event.
+ * Matches a line that has only the end of an object, such as `"value":1}`. A file starts this way
+ * if a log was split in the middle of an event.
  */
 export const END_OF_OBJECT: RegExp = /^[^{\n]*\}/;
 

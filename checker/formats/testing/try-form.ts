@@ -125,10 +125,7 @@ export async function tryForm(chance: Chance, folder: string): Promise<void> {
   });
 }
 
-/**
- * Converts each event to a record without `index`. The events have `recorder` set, so the checker
- * orders them by time alone.
- */
+/** Returns one record per event, with its time formatted and stored under `timeName`. */
 function toEventLines(
   events: readonly HistoryEvent[],
   timeName: string,

@@ -1,6 +1,6 @@
 /** Captures the sign, integer part, fraction and exponent. */
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
-/** The most zeros that `normalizeDecimal` writes out. `1e500` needs more, so it stays `1e500`. */
+/** The largest exponent that `normalizeDecimal` expands into zeros. `1e500` stays as it is. */
 const MAX_ZEROS = 400;
 
 /**

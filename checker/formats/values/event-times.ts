@@ -7,7 +7,7 @@ import {
   toSeconds,
 } from './time-units.ts';
 
-/** The time unit is guessed from this many gaps between events. Gaps of 0 do not count. */
+/** How many non-zero gaps between events to measure before guessing the time unit. */
 const MIN_STEPS = 8;
 /** The largest plausible average gap between events, even for one client with long timeouts. */
 const MAX_STEP_S = 100;
@@ -66,7 +66,9 @@ export class EventTimes {
     this.#clockStarts = clockStarts;
   }
 
-  /** The first event's time. Null if the times seem to be nanoseconds since the test started. */
+  /**
+   * The time of the file's first event. Null if the file counts nanoseconds from the test's start.
+   */
   get clockStart(): ClockStart | null {
     if (this.origin === null) return null;
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
@@ -78,7 +80,7 @@ export class EventTimes {
   }
 
   /**
-   * Describes the unit if it was guessed from the size of the numbers: `milliseconds since 1970`.
+   * The guessed unit in words, such as `milliseconds since 1970`. Null for nanoseconds and dates.
    */
   get detected(): string | null {
     return this.unit === null || this.unit === 'ns' || this.unit === 'iso'
@@ -86,7 +88,7 @@ export class EventTimes {
       : NAMES[this.unit];
   }
 
-  /** Call this with the time of each event until `isKnown` is true. */
+  /** Takes one event's time as evidence for the unit. Call it for each event until `isKnown`. */
   observe(time: RawTime | undefined): void {
     if (time === undefined) return this.#settle(null);
     this.#first ??= time;
@@ -102,7 +104,7 @@ export class EventTimes {
       number >= MIN_STEP_NS &&
       !this.#isNearOtherFile(number, false);
     if (first === 'ns' || first === 'iso' || isNs) return this.#settle(first);
-    // The unit changed within the file. Keep the first unit, so that `convert` refuses this event.
+    // This time has a different unit than the first. Keep the first; `convert` reports the error.
     if (first !== null && unit !== null && unit !== first) return this.#settle(first);
     if (number === this.#last) this.#isCoarse = true;
     else if (this.#last !== null) {
@@ -153,7 +155,9 @@ export class EventTimes {
     });
   }
 
-  /** @param unit null if times are nanoseconds since the start of the test */
+  /**
+   * Records the unit as decided. A `unit` of null means nanoseconds since the start of the test.
+   */
   #settle(unit: TimeUnit | null): void {
     this.isKnown = true;
     if (this.#first === undefined) return;

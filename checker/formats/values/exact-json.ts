@@ -1,8 +1,8 @@
 import { normalizeDecimal } from './decimal.ts';
 
 /**
- * Matches a timestamp property with too many digits for a double. Such timestamps are common, and
- * quoting them with this pattern is faster than examining every number in the text.
+ * Matches a JSON timestamp that `JSON.parse` may round: `"time":1790000000123456789`. These are
+ * common, so they have their own pattern for speed.
  */
 const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;
@@ -10,7 +10,7 @@ const LONG_TIME =
 const MAYBE_LONG = /(?:^|[\s:,[])-?\d(?:[\d.]{15}|[\d.]*[eE]\+?\d)/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** Unlike JSON, a table allows leading zeros in a number. */
+/** Matches a number in a table cell. It may have leading zeros, as in `007`. */
 const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** A number shorter than this is never rounded, unless it has an exponent. */
 const MIN_INEXACT_LENGTH = 16;
@@ -58,8 +58,8 @@ export function parseVerbatimNumber(text: string): number | string {
 }
 
 /**
- * Like `JSON.parse`, but a number in an unusual spelling, such as `1.10`, becomes a string. That
- * way, `1.10` gives the same value inside the list `[1.10,2]` as in a table cell of its own.
+ * Like `JSON.parse`, but a number becomes a string if JavaScript would print it differently. For
+ * example, `[1.10,2]` becomes `["1.10",2]`.
  *
  * @throws SyntaxError if the text is not JSON
  */

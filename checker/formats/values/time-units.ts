@@ -9,7 +9,7 @@ export type TimeUnit = 'ns' | 'us' | 'ms' | 's' | 'iso' | 'elapsed';
 /** A time as written in a file. A string is a date, or a number too long for JavaScript. */
 export type RawTime = number | string;
 
-/** The number of units per second, as a power of ten. */
+/** Each unit's decimal places when written in seconds: 1 ms is 0.001 s, so `ms` has 3. */
 const DIGITS = { elapsed: 0, s: 0, ms: 3, us: 6, ns: 9, iso: 0 } as const;
 /** The plausible range of seconds since 1970: the years 2014 to 2039. */
 const [EARLIEST, LATEST] = [1.4e9, 2.2e9];
@@ -86,7 +86,10 @@ function matchDate(date: string): readonly (string | undefined)[] {
   return DATE.exec(date.replace(AFTER_ZONE, '')) ?? [];
 }
 
-/** Converts a number or a date to a sortable number. Returns null for other values. */
+/**
+ * Parses a time: a date becomes nanoseconds since 1970, and a number keeps its unit. Returns null
+ * if the value is not a time.
+ */
 export function toTime(value: unknown): number | null {
   if (typeof value === 'number') return value >= 0 ? value : null;
   if (typeof value !== 'string' || !/^\d/.test(value) || !isTimeText(value)) return null;

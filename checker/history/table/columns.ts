@@ -31,12 +31,12 @@ export interface Columns {
   readonly keys: Int32Array;
   /** Indices into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /** An entry may be `IN_OUTPUT`, so read this column with `readInput`. */
+  /** The value of each `invoke`. Use `readInput` to get one: it expands the `IN_OUTPUT` marker. */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
   /** The errors of failed operations. The array ends at the last row that has an error. */
   readonly errors: (string | undefined)[];
-  /** `logIndices` and `terms` may be shorter than the other columns, if the last rows lack them. */
+  /** Each operation's position in the replicated log. The array ends at the last row with one. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }

@@ -1,9 +1,6 @@
 const MAX_SCANNED_NAMES = 4;
 
-/**
- * Assigns a number to each name, starting at 0. A lookup first scans the first few names, which is
- * faster than using the `Map`.
- */
+/** Gives each distinct name a number, from 0, so that a column can store names as integers. */
 export class NameNumbers<T> {
   /** The names, by their numbers. */
   readonly all: T[];
@@ -31,9 +28,8 @@ export class NameNumbers<T> {
 }
 
 /**
- * Returns V8's interned copy of a string, by using the string as a property name. Interned strings
- * are fast to compare, because V8 compares their pointers. A substring of an input line would be
- * compared character by character.
+ * Returns an interned copy of a string, which V8 can compare by pointer. V8 interns property names,
+ * so this function uses the string as one.
  */
 function internString<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;

@@ -1,16 +1,13 @@
 import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
-/**
- * Ids are looked up in an array that spans from the smallest id to the largest. If that array would
- * need this many entries per operation or more, a `Map` is used instead.
- */
+/** The size limit of the lookup array in `indexById`. Ids that are too sparse go in a `Map`. */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
 export function indexById(ids: Float64Array): (id: number) => number {
   const [min, max] = findRange(ids);
-  // The comparison is negated so that a range of NaN also selects the `Map`.
+  // Use a `Map` if the ids are too sparse for an array, or if `max - min` is NaN.
   if (!(max - min < MAX_ENTRIES_PER_OPERATION * ids.length)) {
     const positions = new Map<number, number>();
     for (let position = 0; position < ids.length; position++)

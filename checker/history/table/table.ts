@@ -59,7 +59,7 @@ export class OperationTable implements Rows {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
-  /** True for a transaction whose input was not stored, because its output has the same steps. */
+  /** True if this transaction's input is not stored, because it can be rebuilt from the output. */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
   }
@@ -71,10 +71,10 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Applies a model's `interpret` to each operation, and returns a table of the results.
+   * Returns a table of the operations as a model interprets them.
    *
-   * @param onlyErrors if true, `interpret` is called only for operations that failed, or that
-   *   answered `false` or 0
+   * @param onlyErrors whether to interpret only the operations that may report an error: those that
+   *   failed, and those that answered `false` or 0
    */
   interpret(interpret: (operation: Operation) => Meaning, onlyErrors = false): OperationTable {
     const { outcomes, outputs } = this.#columns;
@@ -104,10 +104,7 @@ export class OperationTable implements Rows {
     return new OperationTable(this.length, own, all, this.#positions);
   }
 
-  /**
-   * Returns a copy with new ids. The ids also replace `eventPositions`, so error messages report an
-   * operation at line `id + 1`.
-   */
+  /** Returns a copy of the table with these ids. In the copy, `lineOf` returns the id plus 1. */
   withIds(ids: readonly number[]): OperationTable {
     const columns = {
       ...this.#columns,

@@ -18,8 +18,8 @@ const OPERATIONS = ['add', 'read'];
 const MAX_AMOUNT = 2 ** 32;
 
 /**
- * A counter per key, initially 0, with `read` and `add`. An amount is a whole number between -2^32
- * and 2^32, so the sum of two million adds is still exact. A read that failed with the error
+ * A counter per key, initially 0, with `read` and `add`. An add takes a whole number between -2^32
+ * and 2^32. This limit keeps the sum of two million adds exact. A read that failed with the error
  * `not-found` counts as a read of 0.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":1}
@@ -76,8 +76,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // This add overlaps the read, so try the sums with and without it. If the history has only one
-    // read, it is enough to order the add after that read.
+    // This add overlaps the first read, which may or may not have seen it, so try both. If no other
+    // read exists, one case is enough: assume that the add took effect after the read.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
@@ -103,8 +103,8 @@ function validateCounterOperation(operation: Operation): string | null {
     return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = rejectDifferentAnswer(operation);
-  // An add must not answer with the counter's value. Some stores return the old value and others
-  // the new one, so the checker could not verify it.
+  // Refuse an add that returns the counter's value. The checker cannot tell whether that is the
+  // value before or after the add: stores differ.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }

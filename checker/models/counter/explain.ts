@@ -28,7 +28,10 @@ export function explainCounter(violation: Violation): string | null {
   );
 }
 
-/** Explains why no subset of the adds has this sum, judging by their amounts alone. */
+/**
+ * Explains why no subset of the adds can total `sum`, or returns null. For example, adds of 2 and 4
+ * cannot total 5.
+ */
 function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: string): string | null {
   const divisor = findCommonDivisor(adds);
   if (divisor === 0) return null;

@@ -6,7 +6,7 @@ const FLOAT = /^[+-]?\d+(?:\.\d*(?:[eE][+-]?\d+)?|[eE][+-]?\d+)$/;
 const DECIMAL = /^[+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?M$/;
 const RATIO = /^[+-]?\d+\/[1-9]\d*$/;
 const HEXADECIMAL = /^0[xX][\da-fA-F]+N?$/;
-/** Matches tokens that are neither a valid number nor a name: `010`, `'a`, `::a`. */
+/** Matches the start of a malformed number, symbol or keyword, such as `010`, `'a` or `::a`. */
 const UNREADABLE = /^(?:[+-]?\d|['`~@]|:(?::|$)|##)/;
 const CONSTANTS = new Map<string, Json>(Object.entries({ nil: null, true: true, false: false }));
 /** Clojure's notation for infinity and NaN. */
@@ -83,9 +83,8 @@ export function readAtom(atom: string): Atom | null {
 /**
  * Converts an EDN number to JSON, or returns null if the atom is not a number.
  *
- * Some numbers become strings, so that they stay distinct from other numbers: integers from 2^53
- * up, floats like `1.0` (in EDN, 1.0 is not 1), decimals like `0.1M`, and ratios like `1/3`. Equal
- * numbers give equal strings.
+ * A number that JSON cannot represent faithfully becomes a string: an integer from 2^53 up, `0.1M`,
+ * `1/3`, or `1.0` (which differs from 1 in EDN).
  */
 function parseNumber(atom: string): number | string | null {
   if (INTEGER.test(atom)) {

@@ -34,8 +34,9 @@ export class EdnMapSplitter {
   }
 
   /**
-   * @returns the maps that end on this line
-   * @throws SyntaxError if the line has anything but maps and one enclosing list
+   * Adds a line, and returns the maps that end on it.
+   *
+   * @throws SyntaxError if there is stray text between the maps
    */
   add(added: string, line: number): EdnMap[] {
     const maps: EdnMap[] = [];

@@ -12,7 +12,9 @@ const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
 const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
 const ATOM = /[^\s,()[\]{}"\\;]+/y;
-/** The checker compares only these entries of an operation's map. */
+/**
+ * The fields of an operation that are parsed strictly, because the checker compares their values.
+ */
 const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
 const TAG = /^#[a-zA-Z]/;
 
@@ -74,7 +76,7 @@ class Parser {
   }
 
   form(): Json {
-    // MAX_DEPTH limits the values inside an operation's map. The map itself is one more level.
+    // Allow one extra level for the operation's map that contains the value.
     if (this.#depth > MAX_DEPTH + 1) {
       throw new LimitError(`expected forms and tags nested ${MAX_DEPTH} deep at most`);
     }
@@ -131,7 +133,10 @@ class Parser {
     throw new SyntaxError(`expected the keys of a map to differ, got ${twice} twice`);
   }
 
-  /** Skips to the next form. If the closing bracket comes first, consumes it and returns true. */
+  /**
+   * Returns true if the collection ends here, and consumes its closing bracket. Otherwise stops at
+   * the next item.
+   */
   #closes(open: string): boolean {
     for (;;) {
       this.skip();
@@ -192,8 +197,10 @@ class Parser {
   }
 
   /**
-   * Handles an invalid token. Inside a value that the checker ignores, such as a logged exception,
-   * the token is returned as a string. Anywhere else it is a SyntaxError.
+   * Returns an invalid token as a string if it is in a field that the checker ignores, such as
+   * `:exception`.
+   *
+   * @throws SyntaxError in all other fields
    */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;

@@ -13,7 +13,10 @@ interface EtcdRecord {
     readonly Range?: (Range & { readonly Revision?: number }) | null;
     readonly Txn?: { readonly OperationsOnSuccess?: Steps; readonly OperationsOnFailure?: Steps };
   };
-  /** With `Error`, the request may have been executed. With `ClientError`, it was not. */
+  /**
+   * The response. `Error` means that the outcome is unknown. `ClientError` means that the request
+   * was not executed.
+   */
   readonly Output: {
     readonly Error?: string;
     readonly ClientError?: string;
@@ -22,7 +25,7 @@ interface EtcdRecord {
   };
 }
 
-/** `End` is empty for a single key. */
+/** A range of keys. If `End` is empty, the range is just the key `Start`. */
 type Range = { readonly Start: string; readonly End?: string };
 type Result = { readonly KVs?: readonly { Key: string; Value?: Value }[] | null };
 /** For a long value, etcd records only the hash. */
@@ -40,10 +43,7 @@ interface Step {
 /** A read or write of one key, without its client and times. */
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
-/**
- * The request types that are skipped because they name no key. The expiry of a lease is modeled
- * elsewhere, as a delete of each key that was put with the lease.
- */
+/** The request types that name no key, and so are skipped. */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
 export function isEtcdRecord(object: object): object is EtcdRecord {
@@ -113,7 +113,7 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // Skip empty values, because a keys-only request returns "" in place of every value.
+  // Drop reads of "": they may come from a keys-only request, which does not return the values.
   return found.filter(({ output }) => output !== '');
 }
 

@@ -21,8 +21,8 @@ export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
   /**
-   * How many brackets enclose each event: 0 in JSON Lines, 1 in a list, 2 in `{"events":[…]}`. Null
-   * while skipping the properties that follow the `events` list.
+   * The bracket depth at which events begin: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`. It
+   * is null after the `events` list ends, until the object around it ends too.
    */
   #outside: number | null = 0;
   #listLine = 0;
@@ -100,7 +100,7 @@ export class JsonObjects {
     return true;
   }
 
-  /** @throws SyntaxError if there is anything but commas and whitespace between objects */
+  /** Checks that the text between two objects is only commas and whitespace, or else throws. */
   #expectBlank(text: string): void {
     if (this.#outside === null || /^[\s,]*$/.test(text)) return;
     throw new SyntaxError(text.trim().slice(0, MAX_SHOWN_LENGTH));

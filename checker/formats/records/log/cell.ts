@@ -16,7 +16,7 @@ interface Forms {
 /** The ways in which databases and languages print null. */
 const NULL_WORDS = new Set(['', 'NULL', '\\N', '<nil>', 'nil', 'None']);
 const MAYBE_JSON = /^(?:-?\d|[[{"]|null$)/;
-/** Python writes `True`, spreadsheets `TRUE`. */
+/** Matches `true` or `false`, ignoring case, as in Python's `True` or a spreadsheet's `TRUE`. */
 const BOOLEAN = /^(?:true|false)$/i;
 const FLOAT = /^(-?\d+)\.0$/;
 /** Matches a number with a decimal comma, as European spreadsheets write it. */
@@ -24,12 +24,12 @@ const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
 /** Matches a large number that a spreadsheet has rounded: `1.77245E+12`. */
 const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
 const VALUES = ['value', 'input', 'output'];
-/** These models have only numeric values, so `5.0` always equals 5. */
+/** The models whose values are all numbers. For them, a cell with `5.0` is read as 5. */
 const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
 /**
- * Parses a cell as JSON if possible, or else returns its text. Use it only where spelling does not
- * matter, as in times: `5.0` becomes 5.
+ * Parses a cell as JSON, or returns its text if it is not JSON. `5.0` becomes 5, so do not use this
+ * where `5.0` and `5` may be different values.
  */
 function parseCell(cell: string, hasDecimalCommas = false): unknown {
   const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
@@ -42,7 +42,8 @@ function parseCell(cell: string, hasDecimalCommas = false): unknown {
  * column:
  *
  * - A key stays a string.
- * - An operation's value becomes a number only if it is in normal form: `1.1`, but not `1.10`.
+ * - An operation's value becomes a number only if the number prints as the same text. So `1.1`
+ *   becomes a number, and `1.10` stays a string.
  * - Other fields, such as times, become numbers if possible.
  */
 export class CellParser {
@@ -67,8 +68,9 @@ export class CellParser {
   }
 
   /**
-   * Whether one column writes integers like `5.0` and another like `5`. pandas does this when a
-   * column has empty cells, so both mean 5. Read this only after the last row.
+   * True if `5.0` in this file should be read as 5: one column writes integers as `5.0`, and
+   * another as `5`. pandas adds the `.0` in columns with empty cells. Use this only after the
+   * last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

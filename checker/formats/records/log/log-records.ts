@@ -12,9 +12,7 @@ import { flattenEnum } from './typed-values.ts';
 
 /** How many unrelated lines, such as a title, may come before the first event. */
 export const MAX_PREAMBLE_LINES = 100;
-/**
- * How deep a list of records may be nested in objects. In `{"data":{"rows":[…]}}` the depth is 2.
- */
+/** How many levels of nested objects are searched for a list of records. */
 const MAX_WRAPPER_DEPTH = 5;
 /** Matches a line that starts with a JSON object, or with a list of objects. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
@@ -42,8 +40,8 @@ export class LogRecords implements RecordReader {
 
   /**
    * @param isHeader decides whether a row of column names starts a table of events
-   * @param paths where the file's records keep the fields `f`, `type` and `callAt`. A line that
-   *   cannot be parsed but mentions these fields counts as a damaged event.
+   * @param paths this file's names for the fields `f`, `type` and `callAt`, in that order. They are
+   *   used to distinguish a damaged event from plain text.
    */
   constructor(
     isHeader: (header: Header) => boolean,
@@ -135,9 +133,9 @@ export class LogRecords implements RecordReader {
   }
 
   /**
-   * Returns a record without an object, for a line of plain text.
+   * Returns the record for a line that could not be parsed, treating it as plain text.
    *
-   * @throws SyntaxError if the line looks like a damaged event
+   * @throws SyntaxError if the line names an event's fields, and so is probably a damaged event
    */
   #asText(text: string, line: number): FileRecord {
     const [f = '', ...others] = this.#paths.map(getLastName);
@@ -150,7 +148,7 @@ export class LogRecords implements RecordReader {
 }
 
 /**
- * Adds the rest of the object's log line to the object, as the field `@text`. That text may say
+ * Saves the log text around an object in its `@text` field. The text matters because it may say
  * that the operation failed.
  */
 function keepText(object: object | null, around: string): void {
@@ -164,9 +162,7 @@ function find(text: string, from: number): ObjectInText | null {
   return { ...found, object: flattenEnum(found.object, text) };
 }
 
-/**
- * Returns the records inside a wrapper object: the items of the list in `{"data":{"rows":[…]}}`.
- */
+/** Returns the items of the lists in an object: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
 export function findListedObjects(object: object, depth = 0): object[] {
   const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
   if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;

@@ -39,7 +39,7 @@ export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
   return { properties: { ...properties }, from, stray };
 }
 
-/** Parses a value that was in quotes. A list such as `[1,2]` is parsed; other text stays text. */
+/** Returns a quoted value as a list if it is one, such as `[1,2]`. Otherwise returns the text. */
 function parseQuotedList(text: string, name: string, cells: CellParser): unknown {
   const value = text.startsWith('[') ? cells.read(text, name) : text;
   return Array.isArray(value) ? value : text;

@@ -10,12 +10,14 @@ import type { ObjectInText } from './json-in-text.ts';
 const BEGINNING = /\{\s*(?:'[^']*'\s*:|"[^"]*"\s*(?::|=>)|:\w+\s*=>|\w+: )|\b[A-Z]\w*\(\w+=/g;
 const SPACE = /\s*/y;
 const STRING = /'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"/y;
-/** JavaScript prints a BigInt with a trailing `n`. */
+/** Matches a number, including a JavaScript BigInt such as `5n`. */
 const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?n?(?![\w.])/y;
 /** Matches a date as printed by JavaScript or Elixir. */
 const DATE = /\d{4}-\d\d-\d\dT[\d:.]+Z|~[UN]\[([^\]]*)\]/y;
 const UTC = /\s*tzinfo=datetime\.timezone\.utc(?=\))/y;
-/** JavaScript's `console.log` prints this instead of a deeply nested value. */
+/**
+ * Matches `[Object]` or `[Array]`, which `console.log` prints in place of a deeply nested value.
+ */
 const LEFT_OUT = /\[(?:Object|Array)\]/y;
 /** Matches the start of a Python enum value: `<Type.INVOKE: 'invoke'>`. */
 const ENUM = /<[\w.]+: /y;
@@ -81,7 +83,7 @@ class Parser {
   }
 
   value(depth: number): unknown {
-    // MAX_DEPTH limits the values inside a record. The record itself is one more level.
+    // Allow one extra level for the record that contains the value.
     if (depth > MAX_DEPTH + 1) throw new LimitError(TOO_DEEP);
     this.#take(SPACE);
     const next = this.#text.charAt(this.at);
@@ -139,7 +141,7 @@ class Parser {
     }
     const constant = CONSTANTS.get(word);
     if (constant !== undefined) return constant;
-    // Accept Ruby symbols and Rust enum variants. Any other word is an unquoted string: refuse it.
+    // A Ruby symbol (`:read`) or a Rust enum variant (`Read`) becomes a string.
     if (word.startsWith(':')) return word.slice(1);
     if (/^[A-Z][a-z]\w*$/.test(word)) return word;
     throw new SyntaxError(`expected quotes around ${word}`);

@@ -13,8 +13,8 @@ const NAMES = /^(?:f|op|operation|action|command|cmd|kind)$/;
 /** Matches an operation serialized as a Rust enum: `"op":{"Write":{"key":"x","value":7}}`. */
 const TAGGED = /"(?:f|op|operation|action|command|cmd|kind)"\s*:\s*\{\s*"[A-Z]\w*"\s*:/;
 /**
- * MongoDB and OpenTelemetry wrap values in objects, such as `{"intValue":"5"}`. This maps the
- * wrapper's property name to a function that returns the plain value.
+ * The function that unwraps each kind of MongoDB or OpenTelemetry value. For example, the one for
+ * `intValue` turns the "5" in `{"intValue":"5"}` into 5.
  */
 const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
   ...['$date', '$oid', 'stringValue', 'boolValue', 'bytesValue'].map(
@@ -43,8 +43,8 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // The limit is 3 * MAX_DEPTH because a wrapper such as `{"arrayValue":{"values":[…]}}` uses three
-  // levels of JSON for one list. A deeper value stays wrapped, and is refused later.
+  // Stop at values that are nested too deeply; a later check refuses them. The factor is 3 because
+  // one wrapped list takes three levels of JSON: `{"arrayValue":{"values":[…]}}`.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
