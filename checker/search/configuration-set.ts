@@ -25,9 +25,9 @@ function allocate(words: number): Int32Array {
 }
 
 /**
- * Saves a table as `spare` for the next search, if there is no spare yet and the size is right.
+ * Offers a hash table for reuse by the next search. At most one table is kept.
  *
- * @param words how many words were used, and so must be reset to zero
+ * @param words how many words of the table were used; they are reset to zero
  */
 function release(rows: Int32Array, words: number): void {
   if (spare !== null || rows.length !== SPARE_WORDS) return;
@@ -112,7 +112,10 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** True if every crashed operation linearized in the row at `at` is also set in `mask`. */
+  /**
+   * True if the configuration stored at offset `at` has linearized only crashed operations that
+   * `mask` has linearized too.
+   */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;

@@ -2,7 +2,7 @@ import { NONE, type Timeline } from './timeline.ts';
 
 /** A listener that is notified of each step of a search. */
 interface StepObserver {
-  /** Called when an operation is linearized (1), and when that is undone (-1). */
+  /** Reports that an operation was linearized (`change` is 1) or taken back (`change` is -1). */
   count(position: number, change: 1 | -1): void;
 }
 
@@ -17,8 +17,8 @@ export class Configuration {
   /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */
   readonly mask: number[];
   /**
-   * The undo log. Linearizing an operation adds its position. Moving past a return adds `~event`,
-   * which is negative.
+   * The undo log, with one entry per step. An entry of 0 or more is the position of an operation
+   * that was linearized. A negative entry `~i` means that the search passed return number i.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
@@ -81,19 +81,19 @@ export class Configuration {
   }
 
   /**
-   * True if any operation in this class (a group of identical crashed operations) has been called.
-   * Classes are sorted by first call, so if this is false, it is false for all later classes.
+   * True if an operation of class `number` has been called by now. A class is a group of identical
+   * crashed operations; classes are numbered in the order of their first calls.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * Returns the next unused operation from a class of identical crashed operations. Returns NONE if
-   * all operations called so far are used up.
+   * Returns the position of a crashed operation that has been called but is not linearized yet: the
+   * earliest one in its class (its group of identical operations). Returns NONE if there is none.
    *
    * @param number the index of the class
-   * @param skipped how many unused operations to skip
+   * @param skipped how many such operations to skip
    */
   crashedCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;
@@ -158,9 +158,9 @@ export class Configuration {
   }
 
   /**
-   * Records the call of an operation, or undoes that.
+   * Puts a called operation into its slot, or takes it out again when the search backtracks.
    *
-   * @param pending `position` to record the call, NONE to undo it
+   * @param pending the new content of the slot: the operation's position, or NONE to empty it
    */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;

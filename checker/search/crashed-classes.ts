@@ -13,8 +13,8 @@ export class CrashedClasses {
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * For each class of identical crashed operations, the state that such an operation leads to. The
-   * entry is VARIOUS if that depends on the previous state.
+   * For each class of crashed operations, the state that they lead to: 3 for write(3). The entry is
+   * VARIOUS if the result depends on the previous state, as it does for an append.
    */
   readonly #results: number[];
   /** The classes of crashed operations whose resulting state depends on the previous state. */
@@ -50,8 +50,8 @@ export class CrashedClasses {
   }
 
   /**
-   * True if two crashed operations may have a combined effect that neither has alone. This is false
-   * if all of them overwrite the state, as writes do: then only the last one counts.
+   * True if a chain of crashed operations may reach a state that no single one reaches. Two appends
+   * can do that; two writes cannot.
    */
   mayCombine(state: number): boolean {
     if (this.#dependent.length > 0 || this.#combined.has(state)) return this.#dependent.length > 0;
@@ -65,8 +65,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations that may lead to different states when run from
-   * `before` and from `after`. A write is not among them: it always leads to the same state.
+   * Returns the classes of crashed operations whose result depends on the state, such as appends.
+   * It finds them by trying each class in the two given states, and in those of earlier calls.
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -75,8 +75,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Finds crashed operations whose result depends on the state, and adds their classes to
-   * `#dependent`. To do so, it runs each in `state` and compares the result with earlier runs.
+   * Applies one operation of each class to `state`. If it gave a different result in another state,
+   * its class is added to `#dependent`.
    */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;

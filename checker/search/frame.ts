@@ -2,7 +2,7 @@ import type { Configuration } from './configuration.ts';
 import type { Insertions } from './insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** Marks a frame that has tried nothing yet. It will first try the operation that returns next. */
+/** The first value of a frame's cursor. It stands for the operation that returns next. */
 const REQUIRED = -1;
 
 /** A stack frame of the search: a configuration, and which candidates have been tried from it. */
@@ -11,15 +11,15 @@ export class Frame {
   /** The length of the trail (the search's undo log) at this configuration. */
   readonly trail: number;
   /**
-   * For lists and strings: the position of an upcoming read, or NONE. The state must be a prefix of
-   * that read's result.
+   * The position of the read that the search looks ahead to, or NONE. A list or string must stay a
+   * prefix of that read's result.
    */
   readonly answer: number;
   /** Enumerates the crashed operations worth trying here. Used only after pruning has started. */
   insertions: Insertions | null = null;
   /**
-   * A cursor over the operations to try. It starts at the one that returns next (REQUIRED), then
-   * visits the other pending operations, and finally the crashed ones.
+   * A cursor over the operations to try, in this order: the one that returns next, the other
+   * pending ones, the crashed ones.
    */
   #next = REQUIRED;
 

@@ -25,7 +25,7 @@ export class FurthestOrder {
     return listTrailIds(this.#trail, this.#timeline);
   }
 
-  /** The operation at whose return this order got stuck; undefined if it passed all returns. */
+  /** The first operation whose answer this order does not explain; undefined if it explains all. */
   get violatingOperation(): Operation | undefined {
     const { operations, returnOrder } = this.#timeline;
     return operations[returnOrder[this.event] ?? NONE];
@@ -37,7 +37,7 @@ export class FurthestOrder {
    */
   update({ event, trail }: Configuration, start: number): void {
     if (event < this.event) return;
-    // On a tie in returns, keep the order with more operations, which has the longer undo log.
+    // If both orders explain equally many returns, keep the one with more operations.
     if (event === this.event && trail.length <= this.#trail.length) return;
     this.event = event;
     this.start = start;

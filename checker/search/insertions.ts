@@ -22,15 +22,15 @@ export class Insertions {
   readonly #current: Configuration;
   readonly #timeline: Timeline;
   readonly #classes: CrashedClasses;
-  /** The pending operations that will get an answer. `#pure` has the read-only ones. */
+  /** The positions of the read-only operations that can be linearized next. */
   readonly #pure: number[] = [];
+  /** The positions of the state-changing operations that can be linearized next. */
   readonly #other: number[] = [];
-  /**
-   * The chain of crashed operations that is being built. Entry i of the three arrays describes one
-   * operation: its position, its class, and the state before it.
-   */
+  /** The chain being built: the positions of crashed operations to linearize in a row. */
   readonly #chain: number[] = [];
+  /** For each operation in the chain, its class (its group of identical crashed operations). */
   readonly #taken: number[] = [];
+  /** The state before the chain, followed by the state after each of its operations. */
   readonly #along: number[];
   /** The length of the longest chain of crashed operations built so far. */
   #longest = 1;
@@ -49,8 +49,9 @@ export class Insertions {
   }
 
   /**
-   * Returns the next insertion (see the class comment), shortest first. The search must be in the
-   * same configuration at every call.
+   * Returns the positions of the next operations to try in a row: crashed ones, and then the
+   * answered one that needs them (unless it is read-only). Call it only while the search is in the
+   * configuration that was passed to the constructor.
    *
    * @param several true to allow several crashed operations in a row; must not change between calls
    * @returns null if the search should check its budget and call again; undefined at the end
@@ -117,10 +118,7 @@ export class Insertions {
     }
   }
 
-  /**
-   * Yields the chain of crashed operations once for each pending operation that needs all of them,
-   * with that operation appended.
-   */
+  /** Yields `[...chain, operation]` for each pending operation that needs the whole chain. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -130,10 +128,11 @@ export class Insertions {
   }
 
   /**
-   * True if there is no need to append this crashed operation to the chain. There are two cases:
+   * True if the search can skip appending the crashed operation at `position` to the chain. Call
+   * that operation B, and the chain's last one A. There are two cases:
    *
-   * - It leads to the same state with or without the chain's last operation.
-   * - It commutes with the chain's last operation, and the swapped order is tried instead.
+   * - B alone leads to the same state as A and then B, so A is wasted.
+   * - Swapping A and B leads to the same state, and the search tries that order instead.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);
@@ -145,8 +144,8 @@ export class Insertions {
   }
 
   /**
-   * True if the operation at `position` needs the whole chain of crashed operations: dropping or
-   * postponing any of them no longer leads to the state `end`.
+   * True if the operation at `position` needs the whole chain to reach the state `end`. A crashed
+   * operation is unneeded if `end` is also reached without it, or with it moved to the very end.
    */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, index) => {

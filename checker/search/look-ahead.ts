@@ -17,9 +17,9 @@ export class LookAhead {
   readonly #replaces: readonly boolean[];
   /** For each position, how many of the operations before it can overwrite the state. */
   readonly #replacingBefore: Int32Array;
-  /** The latest return time of any answer that was used to prune an order. */
+  /** The return time of the latest answer that made the search skip an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** A cache for `canReach`. For each state, the last read for which `canReach` was true. */
+  /** A cache: for each state, the position of the last read whose result begins with that state. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
@@ -37,8 +37,8 @@ export class LookAhead {
   }
 
   /**
-   * Returns the position of the next read. The current state must be a prefix of what that read
-   * saw. Returns NONE if no read is left, or if the state may be overwritten before the read.
+   * Returns the position of the next read, whose result has to begin with the current state.
+   * Returns NONE if no read is left, or if an operation may overwrite the state first.
    */
   nextAnswer(current: Configuration): number {
     const { returnOrder, kindOf, calledBefore } = this.#timeline;
@@ -54,9 +54,7 @@ export class LookAhead {
     return NONE;
   }
 
-  /**
-   * True if the state is a prefix of what a read returned. `answer` is the position of that read.
-   */
+  /** True if the result of the read at position `answer` begins with `state`. */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
     const read = this.#operation(answer);
@@ -65,7 +63,10 @@ export class LookAhead {
     return true;
   }
 
-  /** Like `canReach`, for the state after the operation at `position`. */
+  /**
+   * True if the operation at `position` leads to a prefix of the result of the read at position
+   * `answer`. For example, appending 2 to [1] fits a read of [1, 2, 3].
+   */
   canReachAfter(state: number, position: number, answer: number): boolean {
     if (answer === NONE) return true;
     const [operation, read] = [this.#operation(position), this.#operation(answer)];

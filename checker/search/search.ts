@@ -15,7 +15,7 @@ import type { StepCache } from './step-cache.ts';
 import { Steps, takeForcedSteps } from './steps.ts';
 import { buildTimeline, listTrailIds, NONE, type Timeline } from './timeline.ts';
 
-/** `refuted`: no order of the operations explains all answers. */
+/** The status of a search. `found` means that a linearization exists, `refuted` that none does. */
 type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
 
 export interface SearchOptions {
@@ -25,14 +25,14 @@ export interface SearchOptions {
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** The return time of the latest answer that the model's `simplify` relied on, if it was used. */
+  /** The return time of the latest answer that the model used to simplify the operations. */
   readonly knownAt?: number;
 }
 
 /** A configuration that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** If this configuration is a dead end, the search backtracks until its undo log is this long. */
+  /** The length of the undo log before the step that led here. Backtracking returns to it. */
   readonly trail: number;
 }
 
@@ -45,7 +45,7 @@ const MAX_INITIAL_CAPACITY = 256;
 /** A search restarts with pruning after `HARD_AFTER + 2 * operations.length` configurations. */
 const HARD_AFTER = 500;
 
-/** Finding the next crashed operations to try counts as this many steps of the budget. */
+/** The cost, in search steps, of choosing which crashed operations to try next. */
 const STEPS_PER_INSERTION = 100;
 
 /** The estimated memory per operation that the search needs before its first step. */
@@ -170,14 +170,14 @@ export class Search {
     return this.furthest.order;
   }
 
-  /** The id of the operation at whose return the best partial order got stuck, or null. */
+  /** The id of the first operation whose answer the best order so far cannot explain, or null. */
   get violatingOperation(): number | null {
     return this.furthest.violatingOperation?.id ?? null;
   }
 
   /**
-   * True if the answer of `violatingOperation` may be correct after all. Pruning looks ahead, so a
-   * wrong answer later in the history can make the search get stuck early.
+   * True if `violatingOperation` may be blamed wrongly. Pruning looks ahead, so a later wrong
+   * answer can stop the search at a correct one.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -187,7 +187,7 @@ export class Search {
     return this.furthest.violatingOperation?.returnAt ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The history up to this time is enough to prove the violation. */
+  /** The time by which the violation is certain: the proof uses no later answer. */
   get refutedAt(): number {
     return Math.max(this.#violationAt, this.#refusedForAt);
   }
@@ -253,7 +253,7 @@ export class Search {
     return true;
   }
 
-  /** @returns the next state, or NONE if this is a dead end */
+  /** Linearizes an operation and returns the new state, or NONE if the step is ruled out. */
   #step(state: number, position: number, answer: number): number {
     const next = this.#steps.take(state, position, answer);
     if (this.#states.isFull) this.#end('out-of-memory');
@@ -320,8 +320,7 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // Once pruning has ruled out a linearization, the search goes on only to find a longer
-      // partial order for the explanation. Limit that effort.
+      // Once pruning has proven a violation, more searching only improves the explanation. Cap it.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

@@ -8,11 +8,11 @@ export const CODES: number = 2 ** 18;
 export const NONE = -1;
 
 const BITS = 6;
-/** An input is encoded as a pair. If it is a single value, this code fills the second half. */
+/** The code for the second element of an input that is not a pair, such as that of write(3). */
 const NO_SECOND = 63;
 /** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;
-/** This code is used for the output if it is the same pair as the input. */
+/** The code for an output that repeats the input pair, as when cas [1, 2] returns [1, 2]. */
 const AS_INPUT = 63;
 
 /**

@@ -26,7 +26,7 @@ export class States {
   readonly #model: Model;
   readonly #kinds: Kinds;
   readonly #numbers: StateNumbers;
-  /** `#rows[state][kind]` caches the state after an operation of that kind, or is UNKNOWN. */
+  /** The cached transitions: `#rows[state][kind]` is the next state, or UNKNOWN until computed. */
   readonly #rows: number[][] = [];
   readonly #rowLength: number;
   readonly #recent: RecentSteps | null;

@@ -58,8 +58,8 @@ export class Steps {
   }
 
   /**
-   * For lists and strings: the position of the next read, or NONE. The state must be a prefix of
-   * that read's result.
+   * The position of the read that the search looks ahead to, or NONE. A list or string must stay a
+   * prefix of that read's result.
    */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;
@@ -69,7 +69,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
-  /** The latest return time of any answer that was used to prune an order. */
+  /** The return time of the latest answer that made the search skip an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;

@@ -6,10 +6,7 @@ import { Kinds } from './operation-kinds.ts';
 /** No slot, no class, or no operation. */
 export const NONE = -1;
 
-/**
- * `orderByReturn` switches from insertion sort to the built-in sort when it has made this many
- * moves per operation.
- */
+/** The budget of the insertion sort in `orderByReturn`. Beyond it, the built-in sort is used. */
 const MAX_MOVES_PER_OPERATION = 64;
 
 /**
@@ -27,7 +24,9 @@ export interface Timeline {
   readonly operations: readonly Operation[];
   readonly kinds: Kinds;
   readonly kindOf: readonly number[];
-  /** The operations that return, in the order of their returns. */
+  /**
+   * The positions of the operations, sorted by return time. Those that never return are omitted.
+   */
   readonly returnOrder: readonly number[];
   /**
    * For each return, the number of operations called before it. One extra entry at the end holds
@@ -47,11 +46,9 @@ export interface Timeline {
   readonly classOf: readonly number[];
   /** The order in which sub-operations must take effect; null if there are no sub-operations. */
   readonly sequences: Sequences | null;
-  /**
-   * A mask has `slotWords` 32-bit words for pending operations, then `crashedWords` for crashed
-   * ones.
-   */
+  /** How many 32-bit words of the bit mask are for pending operations that did not crash. */
   readonly slotWords: number;
+  /** How many 32-bit words of the bit mask are for crashed operations. These words come last. */
   readonly crashedWords: number;
 }
 
@@ -163,7 +160,10 @@ function returns({ returnAt }: Operation): boolean {
   return returnAt !== Number.POSITIVE_INFINITY;
 }
 
-/** Uses insertion sort: operations in call order are almost sorted by return already. */
+/**
+ * Returns the positions of the operations that return, sorted by return time. Insertion sort is
+ * fast here, because call order is close to return order.
+ */
 function orderByReturn(operations: readonly Operation[]): readonly number[] {
   const sorted: number[] = [];
   let moves = operations.length * MAX_MOVES_PER_OPERATION;
@@ -248,7 +248,7 @@ class Sequences {
   }
 }
 
-/** Returns null if there are no sub-operations. */
+/** Returns the order in which sub-operations must take effect, or null if there are none. */
 function findSequences(operations: readonly Operation[]): Sequences | null {
   // This is called for every search, and a loop is faster than `every`.
   for (const { id } of operations) if (!isRecordedId(id)) return new Sequences(operations);

@@ -7,20 +7,20 @@ import type { Search } from '../search/search.ts';
 import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
-/**
- * Each element of a set or list gets an equal share of the step budget, plus this many steps for
- * each of its operations.
- */
+/** Extra steps per operation for the search of one element, on top of its share of the budget. */
 const STEPS_PER_OPERATION = 10;
 /**
- * `decideByValue` gives up if the reads return too many elements in total. It allows this many for
- * each step of its budget.
+ * The size limit of `decideByValue`: with a budget of n steps, all reads together may return about
+ * n times this many elements.
  */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
- * Looks for a linearization of the operations that affect one element of a set or list. Reads of
- * the whole object are included, with all other elements removed from their outputs.
+ * Searches for a linearization of the operations on one element of a set or list.
+ *
+ * @param own the operations on that element, such as its adds; reads are added automatically
+ * @param pin narrows a read's interval to a single point in time
+ * @returns the search, and in `left` the operations that it was given
  */
 type SearchValue = (
   value: JsonKey,

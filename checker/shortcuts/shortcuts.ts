@@ -26,7 +26,7 @@ export type Shortcut =
   | {
       readonly kind: 'window';
       readonly window: RefutedWindow;
-      /** The search had linearized the history up to this time. */
+      /** The time up to which the search found a linearization before it got stuck. */
       readonly orderedUntil: number;
     };
 
@@ -64,8 +64,8 @@ export class Shortcuts {
   }
 
   /**
-   * Called after the search has found a violation. In a long history that violation is slow to
-   * minimize, so this tries the shortcuts, which may blame far fewer operations.
+   * Looks for a smaller proof of a violation that the search has already found. A shortcut may
+   * blame only a few operations, which are much faster to minimize than a long history.
    */
   tryAfterRefutation(search: Search): Shortcut | null {
     if (this.#operations.length <= MAX_OPERATIONS_TO_MINIMIZE) return null;
@@ -92,7 +92,7 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // Pruning looks ahead, so the wrong answer may come long after `stuckAt`. Look there too.
+    // Also try later windows: pruning looks ahead, so a later wrong answer can stop the search.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
@@ -107,8 +107,8 @@ export class Shortcuts {
   }
 
   /**
-   * Maps culprits that the model's `simplify` has rewritten back to the original operations. Also
-   * adds the operations that `simplify` relied on.
+   * Returns the window with its culprits as they were recorded, before the model simplified them.
+   * Operations that justify the simplification become culprits too.
    */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));

@@ -13,7 +13,7 @@ interface Sightings {
   readonly indices: number[];
 }
 
-/** An operation such as an add is checked against at most this many reads that overlap it. */
+/** The maximum number of concurrent reads to keep for each operation on an element. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
@@ -44,8 +44,8 @@ export class WholeReads {
   /**
    * Returns the reads, with every element except `key` removed from their outputs.
    *
-   * @param own the operations on that element, such as its adds. Pass them to skip irrelevant reads
-   *   (see the class comment).
+   * @param own the operations on that element. If given, only two kinds of reads are kept: those
+   *   during or right after these operations, and those where the element appears or disappears.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

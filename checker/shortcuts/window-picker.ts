@@ -28,9 +28,9 @@ export class WindowPicker {
   }
 
   /**
-   * Returns a window (a short run of operations): the last `size` operations that returned by the
-   * time `until`, plus any that overlap them. An overlapping operation may have taken effect
-   * outside the window, so it is marked as crashed (`info`), or dropped if it changes nothing.
+   * Returns a window: the last `size` operations that are complete at time `until`, plus the writes
+   * that overlap them. Those writes count as crashed, because they may take effect outside the
+   * window.
    */
   until(until: number, size: number): readonly Operation[] {
     const isOver = ({ returnAt }: Operation) => returnAt <= until;

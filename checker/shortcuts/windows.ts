@@ -24,9 +24,8 @@ export interface RefutedWindow {
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if the window was found after the model's `simplify` had rewritten the history. The
-   * violation is then proven only for the object's real initial state, not for every start state.
-   * `operations` has the rewritten operations, and `culprits` has the original ones.
+   * True if the model's `simplify` has rewritten `operations` (but not `culprits`). The proof then
+   * holds only for the object's real initial state.
    */
   readonly isSimplified?: boolean;
 }
@@ -39,7 +38,7 @@ const SHORT_SIZES = [2, 4];
  * searches need far fewer steps.
  */
 const STEPS_FOR_SHORT = 1_000;
-/** Building a start state costs one step for this many list elements or string characters. */
+/** How many list elements or characters of a start state count as one step of the budget. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
@@ -52,7 +51,7 @@ export class Windows {
   readonly #operations: readonly Operation[];
   readonly #picker: WindowPicker;
   #states: readonly Json[] | null;
-  /** The step limit of the last attempt to enumerate all reachable states. */
+  /** The largest step budget tried so far for listing all reachable states. A retry needs more. */
   #lookedFor = 0;
   #stepsLeft = 0;
   /** All return times, sorted. `refuteAfter` has examined the first `#lookedAt` of them. */
@@ -149,9 +148,8 @@ export class Windows {
   }
 
   /**
-   * Looks for a start state from which only the last answer is wrong, so that the explanation
-   * blames that answer and not an earlier one. Returns a model that begins in that state, or null
-   * if a quick search finds none.
+   * Returns a copy of the model whose initial state explains every answer but the last, or null if
+   * none is found. With that model, the explanation blames the last answer.
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -168,8 +166,8 @@ export class Windows {
   /**
    * Tries to prove that the operations have no linearization from any start state.
    *
-   * @returns null if the proof fails or runs out of steps. Otherwise a copy of the model, whose
-   *   initial state is the start state that explained the most answers.
+   * @returns on success, a copy of the model that starts in the state that explained the most
+   *   answers; null if there is a linearization or the steps run out
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -185,8 +183,7 @@ export class Windows {
   }
 
   #startModelAt(state: Json): Model {
-    // Remove the model's `firstWrong` method, because it always replays an order from the original
-    // initial state, not from `state`.
+    // Drop `firstWrong`: it would verify orders from the original initial state, not from `state`.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }

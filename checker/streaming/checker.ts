@@ -123,8 +123,8 @@ export class Checker {
 
   /**
    * How much data the checker holds now. These numbers do not grow with the length of the history.
-   * The register engine `zones` reports its values as `states`, and its cas chains as
-   * `configurations`.
+   * For the `zones` engine, `states` counts register values, and `configurations` counts chains of
+   * values such as write(1), cas(1, 2).
    */
   get held(): { operations: number; configurations: number; states: number } {
     return this.#partitions.held;
@@ -144,7 +144,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // Interpret the operation first: advancing the clock may pass the operation to an engine.
+      // This must come before `advanceTo`, which may already hand the operation to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
@@ -193,7 +193,7 @@ export class Checker {
     throw new HistoryError(line, id, describeRefusal(this.#model, recorded, problem));
   }
 
-  /** Confirms the violation if an object was refuted. */
+  /** Returns the stream's status. If an engine has found a violation, confirms it first. */
   #updateStatus(): StreamStatus {
     const { refuted } = this.#partitions;
     if (refuted === null) {

@@ -40,8 +40,8 @@ export class EventQueue {
   }
 
   /**
-   * Advances the clock. Returns are held back while a call with the same time may still arrive;
-   * once the clock has moved on, they join the queue.
+   * Advances the clock, and queues the returns before `time`. They had to wait in case a call with
+   * the same time arrived.
    */
   advanceTo(time: number): void {
     if (time <= this.#time) return;

@@ -10,10 +10,7 @@ import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
 const BYTES_PER_OPERATION = 400;
-/**
- * When the `zones` engine finds a violation, `#refute` may run a second check for an earlier one.
- * This is the memory budget of that check.
- */
+/** The memory budget for checking whether a violation that `zones` found is the earliest one. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
 /** An object's status so far. If the object was given up, this names the budget that ran out. */
@@ -61,16 +58,13 @@ export class PartitionStream {
     this.advance();
   }
 
-  /**
-   * Passes the queued events to the engine. Stops at the call of an operation that is still
-   * pending.
-   */
+  /** Passes queued events to the engine, until it reaches an operation that has not completed. */
   advance(): void {
     while (this.status === 'undecided') {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Create the sub-operations only once: engines need the same objects at call and return.
+      // Cache the sub-operations, because engines match a return to its call by reference.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -132,8 +126,8 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // The `zones` engine has left a failed cas unchecked, and that cas may be an earlier violation.
-    // Replay the unverified events with the general engine, `Frontier`, to find out.
+    // An earlier failed cas may be the first wrong answer, but `zones` could not tell. The general
+    // engine can, so replay the unverified events with it.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -182,8 +176,8 @@ export class PartitionStream {
 interface Continuation {
   readonly frontier: Frontier;
   /**
-   * A correction to add to `PartitionStream.explained`. For example, it is -2 if the frontier could
-   * not explain the last two answers that were already counted there.
+   * The change in the number of explained answers: 0 if the frontier explains all that `zones` did,
+   * -2 if it stops two answers earlier.
    */
   readonly explained: number;
   /** Why the replay stopped early, and at which operation. Null if it replayed all events. */

@@ -37,8 +37,8 @@ export class Partitions {
   }
 
   /**
-   * Advances the clock of all objects. A return is held back while a call with the same time may
-   * still arrive, so this releases the returns that are earlier than `time`.
+   * Advances the clock of all objects, and checks the returns before `time`. They had to wait in
+   * case a call with the same time arrived.
    */
   advanceTo(time: number): void {
     // Many events can have the same time, so do not loop over the objects for each of them.
@@ -127,7 +127,7 @@ export class KeptOperations<T> {
   }
 
   /**
-   * Records that the object keeps one more operation.
+   * Adds 1 to the number of operations that are kept for an object.
    *
    * @returns the object that must now drop its operations to stay within the limit, or null
    */

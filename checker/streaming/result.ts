@@ -24,8 +24,8 @@ export interface StreamViolation {
    */
   readonly counterexample: Counterexample | null;
   /**
-   * The method that confirmed the violation, or null if time ran out. If older operations were
-   * already dropped, `search` confirms it on the recent ones, from every possible start state.
+   * The method that confirmed the violation, or null if time ran out. It is `search` if the checker
+   * kept only the object's recent operations.
    */
   readonly refutedBy: string | null;
 }

@@ -18,8 +18,8 @@ export interface StreamEngine {
   /** The engine's name in results. */
   readonly name: string;
   /**
-   * How much data the engine holds. The register engine, `ZonesStream`, reports its values as
-   * `states`, and its cas chains as `configurations`.
+   * How much data the engine holds. For the `zones` engine, `states` counts register values, and
+   * `configurations` counts chains of values such as write(1), cas(1, 2).
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**
@@ -27,8 +27,8 @@ export interface StreamEngine {
    */
   readonly window: readonly Operation[];
   /**
-   * One entry for each order that was possible at the last checkpoint. An entry has the object's
-   * state, and the pending operations that the order had already linearized.
+   * The configurations that were possible at the last cut (checkpoint). Each has the object's
+   * state, and the pending operations that had already taken effect.
    */
   readonly starts: readonly SegmentStart[];
 
@@ -43,9 +43,9 @@ export interface StreamEngine {
   passReturn(operation: Operation): ReturnResult;
 
   /**
-   * Must be called after the last return. Verifies what has not been verified yet.
+   * Verifies the rest of the order. Call it after the last return.
    *
-   * @returns false if the engine cannot decide the object after all
+   * @returns true if the object is valid; false if another engine must decide it
    * @throws Error if an order is wrong, which is a bug of this checker and never a verdict
    */
   finish(): boolean;

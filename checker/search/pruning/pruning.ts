@@ -28,7 +28,7 @@ export class Pruning {
     this.#states = states;
   }
 
-  /** The latest return time of any answer that was used to prune an order. */
+  /** The return time of the latest answer that made the search skip an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -42,7 +42,11 @@ export class Pruning {
     return this.#outlook?.isHopeless === true;
   }
 
-  /** Must be called when an operation is linearized (1), and when that is undone (-1). */
+  /**
+   * Updates the counts of the operations that remain to be linearized.
+   *
+   * @param linearized 1 if the search has linearized the operation, -1 if it has undone that
+   */
   count(position: number, linearized: 1 | -1): void {
     this.#requiredValues?.count(position, linearized);
     this.#outlook?.count(position, linearized);
@@ -55,15 +59,18 @@ export class Pruning {
     return this.#identical.canPostpone(position, current);
   }
 
-  /** False if the remaining operations cannot be linearized after the step to `next`. */
+  /**
+   * True if the remaining operations may still have a linearization after the operation at
+   * `position` changes `state` to `next`.
+   */
   allows(state: number, next: number, position: number): boolean {
     if (next !== state && this.#requiredValues?.canReplace(state, position) === false) return false;
     return this.#outlook?.allows(this.#states.at(next), position) ?? true;
   }
 
   /**
-   * If the operation at `position` is a write, this first linearizes the pending writes whose
-   * values nobody reads. They are overwritten at once, so they affect no answer.
+   * Linearizes the pending writes that nobody reads, right before the write at `position`. That
+   * write hides their values. Does nothing if the operation at `position` is not a write.
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);

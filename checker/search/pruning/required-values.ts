@@ -16,31 +16,27 @@ import { NONE, type Timeline } from '../timeline.ts';
  *   any value can make a cas fail.
  */
 export class RequiredValues {
-  /** The latest return time of any answer that was used to prune an order. */
+  /** The return time of the latest answer that made the search skip an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
-  /**
-   * For each kind of operation, `#required` has the value that the object must hold before it, and
-   * `#set` has the value that it writes. NONE means that there is no such value.
-   */
+  /** For each kind of operation, the index of the value it requires (a in cas(a, b)), or NONE. */
   readonly #required: readonly number[];
+  /** For each kind of operation, the index of the value it writes (b in cas(a, b)), or NONE. */
   readonly #set: readonly number[];
   /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
   /**
-   * For each kind of operation, true if the value that it writes may matter even if nobody reads
-   * it. For example, a later append builds on a written list.
+   * For each kind of operation, true if it writes a value that may matter even if nobody reads it,
+   * such as a list that an append extends later.
    */
   readonly #isNeeded: readonly boolean[];
-  /**
-   * For each value, how many operations require it and are not linearized yet. `#readers` counts
-   * the answered operations, and `#possibleReaders` counts the crashed ones.
-   */
+  /** For each value, how many remaining answered operations require it. */
   readonly #readers: number[];
+  /** For each value, how many remaining crashed operations require it. */
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */
   readonly #setters: number[];
@@ -74,7 +70,11 @@ export class RequiredValues {
     }
   }
 
-  /** Must be called when an operation is linearized (1), and when that is undone (-1). */
+  /**
+   * Updates how many remaining operations require and write each value.
+   *
+   * @param linearized 1 if the search has linearized the operation, -1 if it has undone that
+   */
   count(position: number, linearized: 1 | -1): void {
     const kind = this.#kindOf[position] as number;
     const [required, set] = [this.#required[kind] as number, this.#set[kind] as number];
@@ -85,8 +85,8 @@ export class RequiredValues {
   }
 
   /**
-   * Whether the operation may overwrite the current value. It may if a remaining operation can
-   * write that value again, or if no other operation still has to see it.
+   * True if the operation at `position` may overwrite the current value: either no other answer
+   * requires the value, or a remaining operation can write it again.
    */
   canReplace(state: number, position: number): boolean {
     const value = this.#findValue(state);
@@ -99,8 +99,8 @@ export class RequiredValues {
   }
 
   /**
-   * If the operation at `position` is a write, this first linearizes the pending writes whose
-   * values nobody reads. They are overwritten at once, so they affect no answer.
+   * Linearizes the pending writes that nobody reads, right before the write at `position`. That
+   * write hides their values. Does nothing if the operation at `position` is not a write.
    *
    * @param next the state after the operation at `position`
    */
@@ -133,10 +133,7 @@ export class RequiredValues {
     return this.#readers[value] === 0 && this.#possibleReaders[value] === 0;
   }
 
-  /**
-   * Returns the index of the value that the object holds in `state`, for arrays such as `#readers`.
-   * Returns NONE if no operation requires or writes that value.
-   */
+  /** Returns the index of the value in `state`, or NONE if no operation requires or writes it. */
   #findValue(state: number): number {
     let value = this.#valueOfState[state];
     if (value === undefined) {

@@ -12,15 +12,15 @@ export interface Step {
  * only one of them is kept.
  */
 export interface Configuration {
-  /** The number of the state in `LiveStates`. */
+  /** The object's state, as an index into `LiveStates`. */
   state: number;
   /** One bit per pending operation, set if it is linearized. See `PendingOperations`. */
   mask: Int32Array;
-  /** How many crashed operations are linearized in `mask`. */
+  /** How many of the bits set in `mask` belong to crashed operations. */
   readonly used: number;
   /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /** The index of this configuration's ancestor among the configurations at the last checkpoint. */
+  /** Where `steps` begins: an index into the configurations saved at the last cut (checkpoint). */
   from: number;
 }
 

@@ -117,7 +117,7 @@ export class Expansion {
     }
   }
 
-  /** Branches on which pending operation takes effect next. Read-only ones need no branch. */
+  /** Queues a new configuration for each operation that can change the state next. */
   #expand(one: Configuration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
@@ -151,10 +151,7 @@ export class Expansion {
     this.#todo[one.used]?.push(one);
   }
 
-  /**
-   * Adds the configuration to the results. Clears the returning operation's bit in the mask, so
-   * that another operation can reuse it.
-   */
+  /** Adds the configuration to the results, with the returning operation's bit freed for reuse. */
   #passReturn(one: Configuration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);
@@ -166,8 +163,8 @@ export class Expansion {
 /**
  * Returns the crashed operations that are worth trying now, in groups of identical ones.
  *
- * For a register, a crashed write is worth trying only if a pending operation needs its value. But
- * if a pending cas is going to fail, all writes are tried: any value may be why it fails.
+ * For a register, these are the writes whose values a pending operation needs. If a pending cas was
+ * answered with a mismatch, all writes are returned, because any value may have caused it.
  */
 function findUsableClasses(
   pending: PendingOperations,

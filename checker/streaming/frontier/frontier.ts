@@ -125,8 +125,8 @@ export class Frontier implements StreamEngine {
   }
 
   /**
-   * Verifies the configuration's order since the last cut (checkpoint). Returns the starting point
-   * for the next verification.
+   * Verifies a configuration's order since the last cut (checkpoint). Returns where that order
+   * ends: the object's state, and the pending operations that have taken effect.
    */
   #verify(one: Configuration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;

@@ -83,8 +83,8 @@ export class PendingOperations {
   }
 
   /**
-   * True if the slot's operation can be linearized next. It must not be linearized in `mask` yet,
-   * and it must not be waiting for an earlier sub-operation.
+   * True if the slot's operation can be linearized next: its bit in `mask` is clear, and any
+   * earlier sub-operation has taken effect.
    */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;

@@ -5,7 +5,7 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import type { StateOperations } from '../../models/state-operations.ts';
 import { type MustContain, replay } from '../../replay.ts';
 
-/** Where an order resumes after a checkpoint. Everything before it has been verified. */
+/** The configuration at a cut (checkpoint), from which the next part of an order is verified. */
 export interface SegmentStart {
   readonly state: Json;
   /** The ids of the pending operations that are linearized already. */
@@ -51,14 +51,17 @@ export function findSegmentProblem(
 }
 
 /**
- * Returns the model's helpers for building operations that set or test a state. Returns null for a
- * custom model, because it may have inherited helpers that do not match its behavior.
+ * Returns the functions that express a state as operations, such as write(3) for a register that
+ * holds 3. Returns null for a custom model, which may have inherited ones that do not fit it.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
-/** Returns a model that verifies that an order leads from state `from` to state `to`. */
+/**
+ * Returns a copy of the model whose `firstWrong` replays an order from the state `from`, and
+ * requires it to end in the state `to`.
+ */
 function anchorModel(
   model: Model,
   { reach, confirm }: StateOperations,
