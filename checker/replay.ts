@@ -58,7 +58,7 @@ export function hasAnswer({ outcome }: Operation): boolean {
   return outcome === 'ok' || outcome === 'mismatch';
 }
 
-/** Like `hasAnswer`, but reads the table directly, so that no `Operation` is allocated. */
+/** True if the operation at `position` has an answer. Does not allocate an `Operation`. */
 export function isAnswered({ outcomes }: Rows, position: number): boolean {
   const outcome = outcomes[position];
   return outcome === OK || outcome === MISMATCH;
@@ -86,8 +86,8 @@ function findSequenceProblem(ordered: Iterable<Operation>): string | null {
 }
 
 /**
- * Returns a message if the order contradicts real time, or null. Operations that are missing from
- * the order count as coming after it.
+ * Returns a message if the order contradicts real time, or null. An answered operation that the
+ * order leaves out is treated as if it came last.
  */
 function findRealTimeProblem(
   rows: Rows,

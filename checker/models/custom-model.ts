@@ -52,8 +52,9 @@ export function addRuntimeChecks(model: Model): Model {
 }
 
 /**
- * Runs `action`, which calls the custom model. Any error becomes a `ModelError`. `from` returns a
- * description of the call for the error message.
+ * Runs a call to the custom model, and rethrows any error as a `ModelError`.
+ *
+ * @param from describes the call, for the error message
  */
 function attempt<T>(model: string, from: () => string, action: () => T): T {
   try {
@@ -108,8 +109,9 @@ function copyProperties(model: Model): Model {
 /** Thrown for a part of a state that is not a JSON value. */
 class NotJson {
   readonly value: unknown;
-  /** `what` names the kind of value, such as `a Map`. `instead` suggests a replacement. */
+  /** The kind of value, such as `a Map`. */
   readonly what: string;
+  /** The suggested replacement, such as `a sorted list` for a `Set`. */
   readonly instead: string;
 
   constructor(value: unknown) {

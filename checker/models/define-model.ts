@@ -40,6 +40,6 @@ export function defineModel<S>(definition: ModelDefinition<S>): Model {
     objection: () => null,
     ...definition,
   };
-  // The cast is safe: the checker passes a model only states that the model itself returned.
+  // The cast is safe: every state that the model receives came from its own `init` or `step`.
   return model as unknown as Model;
 }

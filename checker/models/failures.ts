@@ -80,8 +80,9 @@ export function interpretFailure(operation: Operation): Finding | null {
 }
 
 /**
- * Like `findingIn`, but ignores the exact error `precondition-failed`. Servers written for
- * Maelstrom (Jepsen's workbench) may send that error without having compared any value.
+ * Returns what the error of a failed operation reveals about the object, or null. The exact error
+ * `precondition-failed` reveals nothing: servers written for Jepsen's Maelstrom may send it without
+ * having compared any value.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);

@@ -18,12 +18,12 @@ export function takeUntilValueIsKnown(operations: readonly Operation[]): readonl
 }
 
 /**
- * Returns the values that a key may have had before these operations. A value counts as "seen" if a
- * read returned it or a cas compared with it. The result has:
+ * Returns the initial values that are worth trying for a key:
  *
- * - null, and every seen value
- * - each prefix of a seen list, if there are enough appends to complete it
- * - one string and one list that were not seen; they stand for all other values
+ * - null
+ * - every value that a read returned or a cas compared with
+ * - each such list without its last 1 to n elements, where n is the number of appends
+ * - one new string and one new list, which stand for all other values
  */
 export function listStartValues(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {
@@ -62,7 +62,10 @@ export function listPrefixStates(
 }
 
 /**
- * Like `listPrefixStates`, for strings. `appended` is the maximum number of appended characters.
+ * Returns the initial strings that are worth trying, given that reads returned the strings `seen`.
+ * The last entry is a string that no read saw; it stands for all other initial strings.
+ *
+ * @param appended the maximum number of characters that were appended
  */
 export function listTextPrefixStates(seen: readonly string[], appended: number): readonly string[] {
   const states = new Set<string>();

@@ -7,8 +7,8 @@ import type { StateOperations } from './state-operations.ts';
  * Optional hints that make a model faster to check, or enable extra features. A custom model needs
  * none of them. A wrong hint can cause a wrong verdict.
  *
- * The tests require two hints of each built-in model: `firstWrong` and `states`. A model may omit
- * `states` if its `testing.ts` lists only the initial state.
+ * A built-in model must have `firstWrong`. It also needs `states` if its `testing.ts` lists any
+ * state besides the initial one.
  */
 export interface ModelHints<S = Json> {
   // Reading a history
@@ -44,8 +44,9 @@ export interface ModelHints<S = Json> {
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
 
   /**
-   * Operations that set a state and read a state. The streaming check puts them around an order, to
-   * verify that it leads from one state to another. Only built-in models have them.
+   * Creates synthetic operations that put the object into a given state, or test that it is in that
+   * state. The streaming check uses them to verify the orders between two cuts. Only built-in
+   * models have this hint.
    */
   readonly states?: StateOperations;
 
@@ -58,7 +59,8 @@ export interface ModelHints<S = Json> {
   readonly onlyValuesCount?: boolean;
 
   /**
-   * Drops `info` operations that cannot affect the verdict of the history or of any prefix of it.
+   * Drops crashed operations that do not matter, such as a write that nobody read. The verdict must
+   * stay the same, for the whole history and for each prefix of it.
    *
    * @param operations the operations on one object, except failed operations and unanswered reads
    */
@@ -102,7 +104,10 @@ export interface ModelHints<S = Json> {
 
   // Choosing the initial value
 
-  /** Enables `withInitialValue`. Returns `expected …, got …` for an invalid value, or else null. */
+  /**
+   * Validates an initial value. Returns `expected …, got …` if it is invalid, or else null.
+   * `withInitialValue` accepts only models that have this hint.
+   */
   objectionToInitial?(value: Json): string | null;
 
   /**
@@ -114,13 +119,13 @@ export interface ModelHints<S = Json> {
    */
   possibleInitialValues?(operations: readonly Operation[], max: number): readonly Json[] | null;
 
-  /** Set by `withInitialValue`. */
+  /** The value that every object starts with, as passed to `withInitialValue`. */
   readonly initialValue?: Json;
 
   /** The initial value of each key. Set by `withInitialValues`. */
   readonly initialValues?: Readonly<Record<string, Json>>;
 
-  /** Set by `withInitialValues(model, 'any')`: the object may start with any value. */
+  /** True if an object may start with any value, as after `withInitialValues(model, 'any')`. */
   readonly isInitialUnknown?: boolean;
 }
 
@@ -136,9 +141,9 @@ export interface Growth<S = Json> {
   /** True if appends alone can turn `state` into the value that the read `seen` returned. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
-   * True if, after the append `operation`, the state is still a prefix of the result of the read
-   * `seen`. The caller has already checked `leadsTo(state, seen)`, so only the appended part needs
-   * to be compared.
+   * True if `operation` appends exactly what comes next in the result of the read `seen`. For
+   * example, if `state` is "a" and the read returned "abc", then appending "b" fits. You can assume
+   * that `state` is a prefix of the result.
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
@@ -160,8 +165,8 @@ export interface Holding {
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
   /**
-   * True if a write of `value` may matter even if nothing reads that value. For example, a later
-   * append may need a list to extend. Default: false.
+   * True if other operations can depend on `value` without reading it, as an append depends on the
+   * list that it extends. Default: false.
    */
   isNeeded?(value: Json): boolean;
 }
@@ -169,13 +174,13 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The latest return time of any answer that the rewrite relies on. */
+  /** The time by which all answers that were used to rewrite the operations had returned. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
   /**
-   * Returns `ids`, plus the ids of the operations that justify their rewrite. For example, the
-   * rewrite of an append is justified by the read that shows its position in the list.
+   * Returns `ids`, plus the ids of the operations that were used to rewrite them. For example,
+   * rewriting an append uses the read that shows its position in the list.
    */
   withSources(ids: readonly number[]): readonly number[];
 }
@@ -185,15 +190,16 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The latest return time of any answer that has made this look-ahead refuse a step. */
+  /** The time by which all answers that were used to prune orders had returned. */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;
   /** Call with `change` 1 when operation `index` is linearized, and with -1 to undo that. */
   count(index: number, change: 1 | -1): void;
   /**
-   * Whether the search may linearize operation `index` now. `next` is the state after it. Return
-   * false only if the remaining operations would have no valid order. Called before `count`.
+   * True if the search should try operation `index` next, which leads to the state `next`. When in
+   * doubt, return true: false claims that the remaining operations would have no valid order. The
+   * search calls this before `count`.
    */
   allows(next: S, index: number): boolean;
 }

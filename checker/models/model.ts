@@ -32,14 +32,15 @@ export interface Model<S = Json> extends ModelHints<S> {
   readonly name: string;
 
   /**
-   * Returns the state of a new object. `value` comes from `withInitialValue`; you can ignore it.
+   * Returns the state of a new object. `value` is the initial value that was passed to
+   * `withInitialValue`, if any. A custom model does not need it.
    */
   init(value?: Json): S;
 
   /**
-   * Returns the state after the operation. Returns REFUSED if the operation cannot give its
-   * recorded answer in this state. An `info` operation has no answer to check, so refuse it only if
-   * it would have no effect in this state.
+   * Returns the state after the operation, or REFUSED if its recorded answer is impossible in this
+   * state. For a crashed operation (`info`), return the state as if it took effect, or REFUSED if
+   * it cannot take effect here.
    */
   step(state: S, operation: Operation): S | typeof REFUSED;
 

@@ -46,7 +46,7 @@ export function isZeroValue(value: Json | undefined): value is undefined | null 
   return value === undefined || value === null || value === 0 || value === '' || value === false;
 }
 
-/** True if a list or object contains null, the placeholder for a result in an invocation. */
+/** True if a list or object contains null. Invocations often have null where a result will go. */
 function containsNull(value: Json): boolean {
   return typeof value === 'object' && value !== null && Object.values(value).includes(null);
 }

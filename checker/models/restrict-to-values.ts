@@ -2,8 +2,8 @@ import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Implements `Model.restrict` for sets and lists. A read keeps only the given `values` in its
- * result. Any other operation is kept if its argument is in `values`, and else becomes null.
+ * Returns the part of a set or list operation that concerns `values`, or null if there is none.
+ * With the values {1}, a read of `[1, 2]` becomes a read of `[1]`, and `add(2)` becomes null.
  */
 export function restrictToValues(
   operation: Operation,

@@ -2,9 +2,9 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Expresses states as operations, because `Model.firstWrong` accepts only operations. To verify
- * that an order leads from state `a` to state `b`, give `firstWrong` the operations of `reach(a)`,
- * then the order, then the operations of `confirm(b)`.
+ * Creates synthetic operations that put an object into a state, or test that it is in that state.
+ * An order leads from state `a` to state `b` if this sequence is valid: `reach(a)`, the order,
+ * `confirm(b)`.
  */
 export interface StateOperations {
   /** Returns operations that take a newly created object to `state`. */

@@ -70,8 +70,7 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // `asked` is undefined for a cas that failed its comparison. Any value other than the expected
-  // one explains that failure, so make one up by wrapping the input in a list.
+  // A failed cas fits any value except the one that it expected, so `[input]` will do.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

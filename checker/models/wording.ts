@@ -55,8 +55,9 @@ export function createWording(
 }
 
 /**
- * Calls `createWording` for a sentence about the violating operation. `others` are the other
- * operations and times that the sentence mentions.
+ * Returns the helpers that name the object and format times in a sentence about a violation.
+ *
+ * @param others the operations and times that the sentence mentions besides the violating operation
  */
 export function wordViolation(
   { clock, violatingOperation }: Violation,

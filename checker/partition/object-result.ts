@@ -17,8 +17,8 @@ interface ResultLimits extends CounterexampleLimits {
 }
 
 /**
- * Starts the timer for minimizing counterexamples. Returns a function that tells whether time is
- * left. For example, with the argument 0.5 it is true during the first half of the available time.
+ * Starts the time budget for minimizing counterexamples. Returns a function `hasTime(share)`: for
+ * example, `hasTime(0.5)` is true until half of the budget is spent.
  *
  * @param endMs when the whole check must end, on the clock of `nowMs`
  */
@@ -60,7 +60,7 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
   }
   const isValid = linearization !== null;
   const isRefuted = hasSearch(phase) && partition.isRefuted;
-  // Avoids object spread, which is slow when there are many objects.
+  // The fields are listed one by one, because a spread is slow for a history with many keys.
   return {
     key: subject.key,
     verdict: isValid ? 'valid' : isRefuted ? 'violation' : 'inconclusive',

@@ -24,7 +24,10 @@ interface Classification {
   readonly keys: readonly (string | null)[];
   /** For each operation, the index of its key in `keys`. Null if there is only one key. */
   readonly objects: Int32Array | null;
-  /** For each operation: 0 if it failed or is an unanswered read, else 1. Null if all are 1. */
+  /**
+   * For each operation, 1 if a linearization may need it. Failed operations and unanswered reads
+   * get 0. The array is null if every entry would be 1.
+   */
   readonly isCandidate: Uint8Array | null;
   /** The operations after the model's `interpret`. */
   readonly rows: Rows;

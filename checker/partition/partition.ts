@@ -29,7 +29,7 @@ const MIN_VERIFYING_STEPS = 10_000;
 interface CheckContext {
   readonly model: Model;
   readonly memory: Memory;
-  /** Tried before the search, in this order. */
+  /** The engines to try, in this order, before falling back to the search. */
   readonly engines: readonly Engine[];
 }
 
@@ -154,8 +154,8 @@ export class Partition {
   }
 
   /**
-   * Replaces the search's proof of a violation by the smaller proof in `shortcut`, if a new search
-   * confirms the smaller one.
+   * Switches to the violation that `shortcut` found, because it involves fewer operations. A new
+   * search must confirm it first.
    */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
@@ -212,8 +212,8 @@ class RowSubject implements Subject {
     this.#rows = rows;
   }
 
-  // `rows` and `operations` are getters so that a spread does not copy them. Otherwise
-  // `{ ...subject, operations }` would combine the new operations with the old `rows`.
+  // These are getters, which a spread skips. A copy such as `{ ...subject, operations }` must not
+  // inherit `rows`, which would still hold the old operations.
   get rows(): Rows {
     return this.#rows;
   }

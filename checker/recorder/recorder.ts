@@ -94,9 +94,8 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // An error after a read has returned means that its result could not be converted to JSON.
-      // Record `ok` without a value: the check then rejects the history instead of ignoring the
-      // read.
+      // If a read returned a result that is not JSON, record `ok` without a value. The check then
+      // rejects the history, whereas it would silently ignore a `fail`.
       end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };

@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** `#canAddUpTo` tracks at most this many subset sums. With more, it gives up and returns true. */
+/** How many subset sums the look-ahead tracks before it gives up and allows the add. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
@@ -11,7 +11,7 @@ const MAX_SUBSET_SUMS = 8;
  * take effect in the order of their results, so the next read is known. The look-ahead refuses an
  * add that makes the result of that read unreachable.
  *
- * @returns null if the history has adds of both signs and does not have exactly one read
+ * @returns null for a history with adds of both signs, unless it has exactly one read
  */
 export function createCounterOutlook(operations: readonly Operation[]): Outlook | null {
   const amounts = operations.map(({ f, input }) => (f === 'add' ? Number(input) : 0));

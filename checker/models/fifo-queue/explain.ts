@@ -21,7 +21,7 @@ const MAX_NAMED_ITEMS = 5;
  */
 export interface QueueItem {
   readonly enqueue: Operation;
-  /** Null if the item is never dequeued; its dequeue times are infinite then. */
+  /** The dequeue that took the item. If there is none, both dequeue times are Infinity. */
   readonly dequeue: Operation | null;
   readonly enqueueFrom: number;
   readonly enqueueTo: number;
@@ -56,8 +56,8 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * An item that was enqueued before the queue was found empty. Set only for a drain, which takes
-   * its items first and finds the queue empty last.
+   * An item that the same drain took before it found the queue empty. The drain cannot have ended
+   * before this item was enqueued. Null if no such item is needed to prove the violation.
    */
   readonly after: Item | null;
 }
@@ -67,7 +67,10 @@ interface LeftOver {
   readonly kind: 'left over';
   readonly dequeue: Operation;
   readonly values: readonly Json[];
-  /** `dequeue`, the enqueues of `values`, and the other dequeues that may have taken `values`. */
+  /**
+   * The dequeue that found the queue empty, the enqueues of the left-over values, and all dequeues
+   * that may have taken those values.
+   */
   readonly culprits: readonly Operation[];
 }
 

@@ -66,8 +66,8 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A crashed dequeue usually has no output, and may take any value. But when only a prefix of the
-  // history is checked, dequeues that return later count as crashed and keep their output.
+  // A dequeue without an output may take any value. Even a crashed dequeue can have an output: when
+  // a prefix of the history is checked, a dequeue that returns later is marked as crashed.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -110,17 +110,17 @@ function validateDrain(operation: Operation): string | null {
 }
 
 /**
- * Drops each crashed enqueue whose value no dequeue returned. A valid order stays valid without
- * that enqueue, and without any crashed dequeue that took its value.
+ * Drops each crashed enqueue whose value no dequeue returned. Such an enqueue may simply never have
+ * happened.
  *
- * All crashed dequeues are kept: without them, a prefix of the history might not be linearizable.
+ * Crashed dequeues are all kept, because a prefix of the history may need them.
  */
 function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // When only a prefix of the history is checked, the dequeues of an unfinished drain count as
-    // crashed, but keep their outputs.
+    // Even a crashed dequeue can have an output: when a prefix of the history is checked, a dequeue
+    // that returns later is marked as crashed.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }

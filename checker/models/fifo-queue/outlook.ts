@@ -4,19 +4,22 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { foundEmpty } from './facts.ts';
 
-/** `findWrongEmpty` takes quadratic time, so it gives up if it would need more steps than this. */
+/** The step limit for `findWrongEmpty`, which takes quadratic time. */
 const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
 /** What `QueueOutlook` counts for each value of a queue. */
 interface QueueValue {
   /**
-   * Each dequeue of this value sets a deadline for one enqueue of it: the dequeue's return time.
-   * The entries are indexes into `Deadlines`, earliest first.
+   * Indexes into `Deadlines`, earliest first: one for each dequeue that returned this value. The
+   * value must have been enqueued n times before the nth of these dequeues returns.
    */
   readonly deadlines: number[];
   /** How many times the value has been enqueued so far. */
   enqueued: number;
-  /** How many dequeues of this value began by the earliest unmet deadline (see `QueueOutlook`). */
+  /**
+   * How many dequeues can take this value in time. A dequeue counts if it returned this value, and
+   * was called no later than `Deadlines.first`.
+   */
   takers: number;
   /**
    * How many copies of this value are left over for crashed dequeues. For example, if the whole
@@ -53,21 +56,15 @@ class QueueOutlook implements Outlook {
   readonly #operations: readonly Operation[];
   readonly #valueByIndex: readonly (QueueValue | null)[];
   readonly #deadlines: Deadlines;
-  /** Maps the index of each answered dequeue to the index of its return time in `#deadlines`. */
+  /** For each answered dequeue, the position of its return time in `#deadlines`. */
   readonly #deadlineByIndex = new Map<number, number>();
   /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
-  /**
-   * The return time of an answered dequeue is a deadline for enqueuing its value. `#called` counts
-   * the `#takers` that were called no later than the first deadline whose value is still missing.
-   * `#crashed` counts the crashed ones among them.
-   */
+  /** How many dequeues in `#takers` were called no later than the time `#deadlines.first`. */
   #called = 0;
+  /** How many crashed dequeues were called no later than the time `#deadlines.first`. */
   #crashed = 0;
-  /**
-   * The number of enqueued items that only a crashed dequeue can take, because no answered dequeue
-   * of their value was called early enough.
-   */
+  /** How many of the items enqueued so far need a crashed dequeue to leave the queue in time. */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
   readonly #enqueued: QueueValue[] = [];

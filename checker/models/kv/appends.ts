@@ -6,16 +6,16 @@ import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
- * The `f` that `rewriteAppendsAsCas` gives to an append whose value nobody observed. Such an append
- * sets the state to `[]`, a placeholder for "some list that is never read".
+ * The name of a synthetic operation that replaces an append whose value nobody observed. It sets
+ * the state to `[]`, which stands for any list that is never read.
  */
 export const UNREAD_APPEND = 'append unread';
 
 /** An append whose value appears in a list that a read or cas observed. */
 interface ObservedAppend {
   /**
-   * The key's value before the append; null if it had none. A list that ends with an appended
-   * element is shortened to that element: `[1, 2]` is stored as `[2]`.
+   * The list that this append extended; null if the key had no value. If an earlier append produced
+   * that list, only its last element is stored: `[2]` stands for `[1, 2]`.
    */
   readonly before: Json;
   /** The return time and the id of the first operation that observed the appended value. */
@@ -47,8 +47,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // `isSeen` is false if this list contradicts the order of elements in another answer. The list
-    // then becomes `[last, last]`, which nothing writes, so the violation is preserved.
+    // A list that contradicts another answer must stay impossible to read. So it becomes
+    // `[last, last]`, a value that no operation writes.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -83,8 +83,8 @@ function collectStates(
 }
 
 /**
- * Implements `Simplified.withSources`. If an operation in `ids` appends or observes a list element,
- * the result also includes that element's append and its first observer.
+ * Returns `ids`, plus two ids for each list element that these operations mention: the append of
+ * the element, and the first operation that observed it.
  */
 function withSources(
   ids: readonly number[],
@@ -112,8 +112,8 @@ function withSources(
 }
 
 /**
- * Returns the appended values. Returns null if there are none, or if they do not identify the
- * lists, for example because a value was appended twice.
+ * Returns the set of appended values. Returns null if nothing was appended, or if a list could be
+ * built in several ways, for example because a value was appended twice.
  */
 function collectUniqueAppends(
   operations: readonly Operation[],
@@ -155,8 +155,8 @@ function findObservedAppends(
 }
 
 /**
- * True if the operation observes a list that `rewriteAppendsAsCas` cannot represent. There are two
- * such cases: the list is empty, or it has an appended element that no `ok` operation observed.
+ * True if this read or cas prevents rewriting the appends as cas operations. It does so if its list
+ * is empty, or has an appended element that appears in no successful read or cas.
  */
 function mayCompare(
   operation: Operation,
@@ -176,9 +176,9 @@ function getObservedValue(operation: Operation): Json | undefined {
 }
 
 /**
- * Returns a pair `[element, list before it]` for each appended element of `list`. For example,
- * `[1, 2, 3]` gives `[1, null]`, `[2, [1]]` and `[3, [2]]`. In the last pair, `[2]` is short for
- * `[1, 2]`: see `rewriteAppendsAsCas`.
+ * Returns the appends that built `list`, each as `[appended value, previous list]`. A previous list
+ * that an append produced is shortened to its last element. So `[1, 2, 3]` gives `[1, null]`,
+ * `[2, [1]]` and `[3, [2]]`.
  */
 function listAppends(
   list: Json | undefined,
@@ -194,8 +194,8 @@ function listAppends(
 }
 
 /**
- * True if an append can extend `value`. A write of such a value may matter even if nothing reads
- * it. `[]` is excluded, because it is the placeholder that `UNREAD_APPEND` sets.
+ * True for null and for a non-empty list. An append may build on such a value, so writing it
+ * matters even if nobody reads it.
  */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
@@ -208,7 +208,7 @@ export function dropUnobservedKvWrites(operations: readonly Operation[]): readon
   return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** Tells which value each operation requires and sets, after `rewriteAppendsAsCas`. */
+/** Tells which value a get, put, cas or delete expects to find, and which value it writes. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** True if any of the operations is an append that did not fail. */

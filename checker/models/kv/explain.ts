@@ -18,7 +18,7 @@ export function explainKv(violation: Violation): string | null {
     const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
     if (wasPut) return explainRegister({ ...violation, operations: others });
   }
-  // `explainRepeated` counts only appends, so it would miss the elements of an initial list.
+  // An element of an initial list needs no append, so counting appends would prove nothing.
   return isList(violation.initialValue) ? null : explainRepeated(violation);
 }
 

@@ -64,7 +64,7 @@ export const kv: Model<Json> = {
   growth: {
     replaces: ({ f }) => f !== 'append' && f !== 'get',
     becomes: (operation) => registerHolding.sets(operation) ?? null,
-    // The operation may also be a failed cas. Unlike a get, it does not reveal the list.
+    // Only a get reveals the list, so a failed cas fits every state.
     leadsTo: (state, { f, output = null }) =>
       f !== 'get' || sameJson(state, output) || (isList(output) && beginsWith(output, state ?? [])),
     staysOn: (state, { input = null }, { f, output = null }) => {
@@ -147,8 +147,8 @@ function holds(held: string | readonly string[], value: unknown): boolean {
 }
 
 /**
- * Returns the JSON text of each element of a list, or null for any other value. `held` is either
- * the JSON text of the whole value, or an array that already has one text per element.
+ * Returns the elements of a list as JSON texts, or null if `held` is not a list. For example, the
+ * text `[1,2]` gives the texts `1` and `2`. An array of texts is returned unchanged.
  */
 function toElementTexts(held: string | string[]): string[] | null {
   if (typeof held !== 'string') return held;

@@ -34,7 +34,7 @@ export interface Inversion {
   /** The reads put `first` before `second`, but `first` was called after `second` returned. */
   readonly first: Operation;
   readonly second: Operation;
-  /** The read that saw `first` before `second`. Null unless both are appends. */
+  /** The read that shows the order of the two appends. Null if `first` or `second` is a read. */
   readonly read: Operation | null;
 }
 

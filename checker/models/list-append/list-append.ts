@@ -95,10 +95,7 @@ function validateListOperation(operation: Operation): string | null {
   );
 }
 
-/**
- * Drops crashed appends of values that no read saw. Such an append can only come after all reads,
- * so any valid order is also valid without it.
- */
+/** Drops each crashed append whose value no read saw. It may simply never have happened. */
 function dropUnseenCrashes(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();

@@ -29,10 +29,11 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Validates a lock operation. Its answer may be any value except `false`.
+ * Validates a lock operation. Returns an error message for an `ok` with:
  *
- * An argument is rejected, because it is probably the lock's name, which belongs in `key`. The
- * exception is a call that returns an object, like `acquire("a1")` with `{"uid":"a1","fence":3}`.
+ * - the answer `false`
+ * - an argument, which is probably the lock's name and belongs in `key`. An argument is allowed if
+ *   the answer is an object, such as `{"uid":"a1","fence":3}`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

@@ -54,9 +54,10 @@ export function createOperationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Drops a crashed acquire if its process has no release that could come after it. Such an acquire
- * only blocks other processes, so any valid order is also valid without it. Nothing is dropped if
- * the history has a refused operation, because a crashed acquire may be the reason for the refusal.
+ * Drops each crashed acquire that its process cannot have released. Such an acquire could only
+ * block others, so no valid order needs it.
+ *
+ * If any operation was refused, nothing is dropped: a crashed acquire may explain the refusal.
  */
 export function dropUnreleasedCrashedAcquires(
   operations: readonly Operation[],

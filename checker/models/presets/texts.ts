@@ -6,7 +6,7 @@ import { rewriteAppendsAsCas } from '../kv/appends.ts';
 
 /** The maximum total length of all answers, in characters. Longer histories are not rewritten. */
 const MAX_TOTAL_TEXT_LENGTH = 50_000_000;
-/** Starts the `Map` key of every list, so that it cannot collide with the key of a string. */
+/** A prefix that distinguishes the `Map` key of a list from the key of a string. */
 const LIST_KEY_PREFIX = '\0';
 
 /**
@@ -60,7 +60,10 @@ function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
 }
 
-/** Undoes `toPutPart`: `[["a"]]` becomes "a", and null becomes "". Other lists stay as they are. */
+/**
+ * Converts the list form of a put back to its string: `[["a"]]` becomes "a", and null becomes "".
+ * Any other value is returned unchanged.
+ */
 function restoreText(value: Json): Json {
   const [first, ...more] = isList(value) ? value : [''];
   return isList(first) && more.length === 0 ? (first[0] ?? '') : (value ?? '');
@@ -91,9 +94,9 @@ class TextSplitter {
   }
 
   /**
-   * Splits `text`, the result of a get, into the strings that were put and appended. Returns
-   * `several` if there is more than one way to split it. If there is no way, it returns a value
-   * that no operation writes, which makes the get impossible.
+   * Returns the strings that were put and appended to build `text`, the result of a get. Returns
+   * `'several'` if the split is ambiguous. If the text cannot be built at all, the result is a
+   * value that no operation writes.
    */
   split(text: string): Json | 'several' {
     const known = this.#known.get(text);
@@ -106,8 +109,8 @@ class TextSplitter {
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
     /**
-     * This is the "word break" algorithm. `from` maps the end offset of each matched part to its
-     * start offset, or to `several` if the text up to that end can be split in more than one way.
+     * For each prefix of `text` that can be built, maps its length to the offset of its last part.
+     * The entry is `'several'` if the prefix can be built in more than one way.
      */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {

@@ -19,7 +19,7 @@ export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
 
-/** The `holding` hint for registers, and for `kv` histories without appends. */
+/** Tells which value a register operation expects to find, and which value it writes. */
 export const registerHolding: Holding = {
   asksFor: (operation) => {
     const { f, output, outcome } = operation;

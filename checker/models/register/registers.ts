@@ -95,10 +95,11 @@ function validateRegisterOperation(operation: Operation, known: readonly string[
 }
 
 /**
- * Creates a register's `interpret`, which translates errors into what they reveal:
+ * Creates a register's `interpret`, which turns a failed operation into what it observed:
  *
- * - `not-found` becomes a read of null.
- * - `exists` shows that the value was not null, so it becomes a `cas(null, …)` with a `mismatch`.
+ * - The error `not-found` shows that the value was null. The operation becomes a read of null.
+ * - The error `exists` shows that the value was not null. The operation becomes a `cas(null, …)`
+ *   whose comparison failed.
  *
  * @param read the name of the model's read operation: `read` or `get`
  * @param hasCas true if the model supports `cas`

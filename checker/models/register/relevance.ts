@@ -34,8 +34,8 @@ interface CrashedWrites {
 }
 
 /**
- * Groups crashed operations by the value that they set. It skips those that must never be dropped:
- * operations that may have made a cas fail, and those whose value passes `isNeeded`.
+ * Groups crashed operations by the value that they write. Leaves out an operation if it may have
+ * made a cas fail, or if `isNeeded` is true for its value.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],

@@ -14,7 +14,7 @@ function draw(context: GeneratorContext): Invocation {
 
 const register: ModelTest = { spec: keyValue, draw, states: [null, 1, '1', [1], { a: 1 }] };
 
-/** Shared with the tests of the `etcd-log` and `knossos-cas-register` presets. */
+/** The test setup for `cas-register`. The presets that are based on this model reuse it. */
 export const casRegister: ModelTest = {
   ...register,
   draw: (context) => (context.chance.percent(20) ? cas(context) : draw(context)),

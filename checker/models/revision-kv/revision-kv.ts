@@ -28,8 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get is not pure here: after a crashed put, it changes the state's revision from unknown to
-  // known.
+  // Only a refused put is read-only. A get can change the state: it reveals the revision that a
+  // crashed put left unknown.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,

@@ -13,7 +13,7 @@ interface State {
   readonly value: unknown;
   readonly min: number;
   readonly max: number | null;
-  /** Set after a delete: the revision that the next put must exceed. */
+  /** The revision that the next put must exceed. Only a deleted key has this field. */
   readonly above?: number;
 }
 
@@ -47,8 +47,8 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   if (isTried && typeof request.output !== 'number') {
     return changeTo({ value: written, min: next, max: null });
   }
-  // When checking a history, use the recorded revision unless it is too low. When generating one,
-  // skip a revision, as if another key had changed in between.
+  // The revision that the put returns. A check accepts the recorded one if it is high enough. A
+  // generated history leaves a gap, as if another key had changed in between.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
   return answer(JSON.stringify({ value: written, min: got, max: got }), got);
 }

@@ -56,8 +56,8 @@ export interface WrongOrder {
   readonly firstAdd: Operation;
   readonly secondAdd: Operation;
   /**
-   * A read that saw the value of `firstAdd` but not the value of `secondAdd`. Null if `firstAdd`
-   * and `secondAdd` are the same operation.
+   * The read that proves the order of the two adds: it saw the first value, but not the second.
+   * Null if the conflict involves only one add.
    */
   readonly between: Operation | null;
 }

@@ -137,12 +137,12 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
 }
 
 /**
- * A second implementation of the set, to verify orders. `elements` maps each element to the number
- * of the last read that returned it. That detects duplicates within a read without a new `Set`.
+ * A second implementation of the set, to verify orders.
  *
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifySetOrder(order: Iterable<Operation>): Operation | null {
+  // Maps each element to the value of `reads` when it was last added or read, to find duplicates.
   const elements = new Map<string | number, number>();
   let reads = 0;
   for (const operation of order) {
