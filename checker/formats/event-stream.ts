@@ -25,8 +25,8 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * A file is refused if it has more than this many skipped records per event. The reader has then
- * probably failed to recognize most of its events.
+ * The maximum number of skipped records per event. A file with more is refused, because the reader
+ * probably missed most of its events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
 
@@ -40,8 +40,8 @@ export interface HistoryFileOptions {
    */
   readonly fields?: string;
   /**
-   * The name of the model that will check the history. The reader needs it to test whether an
-   * unused field could change the verdict, and to decide whether `5.0` in a CSV file equals 5.
+   * The name of the model that will check the history. It affects how the file is read: for
+   * example, whether `5.0` in a CSV file equals 5.
    */
   readonly model?: string;
   /** Whether values are `[key value]` tuples of `jepsen.independent`. Default: detected. */
@@ -52,7 +52,7 @@ export interface HistoryFileOptions {
 
 /** Internal options, for a file that is one of several or that is read a second time. */
 export interface EventStreamOptions extends HistoryFileOptions {
-  /** The start times of related files. They help to detect the time unit of a short file. */
+  /** The time of each file's first event. A short file's time unit is inferred from these. */
   readonly clockStarts?: readonly ClockStart[];
   /**
    * Files to read after this one as if they were concatenated, such as the rest of a rotated log.
@@ -79,8 +79,8 @@ export interface FileFacts {
   /** The fields that the `fields` option names, but that no record contains. */
   readonly missing: readonly string[];
   /**
-   * Whether integers look like `5` in one table column and like `5.0` in another. If so, the caller
-   * must read the file again with the option `hasFloats`.
+   * Whether a table writes integers as `5` in one column and as `5.0` in another. If so, the caller
+   * must read the file again with the `hasFloats` option, which makes them equal.
    */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
@@ -103,7 +103,7 @@ export class EventStream {
   readonly #cells: CellParser;
   readonly #list: EventList;
   readonly #independent: IndependentKeys;
-  /** Until the format is detected, `#records` and `#interpreter` are set up for JSON Lines. */
+  /** The parser for the file's format. It is a JSON Lines parser until the format is detected. */
   #records: RecordReader;
   #interpreter: Interpreter;
   /** For each file, the total number of lines in the files before it. */

@@ -25,7 +25,7 @@ export interface FilePart extends FileFacts {
   readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/** If the file is a pipe, adds a buffer to the options so that it can be read a second time. */
+/** Returns options that allow a second read of the file. For a pipe, they save its bytes. */
 export function addPipeCopy(file: string, options: EventStreamOptions): EventStreamOptions {
   const isNeeded =
     options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);

@@ -31,7 +31,7 @@ export interface HistoryFile extends ReadFile {
 
 /** A history file and its operations. */
 export interface OperationsFile extends ReadFile {
-  /** Pass this to `check` instead of events. */
+  /** The file's events, paired into operations. `check` accepts this in place of events. */
   readonly history: Paired;
 }
 

@@ -16,7 +16,7 @@ export interface Line {
   readonly ended: boolean;
 }
 
-/** A block of complete lines, or the last line of a file if that has no newline. */
+/** A part of a file: either a block of complete lines, or a last line without a newline. */
 interface Piece {
   /** Excludes the final newline. */
   readonly bytes: Buffer;

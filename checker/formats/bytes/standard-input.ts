@@ -15,12 +15,15 @@ const DECODERS: readonly (readonly [beginning: string, program: string])[] = [
   ['\xfe\xff', 'iconv -f UTF-16 -t UTF-8'],
 ];
 
-/** False for standard input and other pipes, which can be read only once. */
+/** Whether `file` is a file on disk. Unlike a pipe, such a file can be read more than once. */
 export function isRegularFile(file: string): boolean {
   return statSync(file, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** Returns a shell command that runs `program` on the file, after decoding it if necessary. */
+/**
+ * Returns a shell command that runs `program` on the file's text. For a compressed file, this may
+ * be `gzip -dc FILE | program`.
+ */
 export function formatConverter(program: string, file: string): string {
   const asText = findDecoder(file);
   return asText === null

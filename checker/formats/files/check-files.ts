@@ -43,7 +43,7 @@ export async function checkHistoryFiles(
  * Like `checkHistoryFiles`, but returns an entry for each file. Files of one history share a
  * result.
  *
- * @param checkAlone the function that checks a file or folder that is not merged with any other
+ * @param checkAlone checks a file or folder that is a history by itself
  */
 export async function checkEachFile<Result extends HistorySource>(
   paths: readonly string[],

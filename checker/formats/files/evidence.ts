@@ -25,8 +25,8 @@ export interface Evidence {
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
   /**
-   * Counts the failed `cas` operations that the check ignored, by error text. The user may
-   * recognize one of these errors as a failed comparison.
+   * The number of failed `cas` operations that the check ignored, by error text. The user should
+   * see them, because one of these errors may really mean that the comparison failed.
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -74,7 +74,11 @@ export class EvidenceCounter {
     if (READS.includes(f) && typeof output === 'string') this.#keysWithStringReads.add(key);
   }
 
-  /** @param needsOrder whether real-time order matters. For plain serializability it does not. */
+  /**
+   * Returns the evidence for a whole history.
+   *
+   * @param needsOrder whether real-time order matters, as it does for linearizability
+   */
   countHistory({ table }: Paired, needsOrder: boolean): Evidence {
     const ignored = new Map<string, number>();
     let [firstCall, firstReturn, lastCall, lastReturn] = [Infinity, Infinity, -1, -1];

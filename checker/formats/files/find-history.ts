@@ -47,7 +47,7 @@ export function findHistory(path: string): readonly [string, ...string[]] {
   throw new ArgumentError(`${path} contains no history (${HISTORIES.join(', ')})${hint}`);
 }
 
-/** Returns the files of a folder that has several history files. Returns `[path]` otherwise. */
+/** Expands a folder into its history files, if it has several. Otherwise returns `[path]`. */
 export function expandPath(path: string): readonly string[] {
   try {
     const files = findHistory(path);
@@ -59,15 +59,15 @@ export function expandPath(path: string): readonly string[] {
 }
 
 /**
- * Whether a path may need to be merged with other files. A folder never does, nor does a file of a
- * splitbrain run: each holds a whole history.
+ * Whether a path may hold only part of a history, and so may be merged with other files. Folders
+ * and the files of a splitbrain run always hold a whole history.
  */
 export function mayBePart(path: string): boolean {
   const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
   return !isWhole && canReadAgain(path);
 }
 
-/** False for standard input, pipes and sockets, which can be read only once. */
+/** Whether a path can be read twice. Standard input, pipes and sockets cannot. */
 export function canReadAgain(path: string): boolean {
   const stats = statSync(path, { throwIfNoEntry: false });
   return path !== STANDARD_INPUT && stats?.isFIFO() !== true && stats?.isSocket() !== true;
@@ -82,8 +82,8 @@ function isVisible(name: string): boolean {
 }
 
 /**
- * Whether a folder holds a splitbrain or Jepsen run. A `history.jsonl` does not prove that, because
- * a single client may write a file of that name too.
+ * Whether a folder holds a splitbrain or Jepsen run. This ignores `history.jsonl`, because a single
+ * client's file can have that name too.
  */
 function isRunFolder(folder: string): boolean {
   return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
@@ -105,7 +105,7 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // No file name clearly indicates a history, so take the largest set of files.
+  // No file has a typical extension such as `.jsonl`, so choose the list with the most files.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

@@ -28,7 +28,7 @@ interface LogSummary {
 
 /** A log that was read to its end. */
 interface LoadedLog extends LogSummary {
-  /** Null if reading failed with `error`. */
+  /** The log's operations. Null if it could not be read; `error` then says why. */
   readonly part: FilePart | null;
   readonly error?: unknown;
 }
@@ -100,9 +100,9 @@ async function groupAll(paths: readonly string[], options: EventStreamOptions): 
 }
 
 /**
- * A streaming check reads one file after another, so it cannot merge them.
+ * Refuses files that may belong to one history, because a streaming check cannot merge them.
  *
- * @throws ArgumentError if two of the files may belong to one history
+ * @throws ArgumentError if there are such files
  */
 async function refuseToStreamParts(files: readonly string[], options: EventStreamOptions) {
   const fix = 'or pass --no-merge to check each alone';
@@ -126,8 +126,8 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
 }
 
 /**
- * Puts logs into one group if their times overlap and they share no process. To save memory, each
- * group is yielded as soon as it is complete.
+ * Yields the logs in groups, one for each history. Logs belong to the same history if their times
+ * overlap and they share no process.
  *
  * @param isFolder whether the logs come from one folder. If so, their times need not overlap.
  */
@@ -175,8 +175,8 @@ async function* groupByTime(
 }
 
 /**
- * Adds the start times of all logs to the options. A short log has too few times to reveal their
- * unit, so the start times of the other logs help to detect it.
+ * Returns the options with the start time of each log added. If a log is too short to show its time
+ * unit, the reader infers the unit from these start times.
  */
 async function addClockStarts(
   logs: readonly Log[],
@@ -227,10 +227,10 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Makes up process names for a file that has none. Files that share a name are not merged.
+ * Returns stand-in process names for a file that has none, to decide whether it can be merged.
  *
- * - If no operations overlap, the file probably holds one client. It gets no name.
- * - Otherwise the file may hold a whole test. All such files get the same name.
+ * - If its operations never overlap, it is probably one client's file, and gets no names.
+ * - Otherwise it may be a whole test. It gets a fixed name, so two such files are never merged.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -247,8 +247,8 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
 }
 
 /**
- * Guesses whether a log comes from a different test than `others`. The guess is yes if the log has
- * several processes and is in a different folder.
+ * Whether a log seems to be a separate test: it has several processes, and is in a different folder
+ * than `others`.
  */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;

@@ -20,11 +20,11 @@ interface Preview {
   readonly events: readonly HistoryEvent[];
   /** Null if no event could be read. */
   readonly format: FormatName | null;
-  /** Whether the first line is malformed, as it is if the file was split in mid-line. */
+  /** Whether the first line is malformed, which suggests that a log was split in mid-line. */
   readonly isCut: boolean;
   /** The time of the first event in nanoseconds; null if it has no time. */
   readonly startsAt: bigint | null;
-  /** The stream that read these events, now closed. It is kept for the unit and origin of times. */
+  /** The closed stream that read these events. It knows the unit and origin of their times. */
   readonly stream: EventStream;
 }
 
@@ -78,7 +78,7 @@ export async function previewFile(file: string, options: EventStreamOptions): Pr
   return empty;
 }
 
-/** Adds an event's time to the origin of its file's clock. All values are nanoseconds. */
+/** Converts a time that counts from `origin` to an absolute time, in nanoseconds. */
 export function addTime(origin: bigint | null, time: number): bigint {
   return (origin ?? 0n) + BigInt(Math.floor(time));
 }
@@ -95,7 +95,7 @@ function groupByName(files: readonly string[]): string[][] {
   return [...families.filter(({ length }) => length > 1), ...(others.length > 0 ? [others] : [])];
 }
 
-/** Returns null if there are no files, or if they do not form one history in this order. */
+/** Reads the files as one log, in the given order. Returns null if they do not fit together. */
 async function tryToJoin(
   [first, ...continuedBy]: readonly string[],
   options: EventStreamOptions,

@@ -63,9 +63,8 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
 }
 
 /**
- * Refuses files whose clocks may be in different time zones. A date without a zone is read as UTC,
- * but may be local time. So a file with such dates must start within half an hour of the files
- * whose zone is known.
+ * Refuses files that seem to use different time zones: one has dates without a zone, another has a
+ * known zone, and they start more than half an hour apart.
  */
 function checkZones(files: readonly FilePart[]): void {
   const local = files.find(({ times }) => times.isLocal);

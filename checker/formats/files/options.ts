@@ -9,7 +9,7 @@ import { type Consistency, DEFAULT_CONSISTENCY } from '../../transactions/consis
 import type { EventStreamOptions, HistoryFileOptions } from '../event-stream.ts';
 
 const DEFAULT_MODEL = 'cas-register';
-/** Elle's name for transactions on registers. Transactions on lists use the name `list-append`. */
+/** The `model` value for transactions on registers. The name comes from Elle. */
 export const RW_REGISTER = 'rw-register';
 /** The values that the `model` option accepts. */
 export const MODEL_NAMES: readonly string[] = [...namedModels.map(({ name }) => name), RW_REGISTER];

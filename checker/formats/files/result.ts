@@ -6,10 +6,10 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 import { ArgumentError } from './options.ts';
 
-/** If the average time per operation is below this, the times are probably not nanoseconds. */
+/** The shortest plausible time per operation. Less suggests that times are not nanoseconds. */
 const MIN_OPERATION_NS = 1_000;
 
-/** The result for one history. Test for `'result' in …` to see whether it could be checked. */
+/** The result for one history. It has a `result` property only if the history was checked. */
 export type FileResult = HistorySource & (CheckedHistory | Failure);
 
 /** The files that a history came from. */
@@ -50,8 +50,8 @@ export interface CheckedHistory {
   /** The number of log records that were skipped because they are not events. */
   readonly skipped: number;
   /**
-   * The unit of the file's times, such as `milliseconds since 1970`. It is set only if the
-   * user should verify it.
+   * The time unit that the user should verify, such as `milliseconds since 1970`. Null if the unit
+   * is not in doubt.
    */
   readonly timeUnit: string | null;
   /** What the reader guessed or ignored. Show this with the verdict. */
@@ -62,8 +62,8 @@ export interface CheckedHistory {
   /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
   readonly calledAt?: string;
   /**
-   * The line of the violating operation's call. May be omitted if each line of the file is one
-   * event.
+   * The line on which the violating operation was called. May be undefined if line numbers match
+   * event numbers.
    */
   readonly calledInLine?: number;
   readonly details: ViolationDetails;
@@ -73,7 +73,7 @@ export interface CheckedHistory {
 interface ViolationDetails {
   /** Whether events have times. If not, the explanation refers to events by their numbers. */
   readonly hasTimes: boolean;
-  /** Whether clients appended strings to the violating key and also read a string from it. */
+  /** Whether the violating key was used as a string, although the `kv` model appends to lists. */
   readonly readsAppendedStrings: boolean;
   /** For transactions: the explanation of the anomaly, with one line for each dependency. */
   readonly anomalyLines: readonly string[];
@@ -97,13 +97,11 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit if it is doubtful, or else null. A unit is doubtful in two cases:
- *
- * 1. It was guessed.
- * 2. The history has a violation, and its times seem too small to be nanoseconds.
+ * Returns the time unit that the user should verify, or null. The user should verify a unit that
+ * was guessed. After a violation, they should also verify nanoseconds if the times seem too small.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
- * @param lastNs the time of the last call; null unless times count from the start of the test
+ * @param lastNs the time of the last call since the test began; null if times count from 1970
  */
 export function describeTimeUnit(
   detected: string | null,

@@ -20,8 +20,8 @@ const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether a history is still being recorded. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * A history counts as still being recorded if its timestamps advance by less than this many seconds
- * per real second. The limit is above 1 because delayed events can arrive in a burst.
+ * The maximum speed of a live input, in seconds of history per real second. A faster input is
+ * replaying old events. The limit is above 1 because delayed events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
@@ -150,10 +150,8 @@ interface RemainingInput {
 }
 
 /**
- * Whether the remaining input has an event that is older than the violation. Such events occur in
- * concatenated files, and could make the history valid.
- *
- * If the input is still being recorded, the function reads only until it has caught up.
+ * Whether the rest of the input has an event that happened before the violation. Such an event
+ * could make the history valid. A live input is read only until its backlog is used up.
  *
  * @param violating the event that made the violation certain
  */
@@ -185,7 +183,7 @@ export async function hasEarlierEvent(
   return false;
 }
 
-/** In a history without times, the index serves as the time. */
+/** Returns the event's time, or its index if the history has no times. */
 function getTime({ time, index }: HistoryEvent): number {
   return time ?? index;
 }
@@ -219,8 +217,8 @@ async function addCounterexample(
 }
 
 /**
- * Reads the events of the violating key, until every operation that overlaps the violating
- * operation has returned. Returns null if there are too many events.
+ * Returns the events needed to explain a violation, or null if there are too many. These are the
+ * events of its key, until all operations that were running at the violation have returned.
  */
 async function readEventsUpTo(
   { key, violatingOperation }: StreamViolation,

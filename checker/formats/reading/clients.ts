@@ -9,10 +9,10 @@ type Process = RecordedEvent['process'];
  * Most test programs do not do this themselves.
  */
 export class ClientRenamer {
-  /** The first new name that a client got, such as `0.1`. The user sees it as an example. */
+  /** An example of a new name, such as `0.1`, for the notes. Null if no client was renamed. */
   renamed: string | null = null;
   readonly #timeouts = new Map<Process, number>();
-  /** How many locks each client holds. Null if the client timed out while it may hold a lock. */
+  /** The number of locks that each client holds. Null if it timed out while holding one. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 
@@ -22,8 +22,10 @@ export class ClientRenamer {
   }
 
   /**
-   * @throws SyntaxError if a client continues after a timeout and may still hold a lock. The client
-   *   gets a new name, under which it could not release that lock.
+   * Changes the event's `process` to the client's new name, if the client timed out earlier.
+   *
+   * @throws SyntaxError if a renamed client may still hold a lock, which only its old name can
+   *   release
    */
   rename(event: RecordedEvent): void {
     const { process, type, f } = event;

@@ -12,11 +12,11 @@ export interface Doubt {
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries that rule out this alternative, such as `ignore=id`. Leave it unset for
-   * an unlikely alternative, which should cause only a remark and never refuse the file.
+   * The `--fields` entries that the user can pass to reject this alternative, such as `ignore=id`.
+   * Undefined if the alternative is too unlikely to justify refusing the file.
    */
   readonly otherwise?: string | undefined;
-  /** If set, the alternative is tried only if the first check gave this verdict. */
+  /** The verdict that this alternative could overturn. Default: any verdict. */
   readonly only?: CheckVerdict;
 }
 
@@ -28,25 +28,21 @@ export interface DoubtfulVerdict {
   /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
-  /**
-   * Checks the history again with another `--fields` value, and may throw. Null if a second check
-   * is impossible.
-   */
+  /** Returns the verdict for another `--fields` value. Null if the input cannot be read twice. */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
 /**
- * Limits on how many combinations of alternative readings are tried. Each combination costs one
- * more check, so a long history gets fewer.
+ * Limits for trying several alternative readings together. The number of combinations to try is
+ * `MAX_RECHECKED_OPERATIONS` divided by the history's length, clamped to the other two limits.
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
- * Checks the history again for each alternative way to read the file. An alternative is ignored if
- * it makes the file malformed.
+ * Tests whether the verdict still holds if the file is read in each alternative way. Skips
+ * alternatives that make the file malformed.
  *
- * @returns remarks for the user about alternatives that may change the verdict, but are unlikely or
- *   could not be checked
+ * @returns notes for the user, such as `if id is the key, the verdict may differ`
  * @throws FileFormatError if a plausible alternative changes the verdict
  */
 export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> {
@@ -106,8 +102,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
 }
 
 /**
- * Adds the names of unused fields to an error message. If the error is about a missing argument or
- * result, one of these fields may hold it.
+ * Returns the error with the unused fields listed in its message. One of them may hold a value that
+ * the error reports as missing.
  */
 export function mentionUnusedFields(
   error: FileFormatError,

@@ -57,8 +57,8 @@ export function readEnding(
 }
 
 /**
- * The user can declare that a value means failure, as in `--fields fail=409`. If the record has
- * such a value, returns that failure, which overrides all other fields. Otherwise returns null.
+ * Returns the failure that `--fields` assigns to this record, or null if it assigns none. For
+ * example, with `fail=409`, a status of 409 means `fail`, whatever the other fields say.
  */
 export function readDeclaredEnding(
   f: string,
@@ -70,8 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // The user declared that this value means `fail` or `info`. Drop an error text such as
-    // "not found", so that the model does not treat it as an answer.
+    // Keep the field's value as the error text, unless it is a known error such as "not found". The
+    // model would treat that as an answer, although `--fields` says `fail` or `info`.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -85,7 +85,7 @@ function findMeaning(
   if (outcomes.size === 0) return undefined;
   const text = toText(value);
   const exact = outcomes.get(text) ?? outcomes.get(headOfError(text));
-  // In `--fields`, a wildcard such as `ok=*` matches only values of the outcome or error field.
+  // Try wildcards such as `ok=*` on one field only: the outcome field, or else the error field.
   const isNamed = name === (paths.get('outcome') ?? paths.get('error') ?? 'error');
   if (exact !== undefined || !isNamed) return exact;
   return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
@@ -140,7 +140,7 @@ export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
   if (typeof value === 'string' && /^\d{3} /.test(value))
     return classifyStatus(parseInt(value, 10));
   const word = classifyWord(value);
-  // Programs often log a timeout as `fail`, so that status does not prove a definite failure.
+  // A status of `fail` is unclear, because many programs also log timeouts as `fail`.
   return word === 'fail' ? 'unclear' : word === 'invoke' || word === 'return' ? null : word;
 }
 

@@ -6,11 +6,11 @@ import type { Doubt } from './doubts.ts';
 type Timed = { time?: number };
 
 /**
- * How many calls are buffered while we wait for the first completion. A time field that was guessed
- * from calls is accepted only if a completion also has it.
+ * The maximum number of calls to buffer before the first completion. That completion confirms or
+ * disproves the reader's guess of the time field.
  */
 const MAX_WAITING_CALLS = 1_000;
-/** If a guessed time field decreases while it is below this value, it may be a counter instead. */
+/** A field that was guessed to be the time may really be a counter if it is below this value. */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
@@ -30,9 +30,9 @@ export class EventList {
   #hasAnswer = false;
   #lastCall: number | null = null;
   #lastReturn: number | null = null;
-  /** The time just before the first backward jump; null if times never went backwards. */
+  /** The time that the clock had reached when it first went backwards. Null if it never did. */
   #fellFrom: number | null = null;
-  /** Whether some call has the same time as the preceding return. */
+  /** Whether an operation was called at exactly the time when another one returned. */
   #hasTies = false;
 
   constructor(file: string, clockStarts?: readonly ClockStart[]) {
@@ -46,8 +46,10 @@ export class EventList {
   }
 
   /**
-   * @param isGuessed whether the reader had to guess which field holds the time
-   * @returns false if that guess proves wrong, because this event lacks the field
+   * Adds an event to the list.
+   *
+   * @param isGuessed whether the reader guessed which field holds the time
+   * @returns whether to keep the guess. It is dropped if one of the first events has no time.
    */
   add(event: HistoryEvent, line: number, isGuessed: boolean): boolean {
     this.count += 1;
@@ -78,12 +80,12 @@ export class EventList {
   }
 
   /**
-   * Proposes another way to read the file if its times go backwards, or if a call and a return have
-   * the same time.
+   * Returns another way to read the file's times, or [] if they raise no doubt. For example, if
+   * they go backwards, the order of the lines may be the true order.
    *
    * @param guessed the path of the time field, if it was guessed
-   * @param isOneRecorder whether the file has an `index` or `recorder` field. If so, equal times
-   *   are not ambiguous.
+   * @param isOneRecorder whether the file has an `index` or `recorder` field, which says how to
+   *   order events with equal times
    */
   doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
     if (this.#fellFrom === null) {
@@ -109,8 +111,8 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // Detect a clock that went backwards, by comparing a return with the last call, and a call with
-    // the last return. Skip calls that have a `recorder`, because they need not be in time order.
+    // The clock went backwards if a return is older than the last call, or a call is older than the
+    // last return. Calls are exempt in a history that was merged from several recorders.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

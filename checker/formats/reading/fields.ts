@@ -16,24 +16,24 @@ import {
 export type Draft = Record<string, unknown>;
 
 /**
- * Says which property of a record holds which field. Records with the same property names share one
- * layout.
+ * The role of each property in a record: a standard field, an outcome, or unused. Records with the
+ * same property names share a layout.
  */
 interface RecordLayout {
   readonly names: readonly string[];
   /** The standard fields that were found, each with the property that holds it. */
   readonly fields: readonly (readonly [field: string, name: string])[];
   /**
-   * Properties that say how an operation ended. If `isFlag` is set, the property is used only when
-   * its value is a boolean.
+   * The properties that say how an operation ended, such as `status`. Some names, such as `acked`,
+   * count only if their value is a boolean; these have `isFlag` set.
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
   /**
-   * The properties that may be unused. This includes flags such as `acked`, which are unused if
-   * their value is not a boolean.
+   * The properties with no known role. Flags such as `acked` are listed too, because their role
+   * depends on their value.
    */
   readonly others: readonly string[];
-  /** Whether no property needs renaming, so that the record itself can be used as the `Draft`. */
+  /** Whether the record already uses the standard field names, and so can serve as its `Draft`. */
   readonly isDraft: boolean;
   /** Whether the record has only the fields of a standard event. */
   readonly isEvent: boolean;
@@ -47,11 +47,14 @@ export interface EndingField {
   readonly name: string;
   readonly kind: EndingKind;
   readonly value: unknown;
-  /** The `--fields` entry that would select this field. Set only if the field was guessed. */
+  /**
+   * The `--fields` entry that shows the user how this field was read, such as `outcome=status`.
+   * Undefined if the reader did not have to guess.
+   */
   readonly guess?: string;
 }
 
-/** A record in three parts: its standard fields, its outcome fields, and its unused fields. */
+/** A record's properties, sorted by role: event fields, how the operation ended, and unused. */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
@@ -77,8 +80,8 @@ export class FieldFinder {
   /** The fields named in `--fields` that no record has contained so far. */
   readonly missing: Set<string>;
   /**
-   * The path of the field that was guessed to hold the time. It is undefined until the first event
-   * is read, and null if no field was guessed.
+   * The reader's guess for the path of the time field, such as `ts`. Null if there is no guess, and
+   * undefined before the first event.
    */
   guessedTime: string | null | undefined;
   assumedUnit: AssumedUnit | null = null;
@@ -155,8 +158,8 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // A flag of 0 or 1 means false or true. In a read's completion, though, the number may be the
-      // value that was read.
+      // Convert `ok=1` to true and `ok=0` to false. Skip the completion event of a read, where the
+      // number may be the value that was read.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -246,8 +249,8 @@ export class FieldFinder {
   }
 
   /**
-   * Guesses which field holds the time. It looks for a timestamp in the object that holds the
-   * operation name, then in the enclosing objects, and then in the text before the record.
+   * Returns the path of the field that probably holds the time, or null. Prefers the timestamp that
+   * is nested closest to the operation name, and falls back to the date of the log line.
    */
   #guessTime(others: UnusedValues, text: string | undefined): string | null {
     const times = [...others.keys()].filter((path) => {

@@ -47,11 +47,10 @@ export class IndependentKeys {
   }
 
   /**
-   * Call this after the last event.
+   * Returns the events that are still buffered. Call this after the last event.
    *
-   * @returns the events that are still buffered
-   * @throws HistoryError if no event showed whether values are tuples, and that could affect the
-   *   verdict
+   * @throws HistoryError if it is still unknown whether values are tuples, and the verdict may
+   *   depend on it
    */
   end(): HistoryEvent[] {
     // Tuples matter only if some operation observes the state: writes alone are always valid.

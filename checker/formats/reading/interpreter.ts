@@ -35,10 +35,7 @@ const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:
 export class Interpreter {
   /** The number of log records that were skipped because they are not events. */
   skipped = 0;
-  /**
-   * Whether the file's operations lack process names. Stays null if calls and completions are
-   * separate records.
-   */
+  /** Whether the file has no process names. Null if calls and completions are separate records. */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
   readonly #list: EventList;
@@ -64,8 +61,10 @@ export class Interpreter {
   }
 
   /**
-   * @throws SyntaxError if the record is neither an event nor an operation. In the `log` format,
-   *   such a record is skipped instead.
+   * Converts a record to events, and adds them to the event list.
+   *
+   * @throws SyntaxError if the record is neither an event nor an operation. The `log` format skips
+   *   such records instead.
    */
   add({ object, line, text, stray }: FileRecord): void {
     if (object !== null && this.addObject(object, line, text)) {
@@ -73,7 +72,7 @@ export class Interpreter {
       if (stray === undefined) return;
       throw new SyntaxError(`expected quotes around values with spaces or commas, got ${stray}`);
     }
-    // Do not count extra objects that a logger wrote on the same line as an event.
+    // Count the record as skipped, unless its line also holds an event.
     if (line !== this.#lastLine) this.skipped += 1;
   }
 
@@ -158,8 +157,10 @@ export class Interpreter {
   }
 
   /**
-   * @throws SyntaxError if the record looks like an event but lacks a required field. Skipping such
-   *   a record could change the verdict.
+   * Whether a log record is an event or an operation, as opposed to other log output.
+   *
+   * @throws SyntaxError if it seems to be an event with a missing field, because skipping it could
+   *   change the verdict
    */
   #isEvent(draft: Draft): boolean {
     const { f = null, type = null, callAt = null, returnAt = null, process = null } = draft;
@@ -183,8 +184,8 @@ export class Interpreter {
     const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
     const word = declared === undefined ? classifyWord(type) : declared;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
-    // Trust `node` as a node id only if the file also has `index` or `recorder`, as splitbrain's
-    // own files do. Otherwise list `node` as an unused field.
+    // `node` has a known meaning only in splitbrain's own files, which have an `index` or
+    // `recorder` field. In other files, it counts as unused.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     for (const { guess } of word === 'invoke' ? [] : endingFields)
@@ -283,7 +284,7 @@ export class Interpreter {
     return decided;
   }
 
-  /** Validates an event, after converting its key and error to strings and dropping null fields. */
+  /** Normalizes and validates an event. For example, the key 7 becomes the string `'7'`. */
   #checkShape(event: Draft): void {
     event.index ??= this.#list.count;
     for (const name of ['key', 'error', 'time']) {
@@ -306,7 +307,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Stop guessing the time field as soon as an event has no such field.
+    // Add the event. If it shows that the time field was guessed wrongly, drop that guess.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

@@ -1,7 +1,7 @@
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
-/** The parsed `--fields` option: how records become events. Unlisted fields keep standard names. */
+/** The parsed `--fields` option, which says how to turn a file's records into events. */
 export interface Reading {
   /** The path of each event field, such as `args.value`. It is '' if the file lacks the field. */
   readonly paths: ReadonlyMap<string, string>;

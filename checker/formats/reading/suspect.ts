@@ -14,7 +14,7 @@ export class ColumnStats {
   /** Whether every value is a number or a date. */
   areTimes = true;
   last = 0;
-  /** Whether some value is smaller than the one before it. */
+  /** Whether the field's value ever decreases from one record to the next. */
   falls = false;
   /** The number of `ok` operations that have this field. */
   answers = 0;
@@ -36,7 +36,7 @@ interface Row {
   readonly isWhole: boolean;
 }
 
-/** Facts about the history, as read without its unused fields. */
+/** Facts about the history that help to guess the role of an unused field. */
 export interface HistoryFacts {
   readonly answers: number;
   readonly hasInputs: boolean;
@@ -90,8 +90,8 @@ export function suspectField(
 }
 
 /**
- * Tests whether an unused field may be the key. A key is present in every call and does not change
- * in the completion. A read also has the same key as the write whose value it returns.
+ * Returns the guess that an unused field is the key, or [] if its values rule that out. For
+ * example, a key never changes between a call and its completion.
  */
 function suspectKey(
   name: string,
@@ -106,7 +106,7 @@ function suspectKey(
   const { size } = new Set(rows.map(({ atCall }) => atCall));
   const crossings = countCrossings(rows);
   if (rows.some(({ atCall }) => atCall === '')) {
-    // Some calls lack the field. It may still be the key: Go's `omitempty` drops a key of 0 or "".
+    // A key can be missing from some calls, because Go's `omitempty` drops 0 and "".
     const fields = `${doubt.fields},optional=key`;
     return rows[0]?.call.key === undefined ? [{ ...doubt, fields, only: 'violation' }] : [];
   }
@@ -120,8 +120,8 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // If the field is an unlikely key, try it only if the verdict is `violation`. For example, a
-  // field that differs in every operation is an unlikely key.
+  // Some fields are unlikely to be the key, such as an id that differs in every operation. Try
+  // those only if the verdict is `violation`.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -129,8 +129,8 @@ function suspectKey(
 }
 
 /**
- * Assumes that the unused field is the key, and counts the reads that return a value written only
- * to other keys. Each such read is evidence against the assumption.
+ * Counts the reads that would return another key's value if the unused field were the key. A high
+ * count suggests that it is not the key.
  */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
@@ -164,8 +164,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether an unused field may hold the result of reads. The field must appear when a read
- * completes. In addition, it must occur only in reads, or hold a value that was written.
+ * Whether an unused field looks like the result of a read. For example, it appears when a read
+ * completes, and holds a value that some client wrote.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -182,8 +182,8 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
 }
 
 /**
- * Tests whether an unused field may say how an operation ended. Such a field does not just repeat a
- * value from the call. It holds a boolean, a status code, one of a few words, or an error text.
+ * Returns the ways to read an unused field as an operation's status, or [] if it does not look like
+ * one. A status is a boolean, a code, one of a few words, or an error text.
  */
 function suspectOutcome(
   doubt: Doubt,
@@ -218,9 +218,9 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Guess that the values in `bad` mean a timeout, but only if both conditions hold:
-    // 1. The values are rare. Many timeouts would make almost any history valid.
-    // 2. The values do not just mark a type of operation, such as all writes.
+    // Guess that the values in `bad` mean a timeout, with two exceptions:
+    // 1. They are common. Many timeouts would make almost any history valid.
+    // 2. They depend only on the operation name: for example, every write has one.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -245,9 +245,10 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
 }
 
 /**
- * Extends `doubt` with the guess that the values in `bad` mean failure, and all others success.
+ * Returns a copy of `doubt` that also says which values mean failure. For example, if `bad` is
+ * `['E7']`, its `fields` may become `outcome=code,info=E7,ok=*`.
  *
- * @param usual the outcome for a value that is not a known error
+ * @param usual the outcome of the values in `bad`, except for known errors such as "not found"
  */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
@@ -255,8 +256,8 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // Reading operations as timeouts can remove a violation, but never create one. So such a guess
-  // matters only if the verdict is `violation`.
+  // A guess that only adds timeouts cannot make a valid history invalid, so try it only if the
+  // verdict is `violation`.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

@@ -17,20 +17,20 @@ const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
 /**
- * Records the assumption that a time and a duration have the same unit. `time` and `duration` are
- * their paths: `start` and `took` in `start+took`.
+ * A time field and a duration field that were assumed to have the same unit. For `start+took`,
+ * `time` is `start` and `duration` is `took`.
  */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
   /**
-   * The assumed unit. Set only if the time has a fraction, such as 12.5, and so may really be in
-   * seconds.
+   * The assumed unit, such as `ms` for `start+took_ms`. It is set only if the time looks like
+   * seconds, as 12.5 does, so that the assumption may be wrong.
    */
   readonly doubted: Unit | undefined;
 }
 
-/** Returns the last date in a log prefix in ISO format, or undefined if it has none. */
+/** Returns the last date in `text` as an ISO string, or undefined if there is no date. */
 export function findDate(text: string): string | undefined {
   const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
   return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
@@ -60,11 +60,11 @@ function toUnit(word: string): Unit {
 }
 
 /**
- * Creates a function that reads a time from a record. That function throws a SyntaxError if it
- * cannot add a duration to a time because a unit is unknown.
+ * Returns a function that reads the time from a record. The function throws a SyntaxError if it
+ * cannot convert the time and the duration to the same unit.
  *
  * @param expression a path, or a time plus or minus a duration: `start+took`, `time-took:ms`
- * @param unit the unit of times whose field name does not state one
+ * @param unit the default unit, for fields without a suffix such as `_ms`
  */
 export function createTimeFinder(
   expression: string,
@@ -88,8 +88,8 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // A 10-digit time normally means seconds since 1970. But if the duration's field name says
-      // nanoseconds, the time is probably in nanoseconds too.
+      // With a duration such as `took_ns`, a 10-digit time is probably nanoseconds, not Unix
+      // seconds. Clear the duration's unit, so that the two numbers are added without conversion.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
       const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
@@ -112,8 +112,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // Both numbers have the same unit, so any unit works for adding them. Seconds keep the most
-      // decimal places.
+      // Add the two numbers without rounding errors. Treating them as seconds, whatever their real
+      // unit, preserves nine decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
@@ -123,10 +123,10 @@ export function createTimeFinder(
 }
 
 /**
- * Returns the unit of a Unix timestamp, or null if `time` does not count from 1970.
+ * Returns the unit of `time` if it is a Unix timestamp, or else null.
  *
- * @param named the unit in the field's name. For example, 1,500,000,000 is normally a date in 2017,
- *   but in a field named `start_us` it means 1,500 seconds.
+ * @param named the unit that the field's name states. `start_us=1500000000` looks like Unix
+ *   seconds, but its name says microseconds, so the result is null.
  */
 function detectEpochUnit(time: string | number, named: Unit | undefined) {
   const unit = detectUnitSince1970(time);

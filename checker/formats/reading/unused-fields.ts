@@ -22,10 +22,7 @@ const MAX_COLUMNS = 200;
 
 /** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
-  /**
-   * False until some record has an unused field. Until then, callers may use the cheaper `count()`
-   * instead of `add()`.
-   */
+  /** Whether any record so far had an unused field. If none had, `count` can replace `add`. */
   isActive = false;
   readonly #columns = new Map<string, ColumnStats>();
   readonly #sample: SampledOperation[] = [];
@@ -44,7 +41,11 @@ export class UnusedFields {
     history.hasOutputs ||= value !== null && READS.includes(f);
   }
 
-  /** @param isOperation whether the call and the completion come from one record */
+  /**
+   * Adds an event and its unused fields to the statistics.
+   *
+   * @param isOperation whether the event's record holds both a call and its completion
+   */
   add(event: HistoryEvent, values: UnusedValues, isOperation: boolean): void {
     const { process, type } = event;
     this.count(event);
@@ -110,8 +111,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // In Jepsen's files, the line order is authoritative. So an unused `time` field can cause a
-      // remark, but never makes the reader refuse the file.
+      // Never refuse a Jepsen file because of its `time` field: the order of its lines is the true
+      // order. A doubt without `otherwise` only adds a note to the verdict.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

@@ -19,8 +19,8 @@ const CAPITALS = /^[A-Z_-]+$/;
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * Alternative readings, one for each placeholder such as `NA` that was read as null. The
-   * placeholder may instead be a real value that a client wrote in another file.
+   * The alternative readings in which a placeholder such as `NA` is a real value, not null. A
+   * client in another file may have written that value.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
@@ -37,7 +37,10 @@ export class ValueReader {
     this.#guesses = guesses;
   }
 
-  /** Sets `f`, `key` and `value` of an event, or `input` and `output` of a whole operation. */
+  /**
+   * Fills in the draft's `f`, `key` and `value`. If the record holds both a call and its
+   * completion, fills in `input` and `output` instead of `value`.
+   */
   read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;
     // Programs may log enum constants in capitals, such as `WRITE`.
@@ -75,7 +78,7 @@ export class ValueReader {
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
   }
 
-  /** A placeholder such as `NA` in a table means null, unless a client wrote it as a value. */
+  /** Whether `text` stands for null. In a table, `NA` does, unless a client wrote that value. */
   #isNull(text: string, isWritten: boolean): boolean {
     const { nulls } = this.#reading;
     if (nulls !== null) return nulls.includes(text) && text !== '';
@@ -107,7 +110,7 @@ export class ValueReader {
     if (from === undefined || !isClear || Array.isArray(value)) return;
     const next = (to === undefined ? value : (others.get(to) ?? null)) as Json;
     draft[field] = [others.get(from) ?? null, next];
-    // If the output of the cas only repeats its new value, it says nothing about the result.
+    // Drop an output that merely echoes the new value: it does not show whether the cas succeeded.
     if (sameJson((draft.output ?? null) as Json, next)) draft.output = undefined;
     this.#guesses.add(`cas from ${from} to ${to ?? field}`);
     for (const name of [from, to ?? from]) others.delete(name);

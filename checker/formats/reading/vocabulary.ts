@@ -47,11 +47,9 @@ export const ERRORS: Readonly<Record<Finding, string>> = {
   'not held': 'not-held',
 };
 
-/**
- * The operation names of all models. `READS` take no argument. `WRITES` take a value that a later
- * read may return.
- */
+/** The operations that take no argument and return a value. */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
+/** The operations whose argument a later read may return. */
 export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
 export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
 export const LOCKS: readonly unknown[] = [...ACQUIRES, 'release', 'unlock'];
@@ -59,7 +57,7 @@ export const ALL_OPERATIONS: readonly unknown[] = [
   ...[...READS, ...WRITES, ...LOCKS, 'delete', 'remove', 'contains'],
 ];
 
-/** R, pandas and spreadsheets write these for a missing value. They could also be real values. */
+/** Strings that usually mean "no value" in tables from R, pandas or spreadsheets. */
 export const PLACEHOLDERS: ReadonlySet<unknown> = new Set(
   'NA N/A n/a #N/A <NA> NaN nan NaT -'.split(' '),
 );
@@ -73,12 +71,17 @@ export const CAS_NAMES: readonly RegExp[] = [
 ];
 
 /**
- * The kinds of field that say how an operation ended. For example, `acquired=false` is an `answer`:
- * the request worked, but the lock was not granted.
+ * The ways in which a field can say how an operation ended. Examples:
+ *
+ * - `outcome`: `outcome=info`
+ * - `status`: `status=503`
+ * - `flag`: `success=false`
+ * - `answer`: `acquired=false`, where the request worked but the store said no
+ * - `error`: `error=timeout`
  */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
-/** Classifies field names such as `status` or `error`, which always say how an operation ended. */
+/** Returns the kind of a well-known field. For example, `statusCode` is a `status`. */
 export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
   status: 'status result code statuscode httpstatus',
