@@ -13,6 +13,8 @@ async function bundle(): Promise<string> {
     entryPoints: ['checker/index.ts'],
     bundle: true,
     globalName: 'checker',
+    // Comments may mention a process.
+    minifyWhitespace: true,
     write: false,
   });
   return outputFiles[0]?.text ?? '';

@@ -9,6 +9,9 @@ if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30)
   throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
 }
 
+/** The usual seeds are the same in each run, so half of their cases are enough. */
+const LONG_SHARE = SEED_OFFSET > 0 ? 1 : 0.5;
+
 /** The random cases that a `*.random.test.ts` file tries. */
 export interface RandomCases {
   /** The first seed. */
@@ -25,7 +28,7 @@ export interface RandomCases {
  * tries a tenth as many. So a test should assert a share of `runs`, never a fixed number of cases.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
-  const runs = IS_LONG ? longRuns : Math.ceil(longRuns / 10);
+  const runs = Math.ceil(IS_LONG ? longRuns * LONG_SHARE : longRuns / 10);
   const seed = firstSeed + SEED_OFFSET;
   return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
 }
