@@ -2,7 +2,7 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** A tiny delay in nanoseconds. It orders a call at time 0 after a return at time 0. */
+/** The nanoseconds added to a call at time 0 if it follows a return at time 0, to break the tie. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
@@ -12,16 +12,15 @@ const STEP_AFTER_ZERO = 1e-9;
  * - Events arrive in order of index and time, unless the caller will sort them by time.
  */
 export class EventOrder {
-  /** True once an index or a time has decreased. From then on, only times order the events. */
+  /** Whether any event arrived out of order. If so, the history must be sorted by time. */
   isUnsorted = false;
   /** Whether events have a time; null before the first event. */
   hasTimes: boolean | null = null;
   /** The line of the last event, from 1. */
   line = 0;
   /**
-   * The time of the last event, or its index if the history has no times. If one program recorded a
-   * return and then a call at the same time, the call gets a slightly later time to keep that
-   * order.
+   * The time of the last event, or its index if the history has no times. A call's time may be
+   * increased very slightly, to break a tie with the return before it.
    */
   at = 0;
   #lastReturnAt = -1;

@@ -141,14 +141,14 @@ function describeTarget(f: string, key: string | null): string {
  * must not be used again. Every event needs a lookup, so this class uses a typed array for speed.
  */
 export class Processes {
-  /** What `getRow` returns for a process that may invoke a new operation. */
+  /** A special row number, which means that the process is idle. */
   static readonly FREE = -1;
   /**
-   * The state of each process, indexed by its number:
+   * What each process is doing, indexed by process number. An entry is one of:
    *
-   * - 0: it is idle.
-   * - `row + 1`: it is running the operation in `row`.
-   * - `RETIRED`: its last operation crashed.
+   * - 0, if the process is idle.
+   * - The row of its pending operation, plus 1.
+   * - `RETIRED`, if its last operation crashed.
    */
   #table: Int32Array = new Int32Array(FIRST_SIZE);
   readonly #others = new Map<number, number>();

@@ -33,7 +33,7 @@ function isSmallIndex(value: unknown): boolean {
   return typeof value === 'number' && (value | 0) === value && value >= 0;
 }
 
-/** The event's `index` if it is valid, for error messages about events of the wrong shape. */
+/** Returns the `index` of a possibly malformed event, or null if it has no valid index. */
 export function readValidIndex(event: unknown): number | null {
   const index = (event as Partial<HistoryEvent> | null | undefined)?.index;
   return isIndex(index) ? index : null;

@@ -48,7 +48,10 @@ export interface RecordedEvent {
    */
   readonly process: number | string;
   readonly type: EventType;
-  /** The operation, such as `read` or `cas`. In a nemesis event: the kind of fault, or `phase`. */
+  /**
+   * The operation's name, such as `read` or `cas`. A nemesis event has the name of a fault here, or
+   * the word `phase` if it marks a phase of the test.
+   */
   readonly f: string;
   /** The object that the operation acts on. All events without a key act on the same object. */
   readonly key?: string;
@@ -67,7 +70,7 @@ export interface RecordedEvent {
   readonly term?: number;
 }
 
-/** Sets `index` to `position` if the event has no index. Non-objects are returned unchanged. */
+/** Returns the event with an `index`, which defaults to `position`. Non-objects pass through. */
 export function withIndex(event: RecordedEvent, position: number): HistoryEvent {
   const hasIndex = typeof event !== 'object' || event === null || event.index !== undefined;
   return hasIndex ? (event as HistoryEvent) : { ...event, index: position };

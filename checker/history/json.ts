@@ -42,13 +42,14 @@ export function beginsWith(list: readonly Json[], start: Json): boolean {
   return true;
 }
 
-/** Whether a JSON value is a list (`Array.isArray` does not narrow to a readonly one). */
+/** Like `Array.isArray`, but also works as a type guard for readonly arrays. */
 export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
 /**
- * True for a plain object, even one from an iframe or a `vm` context. False for a class instance.
+ * Whether the value is a plain object, not a class instance. This also works for objects from an
+ * iframe or a `vm` context.
  */
 export function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);

@@ -6,7 +6,7 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** `EventOrder` moves a call at time 0 by this much, to order it after a return at time 0. */
+/** The nanoseconds that `EventOrder` adds to a call at time 0 if it follows a return at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
 /** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
@@ -19,18 +19,18 @@ export interface HistoryPart {
   /** The number of events in all earlier parts. Default: 0. */
   readonly eventsBefore?: number;
   /**
-   * A name that distinguishes this part's processes from those of earlier parts. If process 0 is
-   * already taken, this part's process 0 is renamed to `0 of <name>`.
+   * This history's name, used to keep process names unique. If an earlier history also has a
+   * process 0, the one in this history becomes `0 of <name>`.
    */
   readonly name?: string;
 }
 
 /**
- * Merges several histories (`parts`) that share a clock, or sorts a single unsorted history.
- * Operations are ordered by time alone, so a return and a call in the same nanosecond are
- * concurrent.
+ * Merges histories that share a clock into one, sorted by call time. A return and a call in the
+ * same nanosecond count as concurrent.
  *
- * Events are numbered through all parts, in order. An operation's id is the number of its `invoke`.
+ * Each operation gets a new id: the index that its `invoke` would have if the histories were
+ * concatenated.
  *
  * @throws HistoryError if a process has overlapping operations, or if its times decrease
  */
@@ -71,8 +71,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
 }
 
 /**
- * Returns an event's time as it was recorded. This removes the tiny amount that `EventOrder` adds
- * to a call to order it after a return with the same time.
+ * Returns an event's original time. `EventOrder` may have increased the time very slightly, to
+ * break a tie between a return and a call.
  */
 function restoreTime(at: number): number {
   const whole = Math.floor(at);
@@ -94,12 +94,12 @@ function copyAnswer(operation: Operation, columns: Columns, row: number): void {
   setLogPosition(columns, row, operation);
 }
 
-/** Assigns numbers to the processes of all parts, and checks the times of each process. */
+/** Numbers the processes of the merged history, and checks that no process goes back in time. */
 class Clients {
   readonly #names = new NameNumbers<string>();
   /** The processes of earlier parts. */
   readonly #taken = new Set<number | string>();
-  /** Maps each process of the current part to its number in the columns. */
+  /** Maps each process of the current part to its number in the merged history. */
   #numbers = new Map<number | string, number>();
   #part: string | undefined;
   /** When the last operation of each process returned. */
@@ -143,10 +143,10 @@ class Clients {
 }
 
 /**
- * Shifts all times so that none is negative. Negative times occur if the first event of a file is
- * not its earliest.
+ * Shifts all times so that none is negative. Times count from the first event in the file, so an
+ * unsorted file can have negative ones.
  *
- * @returns the amount that was subtracted
+ * @returns the earliest time before the shift, or 0 if no time was negative
  */
 function shiftToZero({ callsAt, returnsAt }: Columns): number {
   const first = callsAt.reduce((min, at) => Math.min(min, at), 0);

@@ -35,8 +35,8 @@ export interface Operation {
    */
   readonly id: number;
   /**
-   * The operation that this sub-operation is part of, as a dequeue is part of a queue's drain. `id`
-   * identifies the whole operation, and `index` is this part's position in it, from 0.
+   * The parent of a sub-operation. For example, a queue's drain is the parent of several dequeues.
+   * `id` is the parent's id, and `index` numbers its sub-operations from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
@@ -74,13 +74,13 @@ export interface Operation {
 }
 
 /**
- * What an operation means to a model: its outcome and its output. A model may also replace `f` and
- * `input`, for example to treat a failed cas as a read.
+ * The fields of an operation that a model may rewrite before the check. For example, a model can
+ * turn a failed cas into a read.
  */
 export type Meaning = Pick<Operation, 'outcome' | 'output'> &
   Partial<Pick<Operation, 'f' | 'input'>>;
 
-/** The unit of `callAt` and `returnAt`: nanoseconds (`time`) or events (`index`). */
+/** What `callAt` and `returnAt` hold: times in nanoseconds, or the indices of events. */
 export type ClockKind = 'time' | 'index';
 
 /** A history as operations, in the order of their calls. */

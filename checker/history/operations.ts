@@ -40,7 +40,10 @@ export function paired(history: History): Paired {
   return pairing.paired;
 }
 
-/** Returns null for a history. For any other value, describes it and says how to fix the call. */
+/**
+ * Describes an argument that is not a history, and what to pass instead. Returns null if the
+ * argument is a history.
+ */
 function describeNonHistory(value: unknown): string | null {
   if (typeof value === 'string')
     return "a string; for a file, pass (await readOperations(file)).history, with readOperations from 'splitbrain/checker/formats'";

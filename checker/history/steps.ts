@@ -4,7 +4,7 @@ import { isList, sameJson } from './json.ts';
 /** One operation of a transaction: `["append","x",1]`, `["w","x",1]` or `["r","x",[1]]`. */
 export type Step = readonly [f: string, key: Json, value: Json];
 
-/** The `f` of a transaction. */
+/** The operation name that marks an event as a transaction: `"f":"txn"`. */
 export const TXN = 'txn';
 
 export const READ = 0;
@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * True if a step of a transaction's `ok` (`step`) matches the step of its `invoke` (`asked`). Reads
- * match if they have the same key, or if the key in `asked` is null.
+ * Whether the completed `step` is the one that the client invoked as `asked`. For a read, only the
+ * key must match, and a null key in `asked` matches any key.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
@@ -52,8 +52,8 @@ export function stripAnswers(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * True if `asked` is the same transaction as `steps`, but with null as the result of each read. A
- * key or value that is a list or object must be the same instance in both.
+ * Whether `asked` is `steps` without the read results: `["r","x",null]` for `["r","x",5]`. Lists
+ * and objects inside a step are compared by reference.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;

@@ -18,7 +18,11 @@ const FIRST_EXTRA_ID = -2;
 export class SubOperationIds {
   #nextId = FIRST_EXTRA_ID;
 
-  /** @param parts the sub-operations of `recorded`, in the order in which they take effect */
+  /**
+   * Returns `parts` as sub-operations of `recorded`, each with its own id.
+   *
+   * @param parts in the order in which they take effect
+   */
   assign(recorded: Operation, parts: readonly Operation[]): Operation[] {
     return parts.map((part, index) => ({
       ...part,
@@ -29,8 +33,8 @@ export class SubOperationIds {
 }
 
 /**
- * Returns a copy of `operation` to use as the sub-operation that follows it. The copy gets a new
- * id, different from all ids in `others`.
+ * Creates the next sub-operation after `operation`, by copying it. The copy gets an id that no
+ * operation in `others` has.
  */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
@@ -41,15 +45,12 @@ export function createSuccessor(operation: Operation, others: readonly Operation
   };
 }
 
-/**
- * True if the id is the index of an event. When an operation is split into sub-operations, only the
- * first keeps such an id; the others get negative ids.
- */
+/** Whether the id appears in the recorded history. Negative ids are made up for sub-operations. */
 export function isRecordedId(id: number): boolean {
   return id >= 0;
 }
 
-/** Returns the id that users see. For a sub-operation, that is the id of the whole operation. */
+/** Returns the operation's id, or its parent's id if it is a sub-operation. */
 export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
@@ -65,8 +66,8 @@ export function compareRecorded(a: Operation, b: Operation): number {
 }
 
 /**
- * Returns the ids that users see, without duplicates. The id of a sub-operation is replaced by the
- * id of the whole operation.
+ * Replaces each sub-operation's id with its parent's id. Sub-operations of the same parent yield
+ * that id only once.
  *
  * @param operations must include every operation that `ids` refers to
  */

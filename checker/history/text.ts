@@ -46,8 +46,7 @@ export function callText({ f, input }: Operation): string {
 }
 
 /**
- * Describes what a read saw: `read 7`. An operation that failed because there was no value counts
- * as a read of null, and is described as `got the error "not-found"`.
+ * Describes a read's answer for a message: `read 7`, or `got the error "not-found"`.
  *
  * @param value the text to show instead of the output
  */
@@ -68,7 +67,7 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${seconds(at, digits)} s`;
 }
 
-/** Formats an error for a message. It adds quotes, unless the error is a JSON list or object. */
+/** Formats an error for a message: plain text in quotes, a JSON list or object without them. */
 function formatError(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);

@@ -26,13 +26,16 @@ export interface TimedOperation {
   /** When the operation returned. Leave it out if the outcome is unknown, as after a timeout. */
   readonly returnAt?: number | undefined;
   /**
-   * How the operation ended. By default, it is `info` if `returnAt` is missing. Otherwise `error`
-   * decides, and no error means `ok`.
+   * How the operation ended. Default:
+   *
+   * - `info` if it has no `returnAt`.
+   * - `ok` if it returned without an error.
+   * - Inferred from `error` if it returned with one.
    */
   readonly outcome?: Outcome | undefined;
   /**
-   * Why the operation failed. Errors such as `empty` and `not-found` reveal the object's state.
-   * After an unrecognized error, the outcome is unknown.
+   * The error that the operation returned, such as `not-found`. A write with an error that the
+   * checker does not recognize counts as crashed (`info`), unless you set `outcome`.
    */
   readonly error?: string | undefined;
   /** The client, which runs one operation at a time. Default: a new client for each operation. */
@@ -42,12 +45,12 @@ export interface TimedOperation {
 /** A call or a return. */
 interface Moment {
   readonly at: number;
-  /** The operation's position in the list. */
+  /** The operation's index in the array passed to `pairTimedOperations`. */
   readonly position: number;
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** True for a call, and for the return of an operation that took no time. */
+  /** Whether the operation was called at this very time: `callAt === at`. Used to break ties. */
   readonly isNew: boolean;
 }
 
@@ -73,7 +76,7 @@ function findOperationProblem(operation: TimedOperation): string | null {
   return `expected returnAt to be callAt, ${callAt}, or later, got ${returnAt}`;
 }
 
-/** Read-only operations. After an error they count as `fail`, because they had no effect. */
+/** The names of read-only operations. */
 const READS: readonly string[] = ['read', 'get', 'contains'];
 
 /** Derives the outcome of a returned operation from its error. */
@@ -99,7 +102,7 @@ export function toEvents(
   const error = operation.error ?? undefined;
   const hasReturned = returnAt !== undefined && returnAt !== Number.POSITIVE_INFINITY;
   const outcome = operation.outcome ?? (hasReturned ? inferOutcome(f, error) : 'info');
-  // Setting `recorder` makes a return and a call with the same time concurrent.
+  // Both events get a `recorder`, because the checker then treats equal times as concurrent.
   const call: Fields = { process, f, recorder: 0, type: 'invoke', time: callAt };
   const type = outcome === 'mismatch' ? 'fail' : outcome;
   const end: Fields = { process, f, recorder: 0, type, time: hasReturned ? returnAt : callAt };
@@ -154,8 +157,8 @@ function toMoments(operation: TimedOperation, position: number): Moment[] {
 }
 
 /**
- * Sorts events by time. At equal times, returns come before the calls of other operations, because
- * a process may make its next call at the instant it gets an answer.
+ * Sorts calls and returns by time. In a tie, the return of an earlier operation comes first,
+ * because its process may make the next call at that same instant.
  */
 function sortMoments(moments: Moment[]): Moment[] {
   return moments.sort(

@@ -7,8 +7,8 @@ const HIDDEN = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\p{Noncharacter_Code_Po
 const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /**
- * Escapes unprintable characters as JSON does (`\n`, `\u001b`), so that the text stays on one line.
- * An escaped JSON string still parses to the same value.
+ * Replaces unprintable characters with JSON escapes (`\n`, `\u001b`), so that the text prints on
+ * one line.
  */
 export function visible(text: string): string {
   return text.replace(HIDDEN, (character) => SHORT[character] ?? escapeCharacter(character));
@@ -19,7 +19,7 @@ export function visibleLines(text: string): string {
   return text.replace(/[^\n\t]+/g, visible);
 }
 
-/** Like `slice`, but removes any surrogate pair that the slice would cut in half. */
+/** Like `slice`, but never returns half of a surrogate pair, such as half an emoji. */
 export function partOf(text: string, from: number, to?: number): string {
   return text.slice(from, to).replace(/^[\uDC00-\uDFFF]|[\uD800-\uDBFF]$/g, '');
 }

@@ -29,7 +29,7 @@ export const formatNames: readonly FormatName[] = ['jsonl', 'edn', 'jepsen-log',
 const JSON_LINE = /^[[{\s]*(?:[[{]\s*"|$)/;
 /** Matches the start of an object printed by JavaScript or Python. */
 const PRINTED = /^[[{\s]*\{\s*(?:'[^']*'\s*:|\w+: )/;
-/** Matches an EDN comment, tag, or map with a keyword key, but not Ruby's `{:f=>`. */
+/** Matches a start that can only be EDN, such as `;` or `{:f :read`. Ruby's `{:f=>` is excluded. */
 const SURELY_EDN = /^\s*(?:;|#[\w.]+\s*\{|#_|[[(\s]*\{\s*:[\w./?-]+(?![\w./?-]|\s*=>))/;
 /** Matches a line that does not start like JSON, EDN or a comment. */
 const TEXT = /^\s*[^\s[({;#'\uFEFF]/;

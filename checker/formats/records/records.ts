@@ -35,7 +35,8 @@ export interface RecordReader {
    */
   add(line: Line): readonly FileRecord[];
   /**
-   * Fast path for many complete lines. Returns one object per line, or null to fall back to `add`.
+   * Parses many lines at once, for speed, and returns one object per line. If it returns null, pass
+   * the lines to `add` one by one.
    */
   addAll?(text: string): readonly object[] | null;
   /** Call this after the last line. Returns the incomplete end of the file, if there is one. */

@@ -27,7 +27,7 @@ export type Line = Omit<HistoryEvent, 'index' | 'time' | 'key'> & {
 export function writeHistory(name: string, lines: readonly Line[]): string {
   const file = join(folder, name);
   mkdirSync(dirname(file), { recursive: true });
-  // Remove the quotes around each time. A test passes a time as a string if it is above 2^53.
+  // Write each time as a JSON number. Tests pass times above 2^53 as strings, to avoid rounding.
   const texts = lines.map((line) => JSON.stringify(line).replace(/"time":"(\d+)"/, '"time":$1'));
   writeFileSync(file, texts.map((text) => `${text}\n`).join(''));
   return file;

@@ -32,7 +32,7 @@ export async function read(
   }
 }
 
-/** A write, then a read of null. This is a violation unless times make the two overlap. */
+/** A stale read: a write completes, and then a read returns null. The events have no times. */
 export const EVENTS: readonly Record<string, unknown>[] = [
   { process: 0, type: 'invoke', f: 'write', key: "it's", value: 'a, b' },
   { process: 0, type: 'ok', f: 'write', key: "it's", value: 'a, b' },

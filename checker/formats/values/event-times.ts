@@ -9,7 +9,7 @@ import {
 
 /** How many non-zero gaps between events to measure before guessing the time unit. */
 const MIN_STEPS = 8;
-/** The largest plausible average gap between events, even for one client with long timeouts. */
+/** The largest plausible average gap between events, in seconds. */
 const MAX_STEP_S = 100;
 /** The smallest plausible average gap between events. */
 const MIN_STEP_NS = 1_000;
@@ -57,7 +57,7 @@ export class EventTimes {
   #steps = 0;
   #distance = 0;
   #hasFraction = false;
-  /** Whether two consecutive events had the same time, which is unlikely with nanoseconds. */
+  /** Whether two consecutive events had the same time. That suggests a unit coarser than 1 ns. */
   #isCoarse = false;
   readonly #clockStarts: readonly ClockStart[];
 
@@ -66,9 +66,7 @@ export class EventTimes {
     this.#clockStarts = clockStarts;
   }
 
-  /**
-   * The time of the file's first event. Null if the file counts nanoseconds from the test's start.
-   */
+  /** The time of the file's first event. Null if the file's times need no conversion. */
   get clockStart(): ClockStart | null {
     if (this.origin === null) return null;
     return { seconds: Number(this.origin) / 1e9, isSince1970: this.unit !== 'elapsed' };
@@ -88,7 +86,7 @@ export class EventTimes {
       : NAMES[this.unit];
   }
 
-  /** Takes one event's time as evidence for the unit. Call it for each event until `isKnown`. */
+  /** Uses one event's time to detect the unit. Call it for each event while `isKnown` is false. */
   observe(time: RawTime | undefined): void {
     if (time === undefined) return this.#settle(null);
     this.#first ??= time;
@@ -104,7 +102,7 @@ export class EventTimes {
       number >= MIN_STEP_NS &&
       !this.#isNearOtherFile(number, false);
     if (first === 'ns' || first === 'iso' || isNs) return this.#settle(first);
-    // This time has a different unit than the first. Keep the first; `convert` reports the error.
+    // The file mixes units. Use the first event's unit, so that `convert` refuses this event.
     if (first !== null && unit !== null && unit !== first) return this.#settle(first);
     if (number === this.#last) this.#isCoarse = true;
     else if (this.#last !== null) {
@@ -134,7 +132,11 @@ export class EventTimes {
     this.#settle(isSince1970 ? unit : isElapsed ? 'elapsed' : null);
   }
 
-  /** @throws SyntaxError if the time has a different unit than the first event */
+  /**
+   * Converts a time from the file to nanoseconds, counted from `origin` if there is one.
+   *
+   * @throws SyntaxError if the time's unit differs from that of the first event
+   */
   convert(time: RawTime): number {
     const { unit, origin } = this;
     if (origin === null) {
@@ -156,7 +158,7 @@ export class EventTimes {
   }
 
   /**
-   * Records the unit as decided. A `unit` of null means nanoseconds since the start of the test.
+   * Sets the unit and ends the detection. Pass null for nanoseconds since the start of the test.
    */
   #settle(unit: TimeUnit | null): void {
     this.isKnown = true;

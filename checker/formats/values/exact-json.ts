@@ -12,17 +12,17 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Matches a number in a table cell. It may have leading zeros, as in `007`. */
 const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** A number shorter than this is never rounded, unless it has an exponent. */
+/** The length from which `JSON.parse` may round a number that has no exponent. */
 const MIN_INEXACT_LENGTH = 16;
-/** This many significant digits are enough to identify any double. */
+/** JavaScript prints a number with at most this many significant digits. */
 const MAX_DIGITS = 17;
 /** A decimal with up to this many digits survives a round trip through a double. */
 const EXACT_DIGITS = 15;
 
 /**
- * Like `JSON.parse`, but numbers that JavaScript would round become strings: integers from 2^53 up,
- * and fractions with more than 17 digits. Rounding could make two different keys or values equal.
- * Equal numbers give equal strings.
+ * Like `JSON.parse`, but keeps very long numbers as strings, because rounding could make two
+ * different values equal. This applies to integers from 2^53 up, and to fractions with more than 17
+ * digits. The strings are normalized: `1e16` becomes `"10000000000000000"`.
  *
  * @throws SyntaxError if the text is not JSON
  */

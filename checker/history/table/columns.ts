@@ -3,8 +3,8 @@ import type { Operation } from '../operation.ts';
 import { type Step, stripAnswers } from '../steps.ts';
 
 /**
- * A marker that is stored instead of a transaction's input, to save memory. It means that the input
- * equals the output with every read result set to null.
+ * A placeholder for a transaction's input, to save memory. The real input can be rebuilt from the
+ * output, by setting each read's result to null.
  */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
@@ -16,8 +16,8 @@ export interface Columns {
   /** The `index` of the invocation. */
   readonly ids: Float64Array;
   /**
-   * A numbered process is stored as its number. A named process is stored as `~i`, where `i` is the
-   * index of its name in `Names.processes`.
+   * Each operation's process number. A negative number stands for a named process: -1 is
+   * `Names.processes[0]`, -2 is `Names.processes[1]`, and so on.
    */
   readonly processes: Float64Array;
   /** The times of calls and returns in nanoseconds, or event indices if there are no times. */
@@ -31,12 +31,12 @@ export interface Columns {
   readonly keys: Int32Array;
   /** Indices into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /** The value of each `invoke`. Use `readInput` to get one: it expands the `IN_OUTPUT` marker. */
+  /** The value of each `invoke`. Get it with `readInput`, because an entry may be a placeholder. */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
-  /** The errors of failed operations. The array ends at the last row that has an error. */
+  /** Each operation's error, if it has one. May be shorter than the other columns. */
   readonly errors: (string | undefined)[];
-  /** Each operation's position in the replicated log. The array ends at the last row with one. */
+  /** Each operation's index in the replicated log, if known. May be shorter than other columns. */
   readonly logIndices: (number | undefined)[];
   readonly terms: (number | undefined)[];
 }

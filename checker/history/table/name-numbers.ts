@@ -2,7 +2,7 @@ const MAX_SCANNED_NAMES = 4;
 
 /** Gives each distinct name a number, from 0, so that a column can store names as integers. */
 export class NameNumbers<T> {
-  /** The names, by their numbers. */
+  /** All names. A name's number is its index in this array. */
   readonly all: T[];
   readonly #numbers = new Map<T, number>();
 
@@ -28,8 +28,8 @@ export class NameNumbers<T> {
 }
 
 /**
- * Returns an interned copy of a string, which V8 can compare by pointer. V8 interns property names,
- * so this function uses the string as one.
+ * Returns an interned copy of a string, which V8 can compare by pointer. Using a string as a
+ * property name makes V8 intern it.
  */
 function internString<T>(name: T): T {
   return typeof name === 'string' ? (Object.keys({ [name]: null })[0] as T) : name;

@@ -1,7 +1,7 @@
 import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
-/** The size limit of the lookup array in `indexById`. Ids that are too sparse go in a `Map`. */
+/** How many array slots `indexById` may use per operation. If it needs more, it uses a `Map`. */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */
@@ -14,7 +14,8 @@ export function indexById(ids: Float64Array): (id: number) => number {
       positions.set(ids[position] as number, position);
     return (id) => positions.get(id) ?? -1;
   }
-  // An array lookup is ten times as fast as a `Map`. Entries are position + 1, so 0 means none.
+  // An array is ten times as fast as a `Map`. It stores each position plus 1, because empty slots
+  // hold 0.
   const table = new Int32Array(max - min + 1);
   for (let position = 0; position < ids.length; position++) {
     table[(ids[position] as number) - min] = position + 1;

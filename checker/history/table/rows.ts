@@ -2,8 +2,10 @@ import type { Operation } from '../operation.ts';
 import { outcomeNumber } from './outcomes.ts';
 
 /**
- * Operations in call order, stored as columns: creating a million objects would take longer than
- * checking them. The columns may be longer than `length`. Positions count from 0.
+ * A table of operations, sorted by call time. It is stored as columns, because creating a million
+ * objects would take longer than checking them.
+ *
+ * A position is an index into the table, from 0. Ignore column entries from `length` on.
  */
 export interface Rows extends Iterable<Operation> {
   readonly length: number;
@@ -18,9 +20,9 @@ export interface Rows extends Iterable<Operation> {
    * Returns a view of one operation. Do not copy it with object spread: its fields may be getters.
    */
   at(position: number): Operation;
-  /** Returns a table of the operations at these positions. */
+  /** Returns a table with only the given rows of this one. */
   pick(positions: Int32Array): Rows;
-  /** Iterates over the operations at these positions, in the given order. */
+  /** Iterates over the given rows of this table, in the order of `positions`. */
   inOrder(positions: Int32Array): Iterable<Operation>;
 }
 

@@ -10,7 +10,7 @@ export class OperationTable implements Rows {
   readonly length: number;
   readonly #columns: Columns;
   readonly #names: Names;
-  /** Maps each position in this table to its row in `#columns`. Null if the two are the same. */
+  /** The rows of `#columns` that make up this table, in order. Null means all rows. */
   readonly #positions: Int32Array | null;
   #list: readonly Operation[] | null = null;
   #ids: Float64Array | null = null;
@@ -59,7 +59,10 @@ export class OperationTable implements Rows {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
-  /** True if this transaction's input is not stored, because it can be rebuilt from the output. */
+  /**
+   * Whether the operation is a transaction whose input is just its output without the read results.
+   * Such an input is not stored.
+   */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
   }
@@ -71,10 +74,9 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Returns a table of the operations as a model interprets them.
+   * Returns a table in which each operation is rewritten by a model's `interpret` function.
    *
-   * @param onlyErrors whether to interpret only the operations that may report an error: those that
-   *   failed, and those that answered `false` or 0
+   * @param onlyErrors whether to rewrite only operations that failed, or that answered `false` or 0
    */
   interpret(interpret: (operation: Operation) => Meaning, onlyErrors = false): OperationTable {
     const { outcomes, outputs } = this.#columns;
@@ -104,7 +106,10 @@ export class OperationTable implements Rows {
     return new OperationTable(this.length, own, all, this.#positions);
   }
 
-  /** Returns a copy of the table with these ids. In the copy, `lineOf` returns the id plus 1. */
+  /**
+   * Returns a copy of the table in which row `i` has the id `ids[i]`. Line numbers follow the new
+   * ids: id 0 is on line 1.
+   */
   withIds(ids: readonly number[]): OperationTable {
     const columns = {
       ...this.#columns,
@@ -170,7 +175,7 @@ function decodeProcess(process: number, names: readonly string[]): number | stri
   return process < 0 ? (names[~process] as string) : process;
 }
 
-/** Copies the columns that a model's `interpret` can change, and shares the others. */
+/** Copies the columns that a model may rewrite. The other columns are shared with the original. */
 function copyMeanings(columns: Columns): Columns {
   // Do not use object spread here: V8 is slower to access an object that was built with it.
   return {

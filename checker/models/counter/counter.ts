@@ -76,8 +76,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // This add overlaps the first read, which may or may not have seen it, so try both. If no other
-    // read exists, one case is enough: assume that the add took effect after the read.
+    // The first read may or may not have seen this concurrent add, so keep both sums. If the
+    // history has only one read, either sum explains it, so one is enough.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
@@ -103,8 +103,8 @@ function validateCounterOperation(operation: Operation): string | null {
     return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = rejectDifferentAnswer(operation);
-  // Refuse an add that returns the counter's value. The checker cannot tell whether that is the
-  // value before or after the add: stores differ.
+  // If the add returned a different number, that is probably the counter's value. The checker
+  // cannot use it: some stores return the old value, others the new one.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }

@@ -29,8 +29,8 @@ export function explainCounter(violation: Violation): string | null {
 }
 
 /**
- * Explains why no subset of the adds can total `sum`, or returns null. For example, adds of 2 and 4
- * cannot total 5.
+ * Explains why the amounts of the adds cannot total `sum`: for example, adds of 2 and 4 cannot
+ * total 5. Returns null if it finds no such reason.
  */
 function explainAmounts(sum: number, adds: readonly Operation[], everyAdd: string): string | null {
   const divisor = findCommonDivisor(adds);
@@ -80,8 +80,8 @@ function explainEarlierRead(
     return `${describeRead(read, say)}, but ${had}, and ${noAdd} is ${sign > 0 ? 'negative' : 'positive'}`;
   }
 
-  // Visit the earlier reads, latest first. For each one, `added` is the sum of the adds that ran
-  // entirely between it and `read`.
+  // Compare `read` with each earlier read, latest first. `added` is the sum of the adds that began
+  // and finished between the two reads.
   const finished = adds.filter(isBefore);
   let [count, added] = [0, 0];
   for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {

@@ -12,9 +12,7 @@ const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
 const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
 const ATOM = /[^\s,()[\]{}"\\;]+/y;
-/**
- * The fields of an operation that are parsed strictly, because the checker compares their values.
- */
+/** The fields of an operation whose contents the checker compares. They must be valid EDN. */
 const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
 const TAG = /^#[a-zA-Z]/;
 
@@ -51,8 +49,8 @@ export function parseFirstEdn(text: string, kinds: EdnKinds): { value: Json; res
 class Parser {
   readonly #text: string;
   /**
-   * Remembers which EDN type each JSON string came from. It is null while the parser is inside a
-   * value that the checker never compares.
+   * The original EDN type (keyword, symbol, …) of each string parsed so far. Null while parsing a
+   * field that the checker does not compare.
    */
   #kinds: EdnKinds | null;
   #at = 0;
@@ -134,8 +132,8 @@ class Parser {
   }
 
   /**
-   * Returns true if the collection ends here, and consumes its closing bracket. Otherwise stops at
-   * the next item.
+   * Advances to the next item of a collection, or past its closing bracket. Returns true if the
+   * collection has ended.
    */
   #closes(open: string): boolean {
     for (;;) {
@@ -152,7 +150,7 @@ class Parser {
     }
   }
 
-  /** Skips the next form, without recording the EDN types of its strings. */
+  /** Parses the next form and throws it away. Its strings are not checked for type collisions. */
   #discard(): void {
     const kinds = this.#kinds;
     this.#kinds = null;
@@ -197,10 +195,10 @@ class Parser {
   }
 
   /**
-   * Returns an invalid token as a string if it is in a field that the checker ignores, such as
-   * `:exception`.
+   * Handles a token that is not valid EDN. In a field that the checker does not compare, such as
+   * `:exception`, the token is kept as a string.
    *
-   * @throws SyntaxError in all other fields
+   * @throws SyntaxError anywhere else
    */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;

@@ -73,7 +73,7 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
     return { ...access, ...times, process: at === 0 ? ClientId : `${ClientId}.${at}` };
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
-  // A lease may expire at any later time, so model it as a delete that never returns.
+  // A leased key may be deleted at any later time. Model that as a crashed write of null.
   const expiry = {
     f: 'write',
     input: null,
@@ -113,7 +113,7 @@ function listAccesses({ Type, Range, Put, Delete }: Step, result: Result | undef
   if (found.length === 0 && Range && (Range.End ?? '') === '') {
     return [{ f: 'read', key: Range.Start, output: null }];
   }
-  // Drop reads of "": they may come from a keys-only request, which does not return the values.
+  // Ignore reads that saw an empty string: a keys-only request returns that for every key.
   return found.filter(({ output }) => output !== '');
 }
 

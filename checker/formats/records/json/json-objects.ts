@@ -21,8 +21,8 @@ export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
   /**
-   * The bracket depth at which events begin: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`. It
-   * is null after the `events` list ends, until the object around it ends too.
+   * How many brackets surround each event: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`. Null
+   * while skipping the properties that follow the `events` list.
    */
   #outside: number | null = 0;
   #listLine = 0;
@@ -91,7 +91,7 @@ export class JsonObjects {
    */
   #opensList(token: string, earlier: string, before: string): boolean {
     this.#depth += 1;
-    // Only a direct property of the object can be the list of events. Deeper brackets are values.
+    // The list of events must be a top-level property of the object, so ignore deeper brackets.
     if (this.#outside === null || this.#depth !== this.#outside + 2) return false;
     const last = (earlier.slice(-MAX_NAME_LENGTH) + before.slice(-MAX_NAME_LENGTH)).trimEnd();
     if (token === '{' && !last.endsWith(':')) throw new SyntaxError('an object without its end');

@@ -48,8 +48,8 @@ export class JsonRecords implements RecordReader {
   }
 
   /**
-   * Parses all lines with one `JSON.parse`, which is about 25% faster. This works only if each line
-   * is exactly one object without nested objects. Otherwise returns null.
+   * Parses all lines with one `JSON.parse`, which is about 25% faster than one call per line.
+   * Returns null unless each line is a single object with no objects inside it.
    */
   addAll(text: string): readonly object[] | null {
     if (this.#objects.openLine !== null || !text.startsWith('{') || !text.endsWith('}'))

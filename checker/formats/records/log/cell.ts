@@ -24,13 +24,10 @@ const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
 /** Matches a large number that a spreadsheet has rounded: `1.77245E+12`. */
 const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
 const VALUES = ['value', 'input', 'output'];
-/** The models whose values are all numbers. For them, a cell with `5.0` is read as 5. */
+/** The models whose values are all numbers, so that `5.0` and `5` are the same value. */
 const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
-/**
- * Parses a cell as JSON, or returns its text if it is not JSON. `5.0` becomes 5, so do not use this
- * where `5.0` and `5` may be different values.
- */
+/** Parses a cell as JSON, or returns its text if it is not JSON. Both `5.0` and `5` become 5. */
 function parseCell(cell: string, hasDecimalCommas = false): unknown {
   const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
   if (PLACEHOLDERS.has(text)) return null;
@@ -68,9 +65,8 @@ export class CellParser {
   }
 
   /**
-   * True if `5.0` in this file should be read as 5: one column writes integers as `5.0`, and
-   * another as `5`. pandas adds the `.0` in columns with empty cells. Use this only after the
-   * last row.
+   * Whether the file writes integers as `5.0` in one column and as `5` in another. pandas does
+   * that: it adds `.0` in any column that has empty cells. Valid only after the last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

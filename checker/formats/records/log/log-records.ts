@@ -133,9 +133,9 @@ export class LogRecords implements RecordReader {
   }
 
   /**
-   * Returns the record for a line that could not be parsed, treating it as plain text.
+   * Returns a plain-text record for a line that could not be parsed.
    *
-   * @throws SyntaxError if the line names an event's fields, and so is probably a damaged event
+   * @throws SyntaxError if the line looks like a damaged event: it has a field name such as `"f"`
    */
   #asText(text: string, line: number): FileRecord {
     const [f = '', ...others] = this.#paths.map(getLastName);
@@ -148,8 +148,8 @@ export class LogRecords implements RecordReader {
 }
 
 /**
- * Saves the log text around an object in its `@text` field. The text matters because it may say
- * that the operation failed.
+ * Stores the rest of a log line in the object's `@text` field. Words there, such as `failed`, may
+ * be the only sign of the operation's outcome.
  */
 function keepText(object: object | null, around: string): void {
   const isMore = /[a-z]{2}/i.test(around) || (around.includes(':') && !findDate(around));
@@ -162,7 +162,7 @@ function find(text: string, from: number): ObjectInText | null {
   return { ...found, object: flattenEnum(found.object, text) };
 }
 
-/** Returns the items of the lists in an object: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
+/** Finds the objects in lists under a wrapper: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
 export function findListedObjects(object: object, depth = 0): object[] {
   const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
   if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;

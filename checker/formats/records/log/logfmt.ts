@@ -39,7 +39,7 @@ export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
   return { properties: { ...properties }, from, stray };
 }
 
-/** Returns a quoted value as a list if it is one, such as `[1,2]`. Otherwise returns the text. */
+/** Parses the text between quotes: `[1,2]` becomes a list, and a non-list stays a string. */
 function parseQuotedList(text: string, name: string, cells: CellParser): unknown {
   const value = text.startsWith('[') ? cells.read(text, name) : text;
   return Array.isArray(value) ? value : text;

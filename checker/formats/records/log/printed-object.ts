@@ -54,9 +54,8 @@ export function isPrintedWith(text: string, names: readonly string[]): boolean {
 }
 
 /**
- * Finds and parses the next object in the syntax of a programming language, like `{ f: 'read' }`.
- * Go and Java print strings without quotes, so the end of a value is ambiguous. Their output is not
- * supported.
+ * Parses the next object in the syntax of a programming language, like `{ f: 'read' }`. Objects
+ * printed by Go or Java are not supported, because their strings have no quotes.
  */
 export function findPrinted(text: string, start: number): ObjectInText | null {
   BEGINNING.lastIndex = start;
@@ -186,7 +185,7 @@ class Parser {
 
 /** Builds the JSON form of a Rust `Result`: `{"Ok":7}` or `{"Err":"timeout"}`. */
 function toResult(isOk: boolean, value: unknown): object {
-  // Rust's unit value `()` was parsed as an empty list, and means null.
+  // `Ok(())` has no value, so use null. The parser has read the `()` as an empty list.
   const answer = Array.isArray(value) && value.length === 0 ? null : value;
   return isOk ? { Ok: answer } : { Err: answer };
 }

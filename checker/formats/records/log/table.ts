@@ -45,7 +45,7 @@ export function parseHeader(line: string): Header | null {
 
 /** Reads the rows of CSV or TSV. */
 export class Table {
-  /** The first line of the current row while a quoted cell spans several lines. Otherwise null. */
+  /** The line on which an unfinished row began, or null. A quoted cell can span several lines. */
   openLine: number | null = null;
   #open = '';
   readonly #header: Header;
@@ -60,8 +60,10 @@ export class Table {
   }
 
   /**
-   * @returns null if the row is empty, repeats the header, or is not complete
-   * @throws SyntaxError if it has more or fewer cells than the header
+   * Adds a line, and returns the row that ends on it.
+   *
+   * @returns null if the row is empty, repeats the header, or continues on the next line
+   * @throws SyntaxError if the row has more or fewer cells than the header
    */
   add({ text: added, number, ended }: Line): FileRecord | null {
     const { columns, delimiter } = this.#header;
@@ -88,7 +90,8 @@ export class Table {
     for (const [at, column] of columns.entries()) {
       const cell = isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
       const value = this.#cells.read(cell, column, delimiter === ';');
-      // Keep unnamed columns too, except for row numbers in the first column.
+      // An unnamed column gets a name like `column 3`. An unnamed first column is dropped if it
+      // holds row numbers.
       if (column !== '') properties.push([column, value]);
       else if (at > 0 ? cell !== '' : /\D/.test(cell)) properties.push([`column ${at + 1}`, value]);
     }

@@ -13,8 +13,8 @@ const NAMES = /^(?:f|op|operation|action|command|cmd|kind)$/;
 /** Matches an operation serialized as a Rust enum: `"op":{"Write":{"key":"x","value":7}}`. */
 const TAGGED = /"(?:f|op|operation|action|command|cmd|kind)"\s*:\s*\{\s*"[A-Z]\w*"\s*:/;
 /**
- * The function that unwraps each kind of MongoDB or OpenTelemetry value. For example, the one for
- * `intValue` turns the "5" in `{"intValue":"5"}` into 5.
+ * Maps the name of a MongoDB or OpenTelemetry wrapper to a function that converts its content. For
+ * example, `{"intValue":"5"}` becomes 5.
  */
 const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
   ...['$date', '$oid', 'stringValue', 'boolValue', 'bytesValue'].map(
@@ -43,8 +43,8 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // Stop at values that are nested too deeply; a later check refuses them. The factor is 3 because
-  // one wrapped list takes three levels of JSON: `{"arrayValue":{"values":[…]}}`.
+  // Stop at values that are nested too deeply; a later check refuses them. Allow 3 times the usual
+  // depth, because a wrapped list takes three levels: `{"arrayValue":{"values":[…]}}`.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
@@ -69,7 +69,7 @@ function unwrap(value: unknown, depth = 0): unknown {
   return Object.fromEntries(properties.map(([name, one]) => [name, inner(one)]));
 }
 
-/** OpenTelemetry writes an unset value as `{}`. */
+/** Whether the value is empty, like the `{}` that OpenTelemetry writes for an unset value. */
 function isNothing(value: unknown): boolean {
   return typeof value === 'object' && value !== null && Object.keys(value).length === 0;
 }
