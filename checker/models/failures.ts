@@ -69,8 +69,9 @@ const FINDINGS_BY_NAME = new Map(
 );
 
 /**
- * Returns what an unsuccessful operation reveals about the object. An operation is unsuccessful if
- * it failed, or returned `false` or 0. Null if it reveals nothing, as after a lost connection.
+ * Returns what an operation reveals about the object by failing, or by returning `false` or 0.
+ *
+ * @returns null if it reveals nothing, for example if the connection was lost
  */
 export function interpretFailure(operation: Operation): Finding | null {
   const { outcome, output, error } = operation;
@@ -80,9 +81,9 @@ export function interpretFailure(operation: Operation): Finding | null {
 }
 
 /**
- * Returns what the error of a failed operation reveals about the object, or null. The exact error
- * `precondition-failed` reveals nothing: servers written for Jepsen's Maelstrom may send it without
- * having compared any value.
+ * Returns what the error of a failed operation reveals about the object, or null if it reveals
+ * nothing. `precondition-failed` gives null, because Maelstrom servers may send it without
+ * comparing any value.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);

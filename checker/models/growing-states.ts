@@ -2,7 +2,7 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** True if the object's value is known after this operation, whatever it was before. */
+/** True if the operation reveals or overwrites the object's whole value. */
 export function fixesValue({ f, outcome }: Operation): boolean {
   return outcome === 'ok' && f !== 'append' && f !== 'add';
 }
@@ -18,12 +18,12 @@ export function takeUntilValueIsKnown(operations: readonly Operation[]): readonl
 }
 
 /**
- * Returns the initial values that are worth trying for a key:
+ * Returns the values to try if a key's initial value is unknown:
  *
  * - null
  * - every value that a read returned or a cas compared with
- * - each such list without its last 1 to n elements, where n is the number of appends
- * - one new string and one new list, which stand for all other values
+ * - the prefixes of those values that appends may have extended, such as `[1]` for `[1, 2]`
+ * - one string and one list that nobody observed, which stand for all other values
  */
 export function listStartValues(operations: readonly Operation[]): readonly Json[] {
   const seen = operations.flatMap(({ f, input, output = null }): Json[] => {

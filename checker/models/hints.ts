@@ -76,7 +76,10 @@ export interface ModelHints<S = Json> {
    */
   simplify?(operations: readonly Operation[], initial: S): Simplified | null;
 
-  /** Lets the search look ahead to the next read, for states that grow by appending. */
+  /**
+   * Describes how appends extend a list or string. The search uses it to skip orders in which the
+   * state is not a prefix of the next read's result.
+   */
   readonly growth?: Growth<S>;
 
   /**
@@ -90,8 +93,8 @@ export interface ModelHints<S = Json> {
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * For a register-like object: tells which value each operation expects to find, and which value
-   * it writes. Returns null if some operation, such as an append, cannot be described in this way.
+   * Returns functions that give the value that an operation reads and the value that it writes.
+   * Returns null if the object is not used as a plain register, for example if it has appends.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -111,11 +114,10 @@ export interface ModelHints<S = Json> {
   objectionToInitial?(value: Json): string | null;
 
   /**
-   * Enables `withInitialValues(model, 'any')`. Returns the initial values that are worth trying. If
-   * some initial value makes the operations linearizable, one of the returned values must do so
-   * too.
+   * Returns the values to try if the initial value is unknown. The list must be complete: if any
+   * initial value makes the operations linearizable, then one in the list must too.
    *
-   * @returns null if more than `max` would be needed
+   * @returns null if the list would have more than `max` values
    */
   possibleInitialValues?(operations: readonly Operation[], max: number): readonly Json[] | null;
 
@@ -125,7 +127,7 @@ export interface ModelHints<S = Json> {
   /** The initial value of each key. Set by `withInitialValues`. */
   readonly initialValues?: Readonly<Record<string, Json>>;
 
-  /** True if an object may start with any value, as after `withInitialValues(model, 'any')`. */
+  /** True if the initial value is unknown. Set by `withInitialValues(model, 'any')`. */
   readonly isInitialUnknown?: boolean;
 }
 
@@ -138,12 +140,13 @@ export interface Growth<S = Json> {
   replaces(operation: Operation): boolean;
   /** Returns the new state, for an operation that `replaces` the state. */
   becomes(operation: Operation): S;
-  /** True if appends alone can turn `state` into the value that the read `seen` returned. */
+  /** True if `state` is a prefix of the result of `seen`, which is a read. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
-   * True if `operation` appends exactly what comes next in the result of the read `seen`. For
-   * example, if `state` is "a" and the read returned "abc", then appending "b" fits. You can assume
-   * that `state` is a prefix of the result.
+   * True if `state` is still a prefix of a read's result once `operation` has appended to it. For
+   * example, if the read returned "abc", then appending "b" to "a" gives true.
+   *
+   * @param seen the read. You can assume that `state` is a prefix of its result
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
@@ -154,7 +157,8 @@ export interface Growth<S = Json> {
 }
 
 /**
- * Tells which value an operation on a register-like object expects to find, and which it writes.
+ * Functions that give the value that a register operation reads and the value that it writes. For
+ * example, a successful `cas(1, 2)` reads 1 and writes 2.
  */
 export interface Holding {
   /**
@@ -165,8 +169,8 @@ export interface Holding {
   /** The value that the operation sets; undefined if it does not change the state. */
   sets(operation: Operation): Json | undefined;
   /**
-   * True if other operations can depend on `value` without reading it, as an append depends on the
-   * list that it extends. Default: false.
+   * True if a write of `value` matters even if nobody reads it. For example, an append may extend
+   * the list that was written. Default: false.
    */
   isNeeded?(value: Json): boolean;
 }
@@ -174,13 +178,13 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The time by which all answers that were used to rewrite the operations had returned. */
+  /** The return time of the latest answer that the rewrite relies on. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
   /**
-   * Returns `ids`, plus the ids of the operations that were used to rewrite them. For example,
-   * rewriting an append uses the read that shows its position in the list.
+   * Returns `ids`, plus the ids of the operations that their rewrite relies on. For example, the
+   * rewrite of `append(2)` relies on the read that returned `[1, 2]`.
    */
   withSources(ids: readonly number[]): readonly number[];
 }
@@ -190,16 +194,17 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The time by which all answers that were used to prune orders had returned. */
+  /** The return time of the latest answer that made the search skip an order. */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;
   /** Call with `change` 1 when operation `index` is linearized, and with -1 to undo that. */
   count(index: number, change: 1 | -1): void;
   /**
-   * True if the search should try operation `index` next, which leads to the state `next`. When in
-   * doubt, return true: false claims that the remaining operations would have no valid order. The
-   * search calls this before `count`.
+   * True if operation `index` may be linearized next. Return false only if that is certainly a dead
+   * end. The search calls this before `count`.
+   *
+   * @param next the state that the operation would produce
    */
   allows(next: S, index: number): boolean;
 }

@@ -130,7 +130,7 @@ export function modelOfKey(model: Model, key: string | null): Model {
  * Returns the built-in model that `model` is based on, with its default initial value.
  *
  * @param needed the hint that the model must have
- * @param lack the words after `model 'x' has` in the error message
+ * @param lack what is missing, for the error message: `model 'x' has <lack>`
  * @throws RangeError if the model is not built in, or lacks the hint
  */
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {

@@ -40,7 +40,7 @@ export function rejectTransaction({ f, input }: Operation): string | null {
   return `expected the value of ${f} to be about one object, got ${JSON.stringify(input)}; ${MULTI_OBJECT_ADVICE}`;
 }
 
-/** True for null, 0, "", false and []. Clients often log such a value for an unset field. */
+/** True if the value is one that clients log for an unset field: null, 0, "", false or []. */
 export function isZeroValue(value: Json | undefined): value is undefined | null {
   if (isList(value)) return value.length === 0;
   return value === undefined || value === null || value === 0 || value === '' || value === false;
@@ -79,10 +79,10 @@ export function isConfirmation(answer: Json): boolean {
 }
 
 /**
- * Checks the answer of an operation that has no result, such as a write. The answer must be absent,
- * repeat the argument, or be an acknowledgement such as "OK".
+ * Rejects an unexpected answer to an operation that has no result, such as a write. The answer must
+ * be absent, repeat the argument, or be an acknowledgement such as "OK".
  *
- * @param isCounted also accepts 1, for stores that return the number of changed elements
+ * @param isCounted true if the answer may also be 1, the number of elements changed
  */
 export function rejectDifferentAnswer(
   { f, input, output }: Operation,

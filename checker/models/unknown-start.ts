@@ -61,16 +61,15 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
 }
 
 /**
- * Explains a violation when the initial value is unknown. It assumes the initial value that best
- * fits the violating operation's answer. If the answer is impossible even then, it is impossible
- * with any other initial value.
+ * Explains a violation when the initial value is unknown. The explanation assumes the most
+ * favorable case: if the violating operation read 7, it assumes that the object started as 7.
  */
 function explainFromAnyValue(model: Model, violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // A failed cas fits any value except the one that it expected, so `[input]` will do.
+  // A failed cas needs any value other than the one it expected. `[input]` is always such a value.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

@@ -13,8 +13,8 @@ const MAX_STEPS = 200_000;
 const MEMORY_BYTES = 64 * 1024 ** 2;
 
 /**
- * Tests whether a violation could be due to a wrong initial value. Returns an initial value that
- * makes the object linearizable at least until the violating operation has returned.
+ * Returns an initial value that would make the violation disappear. Only the history up to the
+ * violating operation's return is checked.
  *
  * @param name the name of the model that found the violation
  * @returns undefined if there is no such value, or if the search runs out of steps

@@ -35,7 +35,7 @@ export class ObjectChecks {
     this.#rounds = new RoundRobin(partitions, { nowMs, endMs: startMs + timeLimitMs, atViolation });
   }
 
-  /** The objects that are still undecided after one time slice. Worker threads may take them. */
+  /** The objects that one time slice did not decide. They can be handed to worker threads. */
   get hard(): readonly Partition[] {
     return this.#rounds.hard;
   }

@@ -25,11 +25,11 @@ interface Classification {
   /** For each operation, the index of its key in `keys`. Null if there is only one key. */
   readonly objects: Int32Array | null;
   /**
-   * For each operation, 1 if a linearization may need it. Failed operations and unanswered reads
-   * get 0. The array is null if every entry would be 1.
+   * One flag per operation: 1 if a linearization may need it, and 0 if it failed or is an
+   * unanswered read. Null stands for all ones.
    */
   readonly isCandidate: Uint8Array | null;
-  /** The operations after the model's `interpret`. */
+  /** All operations, as the model interprets them: a `not-found` may become a read of null. */
   readonly rows: Rows;
 }
 
@@ -141,7 +141,7 @@ function findMarkedPositions(marks: Uint8Array): Int32Array {
   return positions;
 }
 
-/** Keeps each position `p` for which `marks[p]` is 1. Avoids a copy if all are kept. */
+/** Filters a list of row numbers, keeping those whose entry in `marks` is 1. */
 function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   let count = 0;
   for (const position of positions) count += marks[position] as number;
@@ -152,7 +152,7 @@ function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   return selected;
 }
 
-/** The positions of each object's operations. */
+/** Returns, for each object, the row numbers of its operations in the history's table. */
 function groupByObject(objects: Int32Array, count: number): Int32Array[] {
   const sizes = new Int32Array(count);
   for (const object of objects) sizes[object] = (sizes[object] as number) + 1;

@@ -25,7 +25,7 @@ import { isCandidate, splitIntoObjects } from './objects.ts';
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
-/** The model, memory budget and engines that all partitions of a check share. */
+/** The model, memory budget and engines that all objects of a check share. */
 interface CheckContext {
   readonly model: Model;
   readonly memory: Memory;
@@ -74,13 +74,13 @@ interface InWindow {
   readonly kind: 'window';
   readonly search: Search;
   readonly window: RefutedWindow;
-  /** The history before this time is known to be linearizable. */
+  /** The time up to which the history is known to be linearizable. */
   readonly orderedUntil: number;
 }
 
 const WAITING: Phase = { kind: 'waiting' };
 
-/** The operations on one object, and the progress of deciding them. */
+/** The part of a history that belongs to one object, and how far its check has got. */
 export class Partition {
   readonly subject: Subject;
   /** All operations in the order of their calls, including failed ones. */
@@ -154,8 +154,8 @@ export class Partition {
   }
 
   /**
-   * Switches to the violation that `shortcut` found, because it involves fewer operations. A new
-   * search must confirm it first.
+   * Replaces the search's proof of a violation with the shortcut's smaller proof, provided that a
+   * second search confirms the smaller one.
    */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
@@ -212,8 +212,8 @@ class RowSubject implements Subject {
     this.#rows = rows;
   }
 
-  // These are getters, which a spread skips. A copy such as `{ ...subject, operations }` must not
-  // inherit `rows`, which would still hold the old operations.
+  // `rows` is a getter so that `{ ...subject, operations }` does not copy it. Otherwise the copy
+  // would have new operations but the old rows.
   get rows(): Rows {
     return this.#rows;
   }

@@ -9,7 +9,7 @@ const SLICE_MS = { min: 1, max: 4 };
 const FIRST_SLICE_STEPS = 50;
 const MAX_SLICE_STEPS = 1_000_000;
 
-/** The conditions that stop `RoundRobin` before all partitions are decided. */
+/** The conditions that stop `RoundRobin` before all objects are decided. */
 export interface StopConditions {
   readonly nowMs: () => number;
   /** The deadline, on the clock of `nowMs`. */
@@ -19,22 +19,23 @@ export interface StopConditions {
 }
 
 /**
- * Gives each partition a short time slice in turn, so that a hard partition does not delay an easy
- * one. A round gives one slice to every undecided partition. Rounds repeat until all partitions are
- * decided or time runs out.
+ * Gives each object a short time slice in turn, so that a hard object does not delay an easy one. A
+ * round gives one slice to every undecided object. Rounds repeat until all objects are decided or
+ * time runs out.
  *
  * The number of search steps per slice adapts to the measured time, because a step can take a
  * thousand times longer in one model than in another.
  */
 export class RoundRobin {
-  /** True once a partition is known to have a violation. */
+  /** True once an object is known to have a violation. */
   hasRefuted = false;
   readonly #partitions: readonly Partition[];
   readonly #end: StopConditions;
-  /** The partitions of this round. The first `#served` of them have had their time slice. */
+  /** The objects that get a time slice in this round. */
   #round: readonly Partition[];
+  /** The number of objects that have had their time slice in this round. */
   #served = 0;
-  /** The partitions for the next round: they had their slice and are still undecided. */
+  /** The objects for the next round: they had their slice and are still undecided. */
   #next: Partition[] = [];
 
   constructor(partitions: readonly Partition[], end: StopConditions) {
@@ -44,8 +45,8 @@ export class RoundRobin {
   }
 
   /**
-   * The partitions that are still undecided after their first time slice. The list is empty until
-   * the first round has ended. It is also empty if the check is about to stop at a violation.
+   * The objects that are still undecided after their first time slice. The list is empty during the
+   * first round, and when the check is about to stop at a violation.
    */
   get hard(): readonly Partition[] {
     const isFirstRound = this.#round === this.#partitions;

@@ -40,7 +40,7 @@ export class Recorder implements Iterable<RecordedEvent> {
   readonly #startMs: number;
   #processes = 0;
 
-  /** @param options `nowMs`: a clock that never goes back. Default: `performance.now` */
+  /** @param options.nowMs a monotonic clock. Default: `performance.now` */
   constructor({ nowMs = () => globalThis.performance.now() }: { nowMs?: () => number } = {}) {
     this.#nowMs = nowMs;
     this.#startMs = nowMs();
@@ -83,8 +83,9 @@ export class Recorder implements Iterable<RecordedEvent> {
   }
 
   /**
-   * Runs and records one call. `idle` holds the process numbers that are free for reuse. A number
-   * is never reused after an `info`, because that operation may still be running.
+   * Runs and records one call. As in Jepsen, a process is never reused after an `info`.
+   *
+   * @param idle the ids of the processes that are free to make a call
    */
   #record(idle: number[], method: Method, call: Call, run: () => unknown): unknown {
     const process = idle.pop() ?? this.#processes++;
@@ -94,8 +95,8 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // If a read returned a result that is not JSON, record `ok` without a value. The check then
-      // rejects the history, whereas it would silently ignore a `fail`.
+      // A read whose result is not JSON is recorded as `ok` without a value, so that the check
+      // reports an error. A `fail` would hide the problem, because failed reads are ignored.
       end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };

@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** How many subset sums the look-ahead tracks before it gives up and allows the add. */
+/** The maximum number of partial sums to track when testing if adds can reach a read's result. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
@@ -34,11 +34,9 @@ class CounterOutlook implements Outlook {
   readonly #reads: readonly number[];
   readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
-  /**
-   * Where to start scanning for the next read (in `#reads`) and the next add (in `#operations`).
-   * All reads and adds before these positions are already linearized.
-   */
+  /** An index into `#reads`. All reads at lower indexes are already linearized. */
   #firstRead = 0;
+  /** An index into `#operations`. All nonzero adds at lower indexes are already linearized. */
   #firstAdd = 0;
 
   constructor(operations: readonly Operation[], amounts: readonly number[], sign: 1 | -1) {
@@ -72,8 +70,10 @@ class CounterOutlook implements Outlook {
   }
 
   /**
-   * Whether some subset of the remaining adds may sum to `missing`. It ignores the add at index
-   * `without`, and adds that were called after the given read returned.
+   * True if some of the remaining adds may sum to `missing` before the given read returns. Also
+   * true if there are too many combinations to try.
+   *
+   * @param without the index of an add to leave out
    */
   #canAddUpTo(missing: number, { returnAt }: Operation, without: number): boolean {
     const sums = [0];
@@ -92,7 +92,7 @@ class CounterOutlook implements Outlook {
     return false;
   }
 
-  /** True if the operation is already linearized, or adds nothing. */
+  /** True if the operation has nothing left to add to the counter. */
   #isSpent(index: number): boolean {
     return this.#isLinearized[index] === true || this.#amounts[index] === 0;
   }

@@ -49,8 +49,10 @@ class Sums {
 }
 
 /**
- * True if the read's result is too low or too high. `range` bounds the sum of the adds, and `start`
- * is the counter's initial value.
+ * True if the read returned a value that is out of the counter's reach.
+ *
+ * @param range the lowest and highest sum of adds that the read can have seen
+ * @param start the counter's initial value
  */
 export function isImpossible(
   { output }: Operation,
@@ -77,8 +79,8 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /**
- * The search's look-ahead for a counter history that has only one read. If the adds cannot sum to a
- * value as high or as low as the read's result, it refuses every step.
+ * The search's look-ahead for a counter history that has only one read. It ends the search at once
+ * if the read's result is outside the range that the adds can reach.
  */
 export class SingleReadOutlook implements Outlook {
   refusedForAt: number = Number.NEGATIVE_INFINITY;

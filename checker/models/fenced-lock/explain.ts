@@ -3,7 +3,10 @@ import type { Violation } from '../model.ts';
 import { wordViolation } from '../wording.ts';
 import { readToken } from './token.ts';
 
-/** Explains a token that did not increase, or else an ordinary lock violation; null if neither. */
+/**
+ * Explains a token that did not increase, or an impossible acquire or release. Returns null if it
+ * finds no explanation.
+ */
 export function explainFencedLock(violation: Violation): string | null {
   return explainToken(violation) ?? explainHolding(violation);
 }

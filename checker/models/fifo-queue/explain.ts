@@ -56,8 +56,8 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * An item that the same drain took before it found the queue empty. The drain cannot have ended
-   * before this item was enqueued. Null if no such item is needed to prove the violation.
+   * An item that a drain took before it found the queue empty. `cover` then starts at this item's
+   * enqueue. Null if `cover` spans the whole dequeue.
    */
   readonly after: Item | null;
 }
@@ -78,7 +78,7 @@ interface LeftOver {
 interface Lost {
   readonly kind: 'lost';
   readonly enqueues: readonly Operation[];
-  /** This dequeue shows that the items had vanished: it took a later item, or found nothing. */
+  /** The dequeue that revealed the loss: it skipped the lost items, or found the queue empty. */
   readonly dequeue: Operation;
   /** The crashed dequeues that were called before `dequeue` returned. */
   readonly crashed: readonly Operation[];

@@ -66,8 +66,8 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A dequeue without an output may take any value. Even a crashed dequeue can have an output: when
-  // a prefix of the history is checked, a dequeue that returns later is marked as crashed.
+  // Test the output, not the outcome. In a prefix of the history, a dequeue that is still running
+  // counts as crashed but keeps its output. A dequeue without an output may take any value.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -112,15 +112,13 @@ function validateDrain(operation: Operation): string | null {
 /**
  * Drops each crashed enqueue whose value no dequeue returned. Such an enqueue may simply never have
  * happened.
- *
- * Crashed dequeues are all kept, because a prefix of the history may need them.
  */
 function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // Even a crashed dequeue can have an output: when a prefix of the history is checked, a dequeue
-    // that returns later is marked as crashed.
+    // In a prefix of the history, a dequeue that is still running counts as crashed but keeps its
+    // output.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }

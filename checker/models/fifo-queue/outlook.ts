@@ -7,23 +7,23 @@ import { foundEmpty } from './facts.ts';
 /** The step limit for `findWrongEmpty`, which takes quadratic time. */
 const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 
-/** What `QueueOutlook` counts for each value of a queue. */
+/** Statistics on the enqueues and dequeues of one value. */
 interface QueueValue {
   /**
-   * Indexes into `Deadlines`, earliest first: one for each dequeue that returned this value. The
-   * value must have been enqueued n times before the nth of these dequeues returns.
+   * The dequeues that returned this value, as indexes into the sorted return times in `Deadlines`.
+   * The first of these dequeues needs one enqueue of the value, the second needs two, and so on.
    */
   readonly deadlines: number[];
-  /** How many times the value has been enqueued so far. */
+  /** The number of enqueues of this value in the order built so far. */
   enqueued: number;
   /**
-   * How many dequeues can take this value in time. A dequeue counts if it returned this value, and
-   * was called no later than `Deadlines.first`.
+   * The number of dequeues that returned this value and began no later than the earliest unmet
+   * deadline.
    */
   takers: number;
   /**
-   * How many copies of this value are left over for crashed dequeues. For example, if the whole
-   * history enqueues it 3 times and 2 dequeues return it, 1 copy is spare.
+   * The number of copies of this value that crashed dequeues may take: its enqueues in the whole
+   * history, minus the dequeues that returned it.
    */
   spare: number;
   /** How many copies of this value were taken by crashed dequeues in the order built so far. */
@@ -56,15 +56,18 @@ class QueueOutlook implements Outlook {
   readonly #operations: readonly Operation[];
   readonly #valueByIndex: readonly (QueueValue | null)[];
   readonly #deadlines: Deadlines;
-  /** For each answered dequeue, the position of its return time in `#deadlines`. */
+  /** Maps the index of an answered dequeue to the index of its return time in `#deadlines`. */
   readonly #deadlineByIndex = new Map<number, number>();
   /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
-  /** How many dequeues in `#takers` were called no later than the time `#deadlines.first`. */
+  /** The number of dequeues in `#takers` that began no later than the earliest unmet deadline. */
   #called = 0;
-  /** How many crashed dequeues were called no later than the time `#deadlines.first`. */
+  /** The number of crashed dequeues that began no later than the earliest unmet deadline. */
   #crashed = 0;
-  /** How many of the items enqueued so far need a crashed dequeue to leave the queue in time. */
+  /**
+   * The number of items enqueued so far that no answered dequeue can remove before the earliest
+   * unmet deadline passes. Each of them needs a crashed dequeue.
+   */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
   readonly #enqueued: QueueValue[] = [];
@@ -113,7 +116,7 @@ class QueueOutlook implements Outlook {
     return this.#needCrashed < this.#crashed || this.#refuse(first);
   }
 
-  /** Whether a crashed dequeue may take the value. */
+  /** True if the answered dequeues can spare a copy of `value` for a crashed dequeue to take. */
   #mayLose(value: QueueValue | undefined): boolean {
     return value === undefined || value.lost < value.spare || this.#refuse(value.lastAt);
   }
@@ -140,7 +143,7 @@ class QueueOutlook implements Outlook {
     this.#countCalled();
   }
 
-  /** Updates `#called` and the counts that depend on it, after `#deadlines.first` has moved. */
+  /** Recounts the dequeues that began no later than the earliest unmet deadline. */
   #countCalled(): void {
     const { first } = this.#deadlines;
     while (this.#called < this.#takers.length && this.#getCallTime(this.#called) <= first) {
@@ -240,7 +243,7 @@ class Deadlines {
   readonly #isMet: boolean[];
   #first = 0;
 
-  /** @param times the deadlines in ascending order. Each is identified by its index */
+  /** @param times the return times of the answered dequeues, in ascending order */
   constructor(times: readonly number[]) {
     this.#times = times;
     this.#isMet = times.map(() => false);

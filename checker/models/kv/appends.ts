@@ -14,12 +14,13 @@ export const UNREAD_APPEND = 'append unread';
 /** An append whose value appears in a list that a read or cas observed. */
 interface ObservedAppend {
   /**
-   * The list that this append extended; null if the key had no value. If an earlier append produced
-   * that list, only its last element is stored: `[2]` stands for `[1, 2]`.
+   * The list that this append extended; null if the key had no value. A list that was built by
+   * appends is abbreviated to its last element: `[1, 2]` is stored as `[2]`.
    */
   readonly before: Json;
-  /** The return time and the id of the first operation that observed the appended value. */
+  /** The return time of the first read or cas that observed the appended value. */
   readonly at: number;
+  /** The id of the first read or cas that observed the appended value. */
   readonly id: number;
 }
 
@@ -47,8 +48,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // A list that contradicts another answer must stay impossible to read. So it becomes
-    // `[last, last]`, a value that no operation writes.
+    // If the list contradicts another answer, return `[last, last]`. No operation writes that
+    // value, so the rewritten history still has the violation.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -83,8 +84,8 @@ function collectStates(
 }
 
 /**
- * Returns `ids`, plus two ids for each list element that these operations mention: the append of
- * the element, and the first operation that observed it.
+ * Returns `ids`, plus the ids of the operations that their rewrite relies on. For example, a read
+ * of `[5]` relies on `append(5)`, and on the first read or cas that observed 5.
  */
 function withSources(
   ids: readonly number[],
@@ -155,8 +156,11 @@ function findObservedAppends(
 }
 
 /**
- * True if this read or cas prevents rewriting the appends as cas operations. It does so if its list
- * is empty, or has an appended element that appears in no successful read or cas.
+ * True if the operation reads or compares with a list that the rewrite to a register cannot
+ * represent. There are two such cases:
+ *
+ * - The list is empty.
+ * - The list contains an appended value that no successful read or cas observed.
  */
 function mayCompare(
   operation: Operation,
@@ -176,9 +180,9 @@ function getObservedValue(operation: Operation): Json | undefined {
 }
 
 /**
- * Returns the appends that built `list`, each as `[appended value, previous list]`. A previous list
- * that an append produced is shortened to its last element. So `[1, 2, 3]` gives `[1, null]`,
- * `[2, [1]]` and `[3, [2]]`.
+ * Returns an `[element, predecessor]` pair for each appended element of `list`. For example, three
+ * appends that built `[1, 2, 3]` give `[1, null]`, `[2, [1]]` and `[3, [2]]`. The first predecessor
+ * is the whole value that the appends started from, here null.
  */
 function listAppends(
   list: Json | undefined,
@@ -194,21 +198,23 @@ function listAppends(
 }
 
 /**
- * True for null and for a non-empty list. An append may build on such a value, so writing it
- * matters even if nobody reads it.
+ * True if a write of `value` matters even if nobody reads it, because an append may extend it. `[]`
+ * is excluded: in a rewritten history it stands for a list that is never read.
  */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
 }
 
-/** Drops crashed writes that nothing observed. Drops nothing if any operation is an `append`. */
+/**
+ * Drops crashed writes whose value nobody observed. A history with appends is returned unchanged.
+ */
 export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
   if (operations.some(({ f }) => f === 'append')) return operations;
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);
   return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** Tells which value a get, put, cas or delete expects to find, and which value it writes. */
+/** Functions that give the value that a get, put, cas or delete reads, and the value it writes. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** True if any of the operations is an append that did not fail. */

@@ -12,13 +12,13 @@ export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   if (!hasAppend(operations)) return explainRegister(violation);
   const { f, output = null } = violatingOperation;
-  // An append always produces a list, so appends are irrelevant to a get of a non-list value.
+  // Appends produce only lists. If the get returned something else, explain it without the appends.
   if (f === 'get' && output !== null && !isList(output)) {
     const others = operations.filter((one) => one.f !== 'append');
     const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
     if (wasPut) return explainRegister({ ...violation, operations: others });
   }
-  // An element of an initial list needs no append, so counting appends would prove nothing.
+  // If the key started as a list, a repeated element may have been there from the start.
   return isList(violation.initialValue) ? null : explainRepeated(violation);
 }
 

@@ -114,8 +114,8 @@ function explainAcquire(
 }
 
 /**
- * Counts each process's acquires minus its releases. `countsAcquire` and `countsRelease` select the
- * operations to count.
+ * Returns how many permits each process holds: its acquires minus its releases. Only operations
+ * that pass the filters `countsAcquire` and `countsRelease` are counted.
  */
 function countHeld(
   operations: readonly Operation[],

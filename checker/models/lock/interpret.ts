@@ -29,11 +29,8 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Validates a lock operation. Returns an error message for an `ok` with:
- *
- * - the answer `false`
- * - an argument, which is probably the lock's name and belongs in `key`. An argument is allowed if
- *   the answer is an object, such as `{"uid":"a1","fence":3}`.
+ * Returns an error message if a lock operation is malformed, or else null. An argument is usually a
+ * mistake: it is probably the lock's name, which belongs in `key`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;

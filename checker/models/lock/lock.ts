@@ -54,10 +54,11 @@ export function createOperationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Drops each crashed acquire that its process cannot have released. Such an acquire could only
- * block others, so no valid order needs it.
+ * Drops each crashed acquire that no release by the same process can follow. Such an acquire could
+ * only block others, so no valid order needs it.
  *
- * If any operation was refused, nothing is dropped: a crashed acquire may explain the refusal.
+ * A history with a refused operation is returned unchanged: a crashed acquire may explain the
+ * refusal.
  */
 export function dropUnreleasedCrashedAcquires(
   operations: readonly Operation[],

@@ -71,7 +71,7 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // `UNREAD_APPEND` and `cas` are appends that `rewriteTextsAsRegister` has rewritten.
+  // `rewriteTextsAsRegister` turns each append into either an `UNREAD_APPEND` or a `cas`.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;

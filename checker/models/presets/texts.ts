@@ -52,9 +52,8 @@ export function rewriteTextsAsRegister(
 }
 
 /**
- * Converts the string of a put to the list form that `TextSplitter` uses: "a" becomes `[["a"]]`,
- * and "" becomes null. The inner brackets mark a part that was put. For example, `[["a"], "b"]`
- * means that "a" was put and then "b" was appended.
+ * Converts the argument of a put to a list: "a" becomes `[["a"]]`, and "" becomes null. The inner
+ * brackets distinguish a put from an append: `put("a")` and then `append("b")` give `[["a"], "b"]`.
  */
 function toPutPart(text: Json | undefined): Json {
   return text === '' || text === undefined ? null : [[text]];
@@ -94,9 +93,11 @@ class TextSplitter {
   }
 
   /**
-   * Returns the strings that were put and appended to build `text`, the result of a get. Returns
-   * `'several'` if the split is ambiguous. If the text cannot be built at all, the result is a
-   * value that no operation writes.
+   * Splits the result of a get into the arguments of the put and the appends that produced it. For
+   * example, "ab" becomes `[["a"], "b"]` if "a" was put and "b" was appended.
+   *
+   * @returns `'several'` if there is more than one split. If there is none, it returns a dummy list
+   *   that matches no state
    */
   split(text: string): Json | 'several' {
     const known = this.#known.get(text);
@@ -109,8 +110,8 @@ class TextSplitter {
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
     /**
-     * For each prefix of `text` that can be built, maps its length to the offset of its last part.
-     * The entry is `'several'` if the prefix can be built in more than one way.
+     * Maps the offset at which a put or appended string ends in `text` to the offset at which it
+     * starts. The entry is `'several'` if the text up to that end can be split in several ways.
      */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {
@@ -144,7 +145,7 @@ function add(texts: TextsByLength, text: Json | undefined): void {
   else some.add(text);
 }
 
-/** Returns the `Map` key for a string, or for a list state from `rewriteTextsAsRegister`. */
+/** Returns the `Map` key for a state. A state is a string, or a list in a rewritten history. */
 export function toTextKey(state: Json): JsonKey {
   // Strings can be long, so avoid the copy that `jsonKey` would make.
   return typeof state === 'string' ? state : `${LIST_KEY_PREFIX}${jsonKey(state)}`;

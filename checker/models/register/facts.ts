@@ -8,7 +8,7 @@ export function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
 }
 
-/** True for a read, a cas whose comparison failed, and a no-op cas such as `cas(1, 1)`. */
+/** True if the operation is read-only: a read, a cas whose comparison failed, or `cas(x, x)`. */
 export function neverChangesRegister({ f, input, outcome }: Operation): boolean {
   if (isRead(f) || outcome === 'mismatch') return true;
   return f === 'cas' && isList(input) && sameJson(input[0] ?? null, input[1] ?? null);
@@ -19,7 +19,7 @@ export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
 
-/** Tells which value a register operation expects to find, and which value it writes. */
+/** Functions that give the value that a register operation reads, and the value it writes. */
 export const registerHolding: Holding = {
   asksFor: (operation) => {
     const { f, output, outcome } = operation;

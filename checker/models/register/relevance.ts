@@ -34,8 +34,8 @@ interface CrashedWrites {
 }
 
 /**
- * Groups crashed operations by the value that they write. Leaves out an operation if it may have
- * made a cas fail, or if `isNeeded` is true for its value.
+ * Returns the crashed writes that can be dropped if nobody observed them, grouped by the value that
+ * they write. A write that may have made a cas fail is never among them.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],
@@ -62,8 +62,8 @@ function groupCrashedByValue(
 }
 
 /**
- * Returns the crashed operations whose value nobody observes, so that they can be dropped. One drop
- * can lead to another: if a crashed `cas(1, 2)` is dropped, the value 1 loses an observer.
+ * Returns the crashed operations whose value nobody observed. A dropped cas does not count as an
+ * observer, so dropping `cas(1, 2)` may allow dropping `write(1)` too.
  */
 function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();

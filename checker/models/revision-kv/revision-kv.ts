@@ -28,8 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // Only a refused put is read-only. A get can change the state: it reveals the revision that a
-  // crashed put left unknown.
+  // A get does not count as read-only. After a crashed put the revision is unknown, and the next
+  // get stores the revision that it saw in the state.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,

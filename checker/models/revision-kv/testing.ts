@@ -8,7 +8,7 @@ import {
   type Request,
 } from '../../testing/histories/spec.ts';
 
-/** The key's revision is in the range [`min`, `max`]. A `max` of null means no upper bound. */
+/** A key's value, and the lowest and highest revision it can have. A null `max` is unbounded. */
 interface State {
   readonly value: unknown;
   readonly min: number;
@@ -47,8 +47,8 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   if (isTried && typeof request.output !== 'number') {
     return changeTo({ value: written, min: next, max: null });
   }
-  // The revision that the put returns. A check accepts the recorded one if it is high enough. A
-  // generated history leaves a gap, as if another key had changed in between.
+  // The put's new revision. When checking a history, use the recorded revision if it is high
+  // enough. When generating one, skip a revision, as if another key had changed.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
   return answer(JSON.stringify({ value: written, min: got, max: got }), got);
 }

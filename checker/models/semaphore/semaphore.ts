@@ -9,8 +9,8 @@ import { describeWrongType } from '../objections.ts';
 
 /**
  * A semaphore per key, with one permit unless `withInitialValue` sets another number. Only a
- * process that holds a permit can release one. An acquire that failed with the error `no-permits`
- * observed that all permits were taken.
+ * process that holds a permit can release one. An acquire may fail with the error `no-permits` only
+ * while all permits are taken.
  */
 export const semaphore: Model<Json> = {
   name: 'semaphore',

@@ -56,8 +56,8 @@ export interface WrongOrder {
   readonly firstAdd: Operation;
   readonly secondAdd: Operation;
   /**
-   * The read that proves the order of the two adds: it saw the first value, but not the second.
-   * Null if the conflict involves only one add.
+   * A read that saw `firstAdd` but not `secondAdd`, which proves their order. Null if both are the
+   * same add.
    */
   readonly between: Operation | null;
 }

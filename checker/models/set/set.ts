@@ -142,7 +142,8 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifySetOrder(order: Iterable<Operation>): Operation | null {
-  // Maps each element to the value of `reads` when it was last added or read, to find duplicates.
+  // The set's elements. Each read stamps its number on the elements that it returned, so finding
+  // the current stamp on an element means that the read returned it twice.
   const elements = new Map<string | number, number>();
   let reads = 0;
   for (const operation of order) {

@@ -70,7 +70,7 @@ function stepVersionedKv(
   return matches ? [value, Number(expected) + 1] : REFUSED;
 }
 
-/** True for an answer with version 0, which some clients return for an absent key. */
+/** True if the answer has version 0, which is how some clients report an absent key. */
 function isAbsent(answer: Json | undefined): boolean {
   return isList(answer) && answer[1] === 0;
 }
