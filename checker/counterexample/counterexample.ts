@@ -31,7 +31,7 @@ export interface CounterexampleLimits {
   readonly memoryLimitBytes: number;
   /** True until the time limit of the check is reached. */
   readonly hasTime: () => boolean;
-  /** True while minimizing has time left. With a `share` of 0.5, it may use only half its time. */
+  /** True until the fraction `share` (0 to 1) of the time for minimizing is used up. */
   readonly canContinue: (share: number) => boolean;
 }
 
@@ -58,16 +58,15 @@ export function buildCounterexample(
     const canContinue = () => limits.canContinue(share);
     return { model, engines, subject, memoryLimitBytes, isSearched, cache, canContinue };
   };
-  // Whether the explanation may spend time on testing if a failed operation took effect after all.
-  // This is decided before minimizing, so that slow minimizing does not change the text.
+  // Read the clock before minimizing, so that slow minimizing does not change the explanation.
   const hasTime = limits.canContinue(1);
   const budget = new StepBudget(rows.length, limits.hasTime);
   const objectModel = acceptPendingAnswers(partition.context.model);
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
-  // If a shortcut found the violation in a window (a short run of operations), use the window's
-  // model. A window begins in the middle of the history, so its start state is different.
+  // A shortcut may have found the violation in a window: a short run of operations in the middle of
+  // the history. A window has its own model, because its start state is different.
   const model = window === undefined ? objectModel : acceptPendingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
@@ -118,7 +117,7 @@ function takeRecordedPrefix(
   );
 }
 
-/** Verifies by replay that `prefix` linearizes the history before the violation. Throws if not. */
+/** Replays `prefix`, and throws unless it explains every answer before the first wrong one. */
 function expectOrder(
   { prefix, violatingOperation }: FirstViolation,
   rows: Rows | readonly Operation[],
@@ -150,8 +149,8 @@ function locateViolation(
 /** A counterexample whose `explanation` is computed only when that property is first read. */
 class LazyCounterexample implements Counterexample {
   /**
-   * All counterexamples share this getter. With one getter per counterexample, V8 kept their
-   * operations in memory longer, and checking many short histories took twice as long.
+   * The getter for `explanation`, shared by all counterexamples. Creating a new getter for each one
+   * doubled the time to check many short histories.
    */
   static readonly #EXPLANATION: PropertyDescriptor & ThisType<LazyCounterexample> = {
     configurable: true,

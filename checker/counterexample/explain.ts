@@ -33,12 +33,9 @@ export interface Findings {
   readonly decision: ViolationDecision | undefined;
   readonly culprits: Culprits;
   readonly first: FirstViolation;
-  /** True if it is certain that no earlier answer is wrong. */
+  /** True if `first` is proven to be the earliest wrong answer in the object's history. */
   readonly isEarliest: boolean;
-  /**
-   * True if there is time to test whether an operation recorded as `fail` may have taken effect and
-   * caused the violation.
-   */
+  /** True if there is time left to look for operations that were wrongly recorded as `fail`. */
   readonly hasTime: boolean;
 }
 
@@ -95,11 +92,10 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 }
 
 /**
- * Returns an engine's explanation of the violation; null if there is none. If possible, it runs the
- * engines again to explain just the minimized counterexample.
+ * Returns an engine's explanation of the violation; null if there is none.
  *
- * That is safe only if minimizing removed each value together with all its operations. Otherwise an
- * engine might call a value "never written" just because its write was removed.
+ * If possible, the engines run again on just the culprits. For objects such as lists they do not,
+ * because a value would look "never written" if minimizing removed its write.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -157,8 +153,8 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // Say "an operation" if the recorded name is lost. That happens when a model treats a failure
-    // such as `not-found` as a successful operation of another kind.
+    // A model may rewrite a failure such as `not-found` into a successful operation with another
+    // `f`. The user never recorded that `f`, so say "an operation" instead.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }

@@ -13,16 +13,15 @@ export interface FirstViolation {
   /** An order (as operation ids) that explains every answer before the first wrong one. */
   readonly prefix: readonly number[];
   /**
-   * The latest time at which the first wrong answer may have arrived. It is present only if the
-   * budget ran out. `violatingOperation` is then just the earliest candidate.
+   * A time by which the first wrong answer had certainly arrived. It is set only if the budget ran
+   * out, in which case `violatingOperation` is only the earliest candidate.
    */
   readonly latestAt?: number;
 }
 
 /**
- * Finds the first wrong answer, by binary search over prefixes of the history. The linearizability
- * search may have got stuck before that answer, because it prunes orders by looking at later
- * answers. So the point where it got stuck is only a lower bound.
+ * Finds the first wrong answer, by bisecting over prefixes of the history. The answer at which the
+ * search got stuck is only a lower bound, because the search looks ahead and may stop early.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search got stuck. If null, the violation is assumed to be near the end.
@@ -57,8 +56,9 @@ export function findFirstViolation(
 }
 
 /**
- * Linearizes the history up to the last return in `returned`.
+ * Finds a linearization for a prefix of the history.
  *
+ * @param returned the operations that complete within the prefix, sorted by return time
  * @returns the order; 'none' if there is no order; null if the budget runs out
  */
 function linearizePrefix(

@@ -33,9 +33,8 @@ export function toPending(operation: Operation): Operation {
 }
 
 /**
- * Wraps a custom model so that it can check a prefix of a history. In a prefix, an `info` operation
- * can have an output (see `takePrefix`). Custom models do not expect that, so the wrapper presents
- * such an operation as `ok`.
+ * Returns a model that treats an `info` operation as `ok` if it has an output. `takePrefix` creates
+ * such operations, and custom models do not expect them.
  */
 export function acceptPendingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;

@@ -2,7 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
 import { listUnits, removeUnits, type Unit } from './units.ts';
 
-/** A few operations that have no linearization by themselves. */
+/** A few operations that contradict each other: a history of only these is not linearizable. */
 export interface Culprits {
   readonly operations: readonly Operation[];
   /** True if it is proven that no further group of operations (see `Unit`) can be removed. */

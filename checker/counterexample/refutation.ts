@@ -11,10 +11,7 @@ import { takePrefix } from './history-until.ts';
 import type { RefuteContext } from './refute.ts';
 import type { StepBudget } from './step-budget.ts';
 
-/**
- * The search for an earlier violation covers only this many operations from the start of the
- * history, to limit memory use.
- */
+/** `findEarliest` checks at most this many operations of a history, to limit memory use. */
 const MAX_OPERATIONS = 1_000_000;
 /**
  * The maximum factor by which the checked prefix of the history grows in one step. If a prefix of
@@ -92,7 +89,8 @@ function findEarliest(
   const answers = all.map(({ returnAt }) => returnAt).filter((at) => at < endAt);
   const moments = Float64Array.from(answers).sort();
   let earliest = found;
-  // Binary search: the history is linearizable up to `moments[right]`, but not to `moments[wrong]`.
+  // Binary search. The prefix that ends at `moments[right]` is linearizable, and the prefix that
+  // ends at `moments[wrong]` is not.
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {

@@ -13,10 +13,7 @@ export interface RefuteContext {
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
-  /**
-   * True if no engine could decide the whole object. Small subsets of its operations then skip the
-   * engines and go straight to the search.
-   */
+  /** True if the search or a shortcut found the violation, because no engine could. */
   readonly isSearched?: boolean;
   readonly cache?: StepCache | undefined;
   /** Returns true while there is time left. */
@@ -24,8 +21,8 @@ export interface RefuteContext {
 }
 
 /**
- * The maximum number of operations for which `isRefuted` skips the engines and just searches. It
- * does so only if the engines already failed to decide the whole object.
+ * If no engine could decide an object, subsets of up to this many operations go straight to the
+ * search.
  */
 const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */
@@ -37,10 +34,10 @@ const STEPS_PER_SLICE = 2_000;
 const MAX_STEPS = 10_000_000;
 
 /**
- * True if the operations have no linearization by themselves. The search confirms any violation
- * that an engine reports.
+ * Checks `operations` as if they were the whole history. If an engine reports a violation, the
+ * search must confirm it.
  *
- * @returns null if the time or memory runs out
+ * @returns true if they have no linearization, false if they have one, null if a budget runs out
  */
 export function isRefuted(
   operations: readonly Operation[],

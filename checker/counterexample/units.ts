@@ -83,7 +83,10 @@ function dropOnValues(
   }
 }
 
-/** Drops each failed cas that may have failed only because of a removed write. */
+/**
+ * Adds to `dropped` each failed cas that might succeed once the dropped writes are gone. Keeping
+ * such a cas could create a false violation.
+ */
 function dropMismatches(
   operations: readonly Operation[],
   since: number,

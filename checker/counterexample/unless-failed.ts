@@ -16,7 +16,7 @@ const MAX_RETRY_CANDIDATES = 16;
  * the object's whole history. It also skips looking for client retries.
  */
 const MAX_OPERATIONS = 20_000;
-/** The limit for one search, in batches of steps. It keeps a search well under a second. */
+/** How many batches of steps a search of a short history may run: well under a second's worth. */
 const MAX_SLICES = 25;
 
 /**
@@ -63,11 +63,12 @@ export function suggestFailedOperations(
 type Explains = (lost: readonly Operation[], attempt?: Operation) => boolean;
 
 /**
- * Returns a failed cas that may be a client's retry: a successful first attempt would explain the
- * violation. The result also has any operations from `lost` that this explanation needs.
+ * Finds a failed cas that explains the violation if the client sent it twice and the first attempt
+ * succeeded.
  *
  * @param repeated the failed cas operations to test, latest first
  * @param lost failed operations that may have taken effect, latest first
+ * @returns that cas, plus the operations in `lost` that must also have taken effect; or null
  */
 function findExplainingAttempt(
   repeated: readonly Operation[],
@@ -104,12 +105,12 @@ function minimizeLost(
   return needed;
 }
 
-/** True for a failed operation that may have only timed out, and so may have taken effect. */
+/** True if the operation's `fail` may really be a timeout, which can still take effect. */
 function isLost({ f, outcome, error }: Operation): boolean {
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
-/** True for a failed cas. It may be a retry that failed because its first attempt succeeded. */
+/** True if the operation is a cas that failed because its comparison did not match. */
 function isRepeatable({ f, outcome, error }: Operation): boolean {
   return outcome === 'mismatch' || (outcome === 'fail' && f === 'cas' && error === undefined);
 }
@@ -119,8 +120,8 @@ function toFirstAttempt(operation: Operation): Operation {
 }
 
 /**
- * Treats the failed cas `attempt` as a client's retry. The result has that cas twice: first as a
- * successful attempt, and then with its recorded answer.
+ * Returns `operations` with a successful copy of the failed cas `attempt` before the original. This
+ * is what really happened if the client retried the cas and recorded only the retry.
  */
 function addFirstAttempt(
   operations: readonly Operation[],

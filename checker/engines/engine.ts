@@ -36,7 +36,7 @@ export interface ViolationDecision {
    * checker ignores all other elements when it verifies the culprits (see `Model.restrict`).
    */
   readonly values?: readonly JsonKey[];
-  /** Removes from an operation all elements that are not in `values`. Default: `Model.restrict`. */
+  /** Returns an operation with only the elements in `values`. Default: `Model.restrict`. */
   readonly restrict?: Model['restrict'];
   /**
    * How to explain the violation:
@@ -57,7 +57,7 @@ export interface EngineViolation {
   readonly decision: ViolationDecision;
 }
 
-/** A specialized algorithm that decides certain models in nearly linear time. It must be pure. */
+/** A fast algorithm for certain models, in nearly linear time. It must have no side effects. */
 export interface Engine {
   /** The name that results show for this engine. */
   readonly name: string;
@@ -73,8 +73,8 @@ export interface Engine {
 }
 
 /**
- * The maximum number of culprits that are verified with their complete set or list reads. Above it,
- * the reads are cut down to the elements that show the violation, to save time.
+ * If a violation has more culprits than this, their reads are shortened to the set or list elements
+ * that show the violation. This makes verifying it faster.
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 

@@ -6,10 +6,10 @@ import { casRegister, register } from '../models/register/registers.ts';
 import { replay } from '../replay.ts';
 import type { Decision, Engine, Subject } from './engine.ts';
 
-/** The budget of `insertCrashed`: this many attempts times the number of answered operations. */
+/** How many crashed operations `insertCrashed` may try, on average, per answered operation. */
 const TRIES_PER_OPERATION = 20;
 
-/** The models that are fast enough to try inserting crashed operations into the log's order. */
+/** The models for which `insertCrashed` is used. It calls `step` often, so that must be fast. */
 const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**

@@ -2,8 +2,8 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * A violation in which the adds cannot be matched one to one with the counter's increments. The
- * increments numbered `first` to `last` have either too few adds or too many.
+ * A violation: a range of the counter's increments, such as the 3rd to the 5th, cannot get exactly
+ * one add each. Either too few adds were called in time, or too many must take effect there.
  */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
@@ -49,8 +49,8 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /**
- * Returns a range of the counter's increments that has more adds than increments. For example,
- * three adds may each fit only increment 4 or 5. The range ends at increment number `last`.
+ * Returns a range of increments in which more adds must take effect than there are increments. For
+ * example, it returns 4 to 5 if three adds must each be the counter's 4th or 5th increment.
  */
 function findOverfullRange(
   assigned: readonly number[],
@@ -63,7 +63,7 @@ function findOverfullRange(
   return { first: first + 1, last };
 }
 
-/** Returns, for each add, the first time window that ends at or after the add's call. */
+/** Returns, for each add, the lowest n for which it was called in time to be the nth increment. */
 function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
   return Int32Array.from(adds, ({ callAt }) => {
     let [from, until] = [1, to.length];
@@ -76,7 +76,10 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
   });
 }
 
-/** Returns the number of the last time window that begins by `returnAt`; 0 if there is none. */
+/**
+ * Returns the highest n for which an add that returned at `returnAt` can be the nth increment; 0 if
+ * there is none.
+ */
 function findLastFit(returnAt: number, { from }: Windows): number {
   let [min, max] = [0, from.length - 1];
   while (min < max) {

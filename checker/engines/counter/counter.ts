@@ -58,8 +58,8 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
 }
 
 /**
- * Returns a violation if a read saw fewer adds than an earlier read; otherwise null. The time
- * window for some increment then ends before it begins.
+ * Finds an increment whose time window closes before it opens, or returns null. That happens if one
+ * read returns, and a later read sees fewer adds.
  */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
@@ -99,9 +99,8 @@ function violation(culprits: readonly Operation[]): Decision {
 }
 
 /**
- * Builds the linearization. Each add takes effect as early as its call and its time window (see
- * `Windows`) allow. The first add is followed by the reads that saw one add, the second by the
- * reads that saw two, and so on.
+ * Builds the linearization: the reads that saw no add, the first add, the reads that saw one add,
+ * the second add, and so on. Each add takes effect as early as its call and the reads allow.
  */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,

@@ -9,26 +9,29 @@ export interface Level {
   /** The reads that returned this value, in call order. */
   readonly reads: readonly Operation[];
   /**
-   * The earliest time at which the counter can leave this level: the last call among the reads that
-   * returned this value or a smaller one.
+   * The earliest time at which the counter can rise above `value`. Every read that returned `value`
+   * or less must have been called by then.
    */
   readonly from: number;
   /**
-   * The time by which the counter must reach this level: the first return among the reads that
-   * returned this value or a larger one.
+   * The time by which the counter must have reached `value`, because a read returned `value` or
+   * more at that time.
    */
   readonly to: number;
   /**
-   * The answered adds that were called after the previous level's `to`, and no later than this
-   * level's `to`. This is the first level that can include them.
+   * The answered adds that were called in time to be part of `value`, but too late to be part of
+   * any smaller value that was read.
    */
   readonly called: readonly Operation[];
   /**
-   * The part of `value` that must come from pending or crashed adds. For example, if `value` is 10
-   * and the adds that returned before the time `from` total 7, then `room` is 3.
+   * `value` minus the sum of the adds that returned before the time `from`. Adds that returned
+   * later, or crashed, must supply this difference.
    */
   readonly room: number;
-  /** The minimum `room` of this level and all later levels. */
+  /**
+   * An upper bound on the sum of the crashed adds in `value`: the smallest `room` of this level and
+   * all higher ones.
+   */
   readonly minRoom: number;
 }
 

@@ -10,11 +10,14 @@ const MAX_EXTENSIONS = 16;
 /** The maximum number of adds that `extendOrder` tries in one pass. */
 const MAX_SUBSET_ATTEMPTS = 800;
 
-/** A partial linearization: it ends with the reads of one counter value (see `Level`). */
+/** The beginning of a linearization. It explains all reads up to some value of the counter. */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
-  /** The answered adds in this order that were still pending when its latest read was called. */
+  /**
+   * The answered adds that are linearized, but had not returned before the last linearized read was
+   * called.
+   */
   readonly ahead: readonly Operation[];
   /** The crashed adds that this partial linearization uses, counted by amount. */
   readonly used: UsedAddCounts;
@@ -91,8 +94,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Among adds of the same amount, try only the one that returns first. The exception is an add
-      // that was called after `earliest`: it delays the reads, so another may fit better.
+      // Skip the other adds of this amount: they return later, so they fit no better. But if this
+      // add was called after `earliest`, it delays the reads, so the others are still worth trying.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };

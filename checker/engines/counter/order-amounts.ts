@@ -48,7 +48,7 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
   );
   if (last === null) return null;
   const order = listOrderedIds(last, levels, answered);
-  // Replay the order, because the beam search does not place adds of 0 reliably.
+  // Verify the order, because the beam search may put an add of 0 where real time forbids it.
   return replay(operations, order, counter) === null ? order : null;
 }
 

@@ -35,7 +35,7 @@ export function findConflictInReads({
   return null;
 }
 
-/** The shortest read that saw the element at this position of the list. */
+/** Returns the shortest read whose list has an element at index `position`. */
 export function findShortestReadWith(reads: readonly Operation[], position: number): Operation {
   const getLength = (number: number) => getReadList(reads[number] as Operation).length;
   const read = reads[countLeading(reads.length, (number) => getLength(number) <= position)];
@@ -90,8 +90,8 @@ export function findInversion(
 }
 
 /**
- * Returns an operation that comes before `second` in `order`, but was called after `second`
- * returned. It prefers a read, because an append needs one more culprit to prove its position.
+ * Returns an operation that precedes `second` in `order`, but was called after `second` returned.
+ * It prefers a read, because two appends need a read as a third culprit to show their order.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

@@ -11,8 +11,8 @@ type CriticalSections =
   | {
       readonly sections: readonly CriticalSection[];
       /**
-       * The earliest crashed acquire that belongs to no critical section. If it took effect, the
-       * lock stays held forever.
+       * The earliest crashed acquire that has no release, by a process that did not hold the lock.
+       * It may have taken the lock forever, or had no effect.
        */
       readonly spare: Operation | null;
     }
@@ -59,7 +59,7 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
   if (crashed?.outcome === 'info') {
     // If there is one release too many, the crashed acquire must have taken effect.
     if (crashed.f === 'acquire' && releases.length === acquires.length + 1) acquires.push(crashed);
-    // A crashed release is harmless: it may take effect after everything else.
+    // Assume that a crashed release took effect. That is safe, because it can come last.
     if (crashed.f === 'release' && acquires.length > releases.length) releases.push(crashed);
   }
   const open = acquires.length - releases.length;
@@ -68,8 +68,8 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * The span in which a critical section certainly held the lock: normally from the return of its
- * acquire to the call of its release. The span can have zero length.
+ * A critical section with the first return and the last call among its two operations. Normally the
+ * lock is certainly held from `firstReturn` (the acquire's) to `lastCall` (the release's).
  */
 export interface SectionTimes {
   readonly section: CriticalSection;

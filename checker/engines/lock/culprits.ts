@@ -28,8 +28,8 @@ export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | 
 }
 
 /**
- * Returns the section's acquire and release, plus the neighboring operations of the same process
- * that could be paired with them instead (see `findCutPoints`).
+ * Returns a run of one process's operations that contains `section`. The run includes enough of the
+ * neighboring acquires and releases that it can be checked without the rest.
  */
 export function expandToCutPoints(
   operations: readonly Operation[],
@@ -52,10 +52,9 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 }
 
 /**
- * Returns the indexes at which `own`, the operations of one process, can be split. The process
- * does not hold the lock there, so no acquire is separated from its release.
- *
- * An operation that overlaps a neighbor in time does not qualify, because their order is unknown.
+ * Returns the indexes at which the operations of one process (`own`) can be split without
+ * separating an acquire from its release. At such an index the process does not hold the lock, and
+ * the operation does not overlap its neighbors in time.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -90,13 +89,13 @@ export function collectRefusalCulprits(
   };
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
-  /** Earlier critical sections are culprits if they certainly lasted until this time or later. */
+  /** A cutoff time: a critical section is a culprit if its release was called then or later. */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // This section may have ended before `since`, so it is normally not a culprit. It is one if
-      // its process has other operations that could be paired with its acquire or release.
+      // This section's release was called before `since`. The section is a culprit only if that
+      // release returned at `since` or later, and its process has overlapping operations.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -105,8 +104,8 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // This section released the lock at the earliest possible time. Blame the refused operations
-    // that kept it from holding the lock longer.
+    // The section had to end as soon as its release was called. Add the refused operations that
+    // forced it to end so early.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -120,9 +119,9 @@ export function collectRefusalCulprits(
 }
 
 /**
- * Returns the time by which the history proves that a refusal was wrong. Normally that is when the
- * refused operation returns. But an acquire that is pending then might hold the lock. In that case
- * the proof also needs the return of the acquire in `next`, the next critical section.
+ * Returns the time at which a refusal is known to be wrong: normally, when the refused operation
+ * returns. If some acquire is still running then, it might hold the lock, so the proof must also
+ * wait until `next.acquire` returns.
  */
 function findProofTime(
   operations: readonly Operation[],

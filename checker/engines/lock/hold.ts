@@ -21,7 +21,7 @@ interface Holds {
 /** Refused acquires or releases that no timing of the critical sections can explain. */
 export interface UnexplainedRefusals {
   readonly unexplained: readonly Operation[];
-  /** The periods in which the lock was held before the refused operations. */
+  /** The critical sections that precede the unexplained refusals, in time order. */
   readonly before: readonly Hold[];
   /**
    * The critical section that conflicts with the refused operations, if any. It either begins too
@@ -58,8 +58,9 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // The release was refused while its process held the lock. Also blame the refused acquire
-      // (`waiting`) if it forced this section to begin before that release was called.
+      // A release was refused although its process held the lock. If that release was called at the
+      // instant when the section's acquire returned, the lock might still have been free. The
+      // refused acquire (`waiting`) rules that out, so it is a culprit too.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };
@@ -79,10 +80,10 @@ export function findHolds(
 }
 
 /**
- * Returns the critical section that takes the lock next, and moves it to `order[at]`. If several
- * sections tie, it prefers one that can hold the lock by the time `holdBy`.
+ * Returns the critical section that takes the lock next, and moves it to `order[at]`. If real time
+ * allows several, it prefers one whose acquire was called by `holdBy`.
  *
- * @param holdBy the time at which the next refused acquire returned
+ * @param holdBy the time by which the lock must be held, because a refused acquire returned then
  */
 function chooseNext(order: SectionTimes[], at: number, holdBy: number): SectionTimes {
   const first = order[at] as SectionTimes;

@@ -7,8 +7,8 @@ interface LostItem {
   readonly item: Item;
   readonly goneBy: number;
   /**
-   * The proof that the item was gone: a later item was dequeued, or a dequeue found the queue
-   * empty.
+   * The proof that the item left the queue. It is either an item behind it that was dequeued, or a
+   * dequeue that found the queue empty.
    */
   readonly reason: Item | Operation;
 }
@@ -85,7 +85,7 @@ function indexFirstToEnd<T>(
   end: (one: T) => number,
 ): (moment: number) => T | null {
   const sorted = list.toSorted((a, b) => begin(a) - begin(b));
-  /** Entry i is the interval that ends first among `sorted[i]` and its successors. */
+  /** Entry i is the interval with the earliest end in `sorted.slice(i)`. */
   const first: T[] = [];
   for (let index = sorted.length - 1; index >= 0; index--) {
     const one = sorted[index] as T;

@@ -3,8 +3,8 @@ import { partIndex } from '../../history/sub-operations.ts';
 import type { Item } from './items.ts';
 
 /**
- * Groups items by the id of the drain that took them. Each group is in the order in which the drain
- * returned it. Items with a repeated value are omitted, because their dequeue is unknown.
+ * Maps the id of each drain to the items that it took, in the order of its output. Items whose
+ * value was enqueued more than once are left out, because their dequeue is unknown.
  */
 export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readonly Item[]> {
   const drains = new Map<number, Item[]>();

@@ -6,11 +6,9 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * Returns, for each dequeue that found the queue empty, the first moment during that dequeue at
- * which the queue could be empty.
- *
- * These moments do not restrict the order of the items. If one item must leave before a moment and
- * another must enter after it, real time already orders the two.
+ * Chooses a time for each dequeue that found the queue empty: the earliest moment between its call
+ * and its return at which the queue can be empty. These moments never force an order on the items
+ * beyond what real time already requires.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */

@@ -115,12 +115,11 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Creates one item for each copy of a value that is enqueued more than once. Its times come from
- * counting operations. For example, the second copy enters the queue after two enqueues were
- * called, and has entered it once two have returned.
+ * Returns one item for each copy of a value that was enqueued more than once. For example, the
+ * second copy enters the queue after two enqueues were called, and before two have returned.
  *
- * These items can prove a violation. They cannot prove linearizability, because two of them may
- * rely on the same operation.
+ * These items can prove a violation but not linearizability, because an item's times may come from
+ * different operations.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -189,9 +188,8 @@ export function pairRepeated(items: readonly Item[]): Item[] | null {
 }
 
 /**
- * Returns a function that takes a dequeue, and gives the time span in which its item must have been
- * enqueued. The queue is FIFO, so this enqueue comes after the enqueues of all items that were
- * dequeued earlier, and before the enqueues of all items that were dequeued later.
+ * Returns a function that tells, for a dequeue, when its item must have entered the queue. By FIFO
+ * order, it entered after all items that left before it, and before all items that left after it.
  */
 function indexEnqueueWindows(
   items: readonly Item[],

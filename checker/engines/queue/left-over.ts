@@ -50,8 +50,8 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
         count.taken += 1;
       }
     }
-    // Count the enqueues that returned before this dequeue was called. The second loop lowers the
-    // count if this dequeue was called earlier than the previous one in `empties`.
+    // Count exactly the enqueues that returned before this dequeue was called. `empties` is not in
+    // call order, so the count may have to go up (first loop) or down (second loop).
     while ((enqueues[returned]?.returnAt ?? Number.POSITIVE_INFINITY) < dequeue.callAt) {
       const { count } = enqueues[returned] as (typeof enqueues)[number];
       if (count.enqueued >= count.taken) left += 1;

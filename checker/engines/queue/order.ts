@@ -34,8 +34,8 @@ export function orderOperations(
 }
 
 /**
- * The period between two moments at which the queue is empty. It has the items that pass through in
- * this period, and the dequeues that find the queue empty at its end.
+ * A part of the history between two moments at which the queue is empty. Its `items` are enqueued
+ * and dequeued within it, and its `emptyDequeues` take effect at its end.
  */
 interface Phase {
   readonly items: Item[];

@@ -54,12 +54,8 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
   /**
-   * For each item, how many of these three conditions it meets. With all three, it can join
-   * `order`.
-   *
-   * - No remaining item was enqueued before it.
-   * - No remaining item was dequeued before it.
-   * - No remaining item comes before it in the same drain.
+   * For each item, the number of orderings in which no remaining item precedes it. There are three:
+   * by enqueue, by dequeue, and within a drain. An item that is first in all three can go next.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const index of nextInDrain.values()) firstIn[index] = 0;
@@ -100,8 +96,8 @@ function mapNextInDrain(items: readonly Item[]): ReadonlyMap<number, number> {
 }
 
 /**
- * A partial order of the items: one precedes another if its interval ends before the other's
- * begins. As items are removed, `advance` reports those that have no predecessor left.
+ * Tracks which items can go next while items are removed one by one. Each item has a time interval,
+ * and must wait for all items whose intervals end before its own begins.
  */
 class IntervalOrder {
   readonly #byBegin: Uint32Array;

@@ -38,8 +38,8 @@ export const queueEngine: Engine = {
     // Give up if a crashed dequeue has a known output, as it can in a prefix of a history. This
     // engine assumes that a crashed dequeue may have taken any value.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
-    // If there are crashed dequeues, test only the items that they cannot have taken: those with a
-    // unique value that an answered dequeue returned.
+    // Look for a violation among the items that no crashed dequeue can have taken. If any dequeue
+    // crashed, that leaves only the unique values that an answered dequeue returned.
     const certain =
       crashedDequeues.length === 0
         ? items
@@ -58,8 +58,8 @@ export const queueEngine: Engine = {
 };
 
 /**
- * Builds the linearization from `items`, each of which pairs an enqueue with a dequeue. Some pairs
- * may be guesses, so it returns null instead of a violation if they allow no linearization.
+ * Returns `valid` with a linearization, or null if `items` allow none. Null does not prove a
+ * violation, because the engine may have paired an enqueue with the wrong dequeue.
  */
 function findOrder(items: readonly Item[], emptyDequeues: readonly Operation[]): Decision | null {
   const ordered = delayDrained(items);
@@ -132,7 +132,7 @@ function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operatio
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
-/** Whether the item's value is enqueued only once. If not, its enqueue and dequeue are a guess. */
+/** True if the item's value was enqueued only once. */
 function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }

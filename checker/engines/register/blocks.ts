@@ -12,7 +12,7 @@ import type { Register } from './register.ts';
  * `Writers`).
  */
 export interface Blocks {
-  /** The block's operation that returned first; NONE for the block of the initial value. */
+  /** For each block, its operation that returned first; NONE for the initial value's block. */
   readonly firstReturned: Int32Array;
   /**
    * For each block, its operation that was called last. It is NONE for the block of the initial
@@ -22,9 +22,10 @@ export interface Blocks {
 }
 
 /**
- * Finds all `Blocks`, or two operations in one block whose order contradicts real time.
+ * Groups the operations into `Blocks`. It fails in two cases:
  *
- * @returns 'cas cycle' if some cas belongs to no block
+ * - `WrongOrder`: the order within a block contradicts real time.
+ * - `'cas cycle'`: some cas operations read each other's values in a cycle.
  */
 export function findBlocks(
   register: Register,
@@ -57,7 +58,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation, the number of the walk that visited it (from 1); 0 if none has. */
+  /** For each operation, `start + 1` of the path that reached it; 0 if no path has yet. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -125,7 +126,7 @@ class BlockWalker {
     return null;
   }
 
-  /** True if operation `at` returned before the call of an operation that it must follow. */
+  /** True if operation `at` returned before one of its predecessors in the block was called. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

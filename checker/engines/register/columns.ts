@@ -11,12 +11,12 @@ export const OK = 1;
 /** The entry in `Columns.answers` for a cas whose comparison failed. */
 export const MISMATCH = 2;
 
-/** The id of the register's initial value, which is usually `null`. */
+/** The id that stands for the register's initial value in all columns. */
 export const INITIAL_VALUE = 0;
 
 /**
- * `ValueIds` looks up small integers in an array. The array has this many slots for each distinct
- * integer that the history is expected to contain.
+ * The length of the array in which `ValueIds` looks up small integers, as a multiple of the
+ * expected number of distinct values.
  */
 const ARRAY_FACTOR = 3;
 

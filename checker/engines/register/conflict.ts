@@ -6,11 +6,11 @@ export interface BlockEnds {
   /** The block's id, which is the version number of its first write (see `Writers`). */
   readonly first: number;
   /**
-   * The operation that forces this block to come before the other block. It is NONE for the block
-   * of the initial value, which always comes first.
+   * An operation of this block that returned before the conflicting block's `late` was called. It
+   * is NONE for the block of the initial value, which always comes first.
    */
   readonly early: number;
-  /** The operation that forces this block to come after the other block. */
+  /** An operation of this block that was called after the conflicting block's `early` returned. */
   readonly late: number;
 }
 
@@ -24,7 +24,7 @@ export interface ConflictingBlocks {
 /** Two operations of one block (see `Blocks`) whose order contradicts real time. */
 export interface WrongOrder {
   readonly kind: 'wrong order';
-  /** The operation that must take effect first, although it was called after `second` returned. */
+  /** The operation that must precede `second`, but was called only after `second` returned. */
   readonly first: number;
   readonly second: number;
 }

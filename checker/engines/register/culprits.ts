@@ -79,8 +79,8 @@ function* listCandidates(
 }
 
 /**
- * Returns candidates for the two operations (`early` and `late`) that show a block's conflict. It
- * picks among the existing culprits, so that the counterexample does not grow.
+ * Lists pairs of a block's operations that might show its conflict with another block. It uses only
+ * operations that are culprits already, so that the counterexample does not grow.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,

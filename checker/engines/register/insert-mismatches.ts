@@ -40,7 +40,7 @@ function findGaps(
   );
   let returned = 0;
   /**
-   * The lowest index in `order` at which the next failed cas may be inserted. It must follow every
+   * The lowest index in `order` at which the current cas may be inserted, so that it follows every
    * failed cas that returned before it was called.
    */
   let lowest = 0;
@@ -67,8 +67,8 @@ function getCalledAtReturn(
 }
 
 /**
- * Returns an array whose entry n identifies the last write among the first n operations of `order`.
- * The entry is the version number of that write, or 0 for the initial value.
+ * Returns what the register holds at each point of `order`. Entry n is the version (the id of a
+ * write) after the first n operations; 0 is the initial value.
  */
 function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);
@@ -91,14 +91,12 @@ function findNextChanges(held: Int32Array): Int32Array {
   return next;
 }
 
-/**
- * Finds the first and last position in an order at which real time lets an operation be inserted.
- */
+/** Tells where an operation can be inserted into a linearization without violating real time. */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
-  /** Entry n is the earliest return among the operations from `order[n]` on. */
+  /** Entry n is the earliest return in `order.slice(n)`, as the number of calls up to then. */
   readonly #returnAfter: Int32Array;
-  /** Entry n is the latest call among the first n operations of `order`. */
+  /** Entry n is the index of the operation that was called last among `order.slice(0, n)`. */
   readonly #callBefore: Int32Array;
 
   constructor(calledAtReturn: Int32Array, order: Int32Array) {

@@ -21,11 +21,14 @@ export function orderBlocks(
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
   /**
-   * The blocks in which some operation returned before another was called (a forward zone). Each is
-   * stored at the index of the first call after its first return, which avoids a sort.
+   * The blocks with a forward zone, in which one operation returned before another was called. A
+   * block's index is the number of calls up to its first return, so the array is in time order.
    */
   const forward = new Int32Array(count + 1).fill(NONE);
-  /** The blocks whose operations all overlap (a backward zone), at the index of their last call. */
+  /**
+   * The blocks with a backward zone, in which all operations overlap. Entry i is the block whose
+   * last call is operation i, or NONE.
+   */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({
     ...{ first, early: firstReturned[first] as number, late: lastCalled[first] as number },
@@ -66,7 +69,8 @@ export function orderBlocks(
 }
 
 /**
- * Builds the linearization by listing the operations of each block (see `Blocks`) in turn.
+ * Returns the linearization: all operations of the first block (see `Blocks`), then all of the
+ * second, and so on.
  *
  * @param firstVersions the blocks in order, each identified by the version that it writes first
  */

@@ -15,9 +15,12 @@ export interface Register {
  * version. A later write of that value, or a write of the initial value, gets a new number.
  */
 export interface Writers {
-  /** For each version, the operation that wrote it; NONE for initial and unwritten values. */
+  /**
+   * For each version (the id of a write), the operation that wrote it. It is NONE for the initial
+   * value, and for a value that was read but never written.
+   */
   readonly writerByVersion: Int32Array;
-  /** For each operation, the version that it wrote, or NONE. */
+  /** For each operation, its version (the id of its write); NONE if it writes nothing. */
   readonly versionWritten: Int32Array;
   /** For each value, 1 if it has several writes. The initial value counts as already written. */
   readonly isRepeated: Uint8Array;

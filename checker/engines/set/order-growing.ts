@@ -5,10 +5,7 @@ import { minBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
 
-/**
- * The time span in which an add can take effect. It begins when the operation `from` is called, and
- * ends when the operation `to` returns.
- */
+/** The time span in which an add can take effect: from `from.callAt` to `to.returnAt`. */
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
@@ -22,9 +19,9 @@ interface Window {
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Linearizes a grow-only set. The reads take effect in order of size. If a read is the first to
- * contain a value, the value's add goes between that read and the previous one. Each add takes
- * effect as early as possible: within its `Window`, and after the adds that smaller reads saw.
+ * Linearizes a grow-only set. The reads take effect from smallest to largest. Each add takes effect
+ * as early as possible after the last read that lacks its value, and before the first read that has
+ * it.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,
@@ -110,9 +107,9 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
  * value, and precede every read that has it. Indexes refer to the reads sorted by size.
  */
 interface Bounds {
-  /** Entry i is the read that was called last among the reads before index i. */
+  /** Entry i is the read with the latest call among the i smallest reads. */
   readonly lastBefore: readonly (Operation | null)[];
-  /** Entry i is the read that returned first among the reads from index i on. */
+  /** Entry i is the read with the earliest return among all but the i smallest reads. */
   readonly firstFrom: readonly (Operation | null)[];
 }
 

@@ -47,8 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // Check that this read contains all values of the previous read. `known` counts the values that
-    // it shares with earlier reads. Until the first conflict, the previous read has all of those.
+    // This read must contain the whole previous read. Comparing counts is enough, because the
+    // previous read contains every value seen before (unless a conflict was already found).
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);
