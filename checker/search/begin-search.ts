@@ -4,8 +4,8 @@ import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /**
- * On fewer operations than this, the model's `simplify` usually costs more time than it saves. So
- * it is skipped, unless the caller sets `hardAfter` because it expects a hard search.
+ * The minimum number of operations for calling the model's `simplify`, which rarely pays off for
+ * short histories. The minimum does not apply if the caller sets `hardAfter`.
  */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 

@@ -49,7 +49,7 @@ function release(rows: Int32Array, words: number): void {
 export class ConfigurationSet {
   readonly #memory: Memory;
   /**
-   * How many words of a row are hashed. The bits of crashed operations are left out of the hash.
+   * The length of the hash key, in 32-bit words: a whole row except the bits of crashed operations.
    */
   readonly #keyWords: number;
   readonly #width: number;
@@ -112,10 +112,7 @@ export class ConfigurationSet {
     return true;
   }
 
-  /**
-   * True if the configuration stored at offset `at` has linearized only crashed operations that
-   * `mask` has linearized too.
-   */
+  /** True if the row at offset `at` uses a subset of the crashed operations that `mask` uses. */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;

@@ -17,8 +17,8 @@ export class Configuration {
   /** One bit per pending or crashed operation, set if it is linearized. See `Timeline.slotOf`. */
   readonly mask: number[];
   /**
-   * The undo log, with one entry per step. An entry of 0 or more is the position of an operation
-   * that was linearized. A negative entry `~i` means that the search passed return number i.
+   * The undo log. Linearizing `Timeline.operations[i]` pushes i. Moving past the return of
+   * `Timeline.returnOrder[i]` pushes `~i`, which is negative.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
@@ -81,19 +81,19 @@ export class Configuration {
   }
 
   /**
-   * True if an operation of class `number` has been called by now. A class is a group of identical
-   * crashed operations; classes are numbered in the order of their first calls.
+   * True if any operation in the group `Timeline.crashed[number]` has been called by now. The
+   * groups are sorted by their first calls.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * Returns the position of a crashed operation that has been called but is not linearized yet: the
-   * earliest one in its class (its group of identical operations). Returns NONE if there is none.
+   * Returns the next crashed operation to try from the group `Timeline.crashed[number]`: the first
+   * that has been called but not linearized.
    *
-   * @param number the index of the class
    * @param skipped how many such operations to skip
+   * @returns an index into `Timeline.operations`, or NONE
    */
   crashedCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;
@@ -164,7 +164,7 @@ export class Configuration {
    */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
-    // A later sub-operation becomes available only when its predecessor is linearized.
+    // A sub-operation that has a predecessor stays blocked until that predecessor is linearized.
     if (this.#timeline.sequences?.follows(position) !== true) this.#toggleOpen(position);
   }
 

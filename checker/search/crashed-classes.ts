@@ -13,8 +13,8 @@ export class CrashedClasses {
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * For each class of crashed operations, the state that they lead to: 3 for write(3). The entry is
-   * VARIOUS if the result depends on the previous state, as it does for an append.
+   * The resulting state of each class of crashed operations: write(3) always results in 3. VARIOUS
+   * marks a class whose result depends on the previous state, such as an append.
    */
   readonly #results: number[];
   /** The classes of crashed operations whose resulting state depends on the previous state. */
@@ -65,8 +65,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations whose result depends on the state, such as appends.
-   * It finds them by trying each class in the two given states, and in those of earlier calls.
+   * Returns the classes of crashed operations that are known to give different results in different
+   * states, such as appends. It first tests every class in the states `before` and `after`.
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -75,8 +75,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Applies one operation of each class to `state`. If it gave a different result in another state,
-   * its class is added to `#dependent`.
+   * Tests each class of crashed operations in `state`. Adds a class to `#dependent` if its result
+   * differs from its result in another state.
    */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;

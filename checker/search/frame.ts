@@ -2,7 +2,7 @@ import type { Configuration } from './configuration.ts';
 import type { Insertions } from './insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
-/** The first value of a frame's cursor. It stands for the operation that returns next. */
+/** The value of `Frame.#next` that means "try the operation that returns next". */
 const REQUIRED = -1;
 
 /** A stack frame of the search: a configuration, and which candidates have been tried from it. */
@@ -11,11 +11,11 @@ export class Frame {
   /** The length of the trail (the search's undo log) at this configuration. */
   readonly trail: number;
   /**
-   * The position of the read that the search looks ahead to, or NONE. A list or string must stay a
-   * prefix of that read's result.
+   * The next read of a list or string, as an index into `Timeline.operations`. The state must stay
+   * a prefix of that read's result. NONE if no read constrains the state.
    */
   readonly answer: number;
-  /** Enumerates the crashed operations worth trying here. Used only after pruning has started. */
+  /** The crashed operations to try from this configuration. Only a hard search uses this. */
   insertions: Insertions | null = null;
   /**
    * A cursor over the operations to try, in this order: the one that returns next, the other

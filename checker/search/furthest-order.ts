@@ -2,10 +2,7 @@ import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
 import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
-/**
- * The best partial order so far: the one that explains the most returns. On a tie, the order with
- * more operations wins.
- */
+/** The order that has explained the most answers so far. On a tie, the longer order wins. */
 export class FurthestOrder {
   /** How far this order got: the number of returns that it explains. */
   event = 0;

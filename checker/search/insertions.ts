@@ -49,9 +49,9 @@ export class Insertions {
   }
 
   /**
-   * Returns the positions of the next operations to try in a row: crashed ones, and then the
-   * answered one that needs them (unless it is read-only). Call it only while the search is in the
-   * configuration that was passed to the constructor.
+   * Returns the next sequence to try, as indexes into `Timeline.operations`: crashed operations,
+   * then the answered operation that needs them. A read at the end is left out. The search must be
+   * in the configuration that was passed to the constructor.
    *
    * @param several true to allow several crashed operations in a row; must not change between calls
    * @returns null if the search should check its budget and call again; undefined at the end
@@ -88,7 +88,7 @@ export class Insertions {
     }
   }
 
-  /** Appends `missing` more crashed operations to the current chain, in every possible way. */
+  /** Yields the sequences worth trying that extend `#chain` by `missing` crashed operations. */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
     const before = this.#along.at(-2);
     const among = before === undefined ? null : this.#classes.dependentOn(before, this.#last);
@@ -118,7 +118,7 @@ export class Insertions {
     }
   }
 
-  /** Yields `[...chain, operation]` for each pending operation that needs the whole chain. */
+  /** Yields `[...#chain, write]` for each pending write that needs every operation in `#chain`. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -128,11 +128,11 @@ export class Insertions {
   }
 
   /**
-   * True if the search can skip appending the crashed operation at `position` to the chain. Call
-   * that operation B, and the chain's last one A. There are two cases:
+   * True if there is no need to extend `#chain` with the crashed operation B at `position`. If the
+   * chain ends with A, the order "A, B" is redundant in two cases:
    *
-   * - B alone leads to the same state as A and then B, so A is wasted.
-   * - Swapping A and B leads to the same state, and the search tries that order instead.
+   * - B alone leads to the same state.
+   * - "B, A" leads to the same state, and the search tries that order instead.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);
@@ -144,8 +144,8 @@ export class Insertions {
   }
 
   /**
-   * True if the operation at `position` needs the whole chain to reach the state `end`. A crashed
-   * operation is unneeded if `end` is also reached without it, or with it moved to the very end.
+   * True if the operation at `position` needs every crashed operation in `#chain` to reach the
+   * state `end`. A crashed operation is needed unless it can be dropped or postponed.
    */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, index) => {

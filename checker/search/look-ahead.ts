@@ -15,11 +15,11 @@ export class LookAhead {
   readonly #states: States;
   readonly #isPure: readonly boolean[];
   readonly #replaces: readonly boolean[];
-  /** For each position, how many of the operations before it can overwrite the state. */
+  /** Entry i is the number of overwrites, such as puts, among the first i operations called. */
   readonly #replacingBefore: Int32Array;
-  /** The return time of the latest answer that made the search skip an order. */
+  /** The latest return time of any answer that was used to rule out an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** A cache: for each state, the position of the last read whose result begins with that state. */
+  /** The cache of `canReach`: for each state, the last `answer` for which it returned true. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
@@ -64,8 +64,11 @@ export class LookAhead {
   }
 
   /**
-   * True if the operation at `position` leads to a prefix of the result of the read at position
-   * `answer`. For example, appending 2 to [1] fits a read of [1, 2, 3].
+   * True if the state is still a prefix of a read's result after one more operation. For example,
+   * appending 2 to [1] fits a read of [1, 2, 3].
+   *
+   * @param position the operation's index in `Timeline.operations`
+   * @param answer the read's index in `Timeline.operations`; NONE accepts every operation
    */
   canReachAfter(state: number, position: number, answer: number): boolean {
     if (answer === NONE) return true;
@@ -81,7 +84,7 @@ export class LookAhead {
     return false;
   }
 
-  /** True if a pending operation can overwrite the state with a prefix of what `read` saw. */
+  /** True if `read` may have seen a pending overwrite: put("a") fits a read of "ab". */
   #canReplace(current: Configuration, read: Operation): boolean {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&

@@ -9,7 +9,7 @@ export class Kinds {
   /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;
-  /** Maps the key from `#makeKey`, a number or a string, to the number of the kind. */
+  /** Each kind's index in `examples`, looked up by the result of `#makeKey`. */
   readonly #numbers = new Map<number | string, number>();
   readonly #fs: string[] = [];
   #cached: ReadonlyMap<Operation, number> | null = null;

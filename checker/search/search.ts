@@ -19,20 +19,20 @@ import { buildTimeline, listTrailIds, NONE, type Timeline } from './timeline.ts'
 type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandoned';
 
 export interface SearchOptions {
-  /** Shared with other searches of the same operations. */
+  /** States and transitions that are shared with other searches of the same operations. */
   readonly cache?: StepCache | undefined;
   /** The search counts as hard, and restarts with pruning, after this many configurations. */
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** The return time of the latest answer that the model used to simplify the operations. */
+  /** The latest return time of any answer that the model's `simplify` relied on. */
   readonly knownAt?: number;
 }
 
 /** A configuration that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** The length of the undo log before the step that led here. Backtracking returns to it. */
+  /** The length that the undo log had before the step into this configuration. */
   readonly trail: number;
 }
 
@@ -155,17 +155,17 @@ export class Search {
     return this.status;
   }
 
-  /** Gives up and frees the memory. The best partial order so far stays available. */
+  /** Stops the search and frees its memory. `longestOrder` stays available. */
   abandon(): void {
     if (this.status === 'running') this.#end('abandoned');
   }
 
-  /** Ids of the operations in the linearization. Only valid if the status is `found`. */
+  /** The linearization, as operation ids. Read it only if the status is `found`. */
   get order(): readonly number[] {
     return listTrailIds(this.#current.trail, this.#timeline);
   }
 
-  /** The operation ids of the partial order that explains the most answers so far. */
+  /** The order that has explained the most answers so far, as operation ids. */
   get longestOrder(): readonly number[] {
     return this.furthest.order;
   }
@@ -176,8 +176,8 @@ export class Search {
   }
 
   /**
-   * True if `violatingOperation` may be blamed wrongly. Pruning looks ahead, so a later wrong
-   * answer can stop the search at a correct one.
+   * True if the answer of `violatingOperation` may in fact be correct. The search looks ahead, so
+   * it can get stuck before it reaches the wrong answer.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -299,8 +299,8 @@ export class Search {
   }
 
   /**
-   * Takes the steps that involve no choice, such as linearizing reads that fit the state. Pushes a
-   * frame if the resulting configuration has not been visited yet.
+   * Enters a configuration: takes all steps that involve no choice, and then pushes a stack frame.
+   * Backtracks instead if the configuration is a dead end or was visited before.
    */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
@@ -320,7 +320,7 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // Once pruning has proven a violation, more searching only improves the explanation. Cap it.
+      // If pruning has proven a violation, stop early: searching on only improves the explanation.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

@@ -8,7 +8,7 @@ export const CODES: number = 2 ** 18;
 export const NONE = -1;
 
 const BITS = 6;
-/** The code for the second element of an input that is not a pair, such as that of write(3). */
+/** The code that fills the unused second field when the input is a single value, as in write(3). */
 const NO_SECOND = 63;
 /** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;

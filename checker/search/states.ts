@@ -6,8 +6,8 @@ import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
 /**
- * If there are at most this many distinct operations, all state transitions are cached. Otherwise
- * only the recent ones are.
+ * The maximum number of distinct operations for which every state transition is cached. With more,
+ * the search caches only recent transitions.
  */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
@@ -149,7 +149,7 @@ export class StateNumbers {
     return this.#states[number] as Json;
   }
 
-  /** @returns -1 if there is no memory for the state */
+  /** Returns the state's number, or -1 if the state is new and there is no memory to store it. */
   intern(state: Json): number {
     const key = this.#model.keyOf(state);
     const known = this.#numbers.get(key);

@@ -58,8 +58,8 @@ export class Steps {
   }
 
   /**
-   * The position of the read that the search looks ahead to, or NONE. A list or string must stay a
-   * prefix of that read's result.
+   * The next read of a list or string, as an index into `Timeline.operations`. The state must stay
+   * a prefix of that read's result. NONE if no read constrains the state.
    */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;
@@ -69,7 +69,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
-  /** The return time of the latest answer that made the search skip an order. */
+  /** The latest return time of any answer that was used to rule out an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;
@@ -115,7 +115,7 @@ function linearizePure(
     const position = current.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
     current.linearize(position);
-    // The next sub-operation may now be ready, and its slot may be an earlier one. So scan again.
+    // Restart the loop: this step may have unblocked a sub-operation in a lower slot.
     if (sequences !== null) slot = -1;
   }
 }

@@ -6,7 +6,10 @@ import { Kinds } from './operation-kinds.ts';
 /** No slot, no class, or no operation. */
 export const NONE = -1;
 
-/** The budget of the insertion sort in `orderByReturn`. Beyond it, the built-in sort is used. */
+/**
+ * The average number of moves per operation at which `orderByReturn` gives up its insertion sort
+ * and uses the built-in sort.
+ */
 const MAX_MOVES_PER_OPERATION = 64;
 
 /**
@@ -29,8 +32,8 @@ export interface Timeline {
    */
   readonly returnOrder: readonly number[];
   /**
-   * For each return, the number of operations called before it. One extra entry at the end holds
-   * the total number of operations.
+   * Entry i is the number of operations that have been called when `returnOrder[i]` returns. An
+   * extra last entry holds the total number of operations.
    */
   readonly calledBefore: readonly number[];
   /**
@@ -46,9 +49,9 @@ export interface Timeline {
   readonly classOf: readonly number[];
   /** The order in which sub-operations must take effect; null if there are no sub-operations. */
   readonly sequences: Sequences | null;
-  /** How many 32-bit words of the bit mask are for pending operations that did not crash. */
+  /** The number of 32-bit words in `Configuration.mask` for operations that did not crash. */
   readonly slotWords: number;
-  /** How many 32-bit words of the bit mask are for crashed operations. These words come last. */
+  /** The number of 32-bit words at the end of `Configuration.mask` for crashed operations. */
   readonly crashedWords: number;
 }
 
@@ -237,7 +240,7 @@ class Sequences {
     return this.#next.get(position) ?? NONE;
   }
 
-  /** True if this sub-operation must wait for an earlier one of the same operation. */
+  /** True if `operations[position]` is a sub-operation, and not the first of its sequence. */
   follows(position: number): boolean {
     return this.#followers.has(position);
   }

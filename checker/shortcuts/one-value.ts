@@ -7,20 +7,22 @@ import type { Search } from '../search/search.ts';
 import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
-/** Extra steps per operation for the search of one element, on top of its share of the budget. */
+/**
+ * The steps per operation that each element's search gets in addition to its part of `maxSteps`.
+ */
 const STEPS_PER_OPERATION = 10;
 /**
- * The size limit of `decideByValue`: with a budget of n steps, all reads together may return about
- * n times this many elements.
+ * The number of elements in read results that `decideByValue` accepts per step of its budget. It
+ * skips histories with more.
  */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
 /**
  * Searches for a linearization of the operations on one element of a set or list.
  *
- * @param own the operations on that element, such as its adds; reads are added automatically
+ * @param own the operations on that element, except reads of the whole set or list
  * @param pin narrows a read's interval to a single point in time
- * @returns the search, and in `left` the operations that it was given
+ * @returns the search, and the operations that it ran on, including the reads
  */
 type SearchValue = (
   value: JsonKey,
@@ -79,8 +81,8 @@ export function decideByValue(
  * Gives each read of the whole set or list a single linearization point.
  *
  * 1. The elements were linearized separately, so a read may have a different point for each
- *    element. Fix the read at the latest of these points.
- * 2. Linearize each element's operations again, around the fixed reads.
+ *    element. Pin the read to the latest of these points.
+ * 2. Linearize each element's operations again, around the pinned reads.
  *
  * @param points the linearization points that were found for the separate elements
  * @returns new points for all operations, which the caller must verify

@@ -37,8 +37,8 @@ export type Shortcut =
  */
 export class Shortcuts {
   /**
-   * The shortcuts are tried again when the search has entered this many configurations. The
-   * schedule depends on work instead of time, so every machine gets the same result.
+   * The value of `Search.entered` at which the shortcuts are tried next. It counts configurations
+   * instead of time, so every machine gets the same result.
    */
   nextAttemptAt: number = FIRST_ATTEMPT_AT;
   readonly #operations: readonly Operation[];
@@ -92,7 +92,7 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // Also try later windows: pruning looks ahead, so a later wrong answer can stop the search.
+    // The search looks ahead, so the wrong answer may come after `stuckAt`. Try later windows too.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
@@ -107,8 +107,8 @@ export class Shortcuts {
   }
 
   /**
-   * Returns the window with its culprits as they were recorded, before the model simplified them.
-   * Operations that justify the simplification become culprits too.
+   * Returns the window with the original culprits in place of those that `simplify` rewrote. Adds
+   * the operations that the rewrite relied on, such as the read that shows where an append landed.
    */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));

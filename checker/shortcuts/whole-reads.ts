@@ -13,7 +13,7 @@ interface Sightings {
   readonly indices: number[];
 }
 
-/** The maximum number of concurrent reads to keep for each operation on an element. */
+/** The maximum number of reads to keep among those that overlap one add or remove. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
@@ -42,10 +42,10 @@ export class WholeReads {
   }
 
   /**
-   * Returns the reads, with every element except `key` removed from their outputs.
+   * Returns the reads, reduced to the element `key`: for element 1, a read of [1, 2] becomes [1].
    *
-   * @param own the operations on that element. If given, only two kinds of reads are kept: those
-   *   during or right after these operations, and those where the element appears or disappears.
+   * @param own the operations on that element. Pass them to get fewer reads: only those during or
+   *   right after these operations, and those in which the element appears or disappears.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

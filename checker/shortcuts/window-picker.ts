@@ -28,9 +28,9 @@ export class WindowPicker {
   }
 
   /**
-   * Returns a window: the last `size` operations that are complete at time `until`, plus the writes
-   * that overlap them. Those writes count as crashed, because they may take effect outside the
-   * window.
+   * Returns a window: the last `size` operations that have returned by the time `until`, plus all
+   * overlapping writes. An overlapping write is marked as crashed, because it may have taken effect
+   * outside the window.
    */
   until(until: number, size: number): readonly Operation[] {
     const isOver = ({ returnAt }: Operation) => returnAt <= until;

@@ -24,8 +24,8 @@ export interface RefutedWindow {
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if the model's `simplify` has rewritten `operations` (but not `culprits`). The proof then
-   * holds only for the object's real initial state.
+   * True if `operations` were rewritten by the model's `simplify`; `culprits` never are. A
+   * rewritten window proves a violation only for the object's real initial state.
    */
   readonly isSimplified?: boolean;
 }
@@ -38,7 +38,7 @@ const SHORT_SIZES = [2, 4];
  * searches need far fewer steps.
  */
 const STEPS_FOR_SHORT = 1_000;
-/** How many list elements or characters of a start state count as one step of the budget. */
+/** The length of a list or string that costs one step when it is tried as a start state. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
@@ -51,7 +51,7 @@ export class Windows {
   readonly #operations: readonly Operation[];
   readonly #picker: WindowPicker;
   #states: readonly Json[] | null;
-  /** The largest step budget tried so far for listing all reachable states. A retry needs more. */
+  /** The largest step budget that `findReachableStates` has been given so far. */
   #lookedFor = 0;
   #stepsLeft = 0;
   /** All return times, sorted. `refuteAfter` has examined the first `#lookedAt` of them. */
@@ -148,8 +148,8 @@ export class Windows {
   }
 
   /**
-   * Returns a copy of the model whose initial state explains every answer but the last, or null if
-   * none is found. With that model, the explanation blames the last answer.
+   * Returns a copy of the model with a start state from which only the last answer is wrong. This
+   * makes the explanation blame that answer. Returns null if no such state is found.
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -164,10 +164,11 @@ export class Windows {
   }
 
   /**
-   * Tries to prove that the operations have no linearization from any start state.
+   * Tries to prove that the operations have no linearization from any start state. Returns null if
+   * they have one, or if the steps run out.
    *
-   * @returns on success, a copy of the model that starts in the state that explained the most
-   *   answers; null if there is a linearization or the steps run out
+   * @returns the model for explaining the violation, set to the start state from which the search
+   *   got furthest
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -183,7 +184,7 @@ export class Windows {
   }
 
   #startModelAt(state: Json): Model {
-    // Drop `firstWrong`: it would verify orders from the original initial state, not from `state`.
+    // Omit the verifier `firstWrong`: it ignores `init`, so it would not start at `state`.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }

@@ -33,8 +33,9 @@ export interface CheckerOptions {
    */
   readonly keptOperations?: number;
   /**
-   * How often an object's order is verified and then discarded to free memory, counted in returns.
-   * While many orders are possible, the checker waits up to 16 times as long. Default: 64.
+   * The number of returns between two cuts. A cut verifies an object's order so far, and discards
+   * it to free memory. While many orders are possible, cuts are up to 16 times further apart.
+   * Default: 64.
    */
   readonly cutEvery?: number;
   /**
@@ -180,8 +181,8 @@ export class Checker {
   }
 
   /**
-   * Lets the model interpret the recorded operation, and stores the result in `invocation`. Throws
-   * if the model does not support that operation.
+   * Replaces `invocation.operation` with its meaning in the model. For example, a dequeue that
+   * failed with `empty` becomes one that returned null. Throws if the model does not support it.
    */
   #interpret(invocation: Invocation): void {
     const { line } = invocation;

@@ -40,8 +40,8 @@ export class EventQueue {
   }
 
   /**
-   * Advances the clock, and queues the returns before `time`. They had to wait in case a call with
-   * the same time arrived.
+   * Advances the clock to `time`, and releases the returns that were held back. A return is held
+   * back until the clock moves on, because calls with the same time must come first.
    */
   advanceTo(time: number): void {
     if (time <= this.#time) return;

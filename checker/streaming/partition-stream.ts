@@ -13,7 +13,7 @@ const BYTES_PER_OPERATION = 400;
 /** The memory budget for checking whether a violation that `zones` found is the earliest one. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
-/** An object's status so far. If the object was given up, this names the budget that ran out. */
+/** An object's status so far: undecided, refuted, or given up because a budget ran out. */
 export type PartitionStatus = 'undecided' | 'refuted' | ExhaustedBudget;
 
 /** Checks the operations on one object while they are recorded. */
@@ -49,7 +49,7 @@ export class PartitionStream {
     this.queue.addCall(invocation);
   }
 
-  /** Must be called when the completion of an operation is known, whatever its outcome. */
+  /** Processes an `ok`, `fail` or `info` event: queues the return, if any, and runs the engine. */
   addCompletion(invocation: Invocation): void {
     const { outcome, returnAt } = invocation.operation;
     if (outcome !== 'fail') this.operations += 1;
@@ -58,13 +58,13 @@ export class PartitionStream {
     this.advance();
   }
 
-  /** Passes queued events to the engine, until it reaches an operation that has not completed. */
+  /** Passes queued events to the engine. Stops at the first call whose outcome is not known yet. */
   advance(): void {
     while (this.status === 'undecided') {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Cache the sub-operations, because engines match a return to its call by reference.
+      // Expand only once: the engine must get the same objects for the call and for the return.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -73,7 +73,7 @@ export class PartitionStream {
     }
   }
 
-  /** Must be called after the last event. Verifies what has not been verified yet. */
+  /** Verifies the part of the order that is still unverified. Call it after the last event. */
   finish(): void {
     if (this.status !== 'undecided') return;
     if (!this.engine.finish() && this.#switchToFrontier()) this.engine.finish();
@@ -117,7 +117,7 @@ export class PartitionStream {
     } else this.giveUp(result);
   }
 
-  /** Unanswered reads impose no constraint. */
+  /** True for a crashed read. It imposes no constraint, so the engine never gets it. */
   #isUnansweredRead(operation: Operation): boolean {
     return operation.outcome === 'info' && this.#context.model.isPure(operation);
   }
@@ -126,8 +126,8 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // An earlier failed cas may be the first wrong answer, but `zones` could not tell. The general
-    // engine can, so replay the unverified events with it.
+    // `zones` has not decided whether an earlier cas mismatch was possible, so that cas may be the
+    // first wrong answer. Find out by replaying the unverified events with `Frontier`.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -176,8 +176,8 @@ export class PartitionStream {
 interface Continuation {
   readonly frontier: Frontier;
   /**
-   * The change in the number of explained answers: 0 if the frontier explains all that `zones` did,
-   * -2 if it stops two answers earlier.
+   * The correction to add to `PartitionStream.explained`. It is -2 if the frontier explains two
+   * answers fewer than `zones` did, and 0 if it explains them all.
    */
   readonly explained: number;
   /** Why the replay stopped early, and at which operation. Null if it replayed all events. */

@@ -14,7 +14,7 @@ export class Partitions {
   hasGivenUp = false;
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, PartitionStream>();
-  /** The objects whose queues are holding back a return until the clock advances. */
+  /** The objects that are delaying a return, in case a call with the same time still arrives. */
   readonly #withReturns = new Set<PartitionStream>();
   readonly #kept: KeptOperations<PartitionStream>;
   #time = Number.NEGATIVE_INFINITY;
@@ -37,8 +37,8 @@ export class Partitions {
   }
 
   /**
-   * Advances the clock of all objects, and checks the returns before `time`. They had to wait in
-   * case a call with the same time arrived.
+   * Advances the clock to `time`, and lets each object process the returns that it held back. A
+   * return is held back until the clock moves on, because calls with the same time must come first.
    */
   advanceTo(time: number): void {
     // Many events can have the same time, so do not loop over the objects for each of them.
@@ -68,7 +68,7 @@ export class Partitions {
     this.#noteStatus(one);
   }
 
-  /** Must be called after the last event. Verifies what has not been verified yet. */
+  /** Verifies the part of each order that is still unverified. Call it after the last event. */
   finish(): void {
     for (const one of this.all) {
       one.finish();

@@ -18,14 +18,13 @@ export interface StreamViolation {
    */
   readonly violatingOperation: number;
   /**
-   * The counterexample that `check` would give for this object, up to the return of
-   * `violatingOperation`. Null if the checker could not keep all those operations (see
-   * `keptOperations`), or if time ran out.
+   * The counterexample that `check` would give if the history ended when `violatingOperation`
+   * returned. Null if time ran out, or if the object's history did not fit in `keptOperations`.
    */
   readonly counterexample: Counterexample | null;
   /**
-   * The method that confirmed the violation, or null if time ran out. It is `search` if the checker
-   * kept only the object's recent operations.
+   * The method that confirmed the violation, or null if time ran out. A violation without a
+   * `counterexample` is confirmed by a `search` of the recent operations.
    */
   readonly refutedBy: string | null;
 }

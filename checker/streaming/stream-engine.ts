@@ -23,7 +23,8 @@ export interface StreamEngine {
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**
-   * The operations that were pending at the last cut (checkpoint) or called since, in call order.
+   * The operations since the last cut (checkpoint), in call order. This includes those that were
+   * pending at the cut.
    */
   readonly window: readonly Operation[];
   /**
@@ -33,7 +34,8 @@ export interface StreamEngine {
   readonly starts: readonly SegmentStart[];
 
   /**
-   * Processes the call of an operation. The operation already has its outcome and its answer.
+   * Processes the call of an operation. Calls are delayed until the operation has completed, so the
+   * engine knows the answer in advance.
    *
    * @returns false if the engine cannot handle the operation, so that another engine must take over
    */
@@ -43,7 +45,7 @@ export interface StreamEngine {
   passReturn(operation: Operation): ReturnResult;
 
   /**
-   * Verifies the rest of the order. Call it after the last return.
+   * Verifies the order since the last cut (checkpoint). Call it after the last return.
    *
    * @returns true if the object is valid; false if another engine must decide it
    * @throws Error if an order is wrong, which is a bug of this checker and never a verdict

@@ -28,7 +28,7 @@ export class Pruning {
     this.#states = states;
   }
 
-  /** The return time of the latest answer that made the search skip an order. */
+  /** The latest return time of any answer that was used to rule out an order. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -52,9 +52,7 @@ export class Pruning {
     this.#outlook?.count(position, linearized);
   }
 
-  /**
-   * True if this operation can be skipped here, because an identical pending one returns earlier.
-   */
+  /** True if the operation can wait, because an identical pending operation returns earlier. */
   canPostpone(position: number, current: Configuration): boolean {
     return this.#identical.canPostpone(position, current);
   }
@@ -69,8 +67,8 @@ export class Pruning {
   }
 
   /**
-   * Linearizes the pending writes that nobody reads, right before the write at `position`. That
-   * write hides their values. Does nothing if the operation at `position` is not a write.
+   * Linearizes the pending writes whose values nobody reads, so that the write at `position`
+   * overwrites them at once. Does nothing if that operation is not a write.
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);

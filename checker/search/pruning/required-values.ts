@@ -12,31 +12,37 @@ import { NONE, type Timeline } from '../timeline.ts';
  * - If a remaining operation requires the current value and nothing can write it again, the value
  *   must not be overwritten yet.
  * - If no remaining operation requires the value of a pending write, that write is tried only right
- *   before another write, which hides it. This rule is off if the history has a failed cas, because
- *   any value can make a cas fail.
+ *   before another write, which overwrites it. This rule is off if any cas reported a mismatch,
+ *   because that cas may have seen the value.
  */
 export class RequiredValues {
-  /** The return time of the latest answer that made the search skip an order. */
+  /** The latest return time of any answer that was used to rule out an order. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
-  /** For each kind of operation, the index of the value it requires (a in cas(a, b)), or NONE. */
+  /**
+   * The value that each kind of operation must find, such as a in cas(a, b). Values are stored as
+   * their ids from `#numbers`; NONE means no value.
+   */
   readonly #required: readonly number[];
-  /** For each kind of operation, the index of the value it writes (b in cas(a, b)), or NONE. */
+  /**
+   * The value that each kind of operation writes, such as b in cas(a, b). Values are stored as
+   * their ids from `#numbers`; NONE means no value.
+   */
   readonly #set: readonly number[];
   /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
   /**
-   * For each kind of operation, true if it writes a value that may matter even if nobody reads it,
-   * such as a list that an append extends later.
+   * For each kind of operation, true if others can depend on its value without reading it. For
+   * example, an append depends on the list that it extends.
    */
   readonly #isNeeded: readonly boolean[];
-  /** For each value, how many remaining answered operations require it. */
+  /** For each value, the number of `ok` operations that must find it and are not linearized yet. */
   readonly #readers: number[];
-  /** For each value, how many remaining crashed operations require it. */
+  /** For each value, the number of crashed operations that expect it and are not linearized yet. */
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */
   readonly #setters: number[];
@@ -99,8 +105,8 @@ export class RequiredValues {
   }
 
   /**
-   * Linearizes the pending writes that nobody reads, right before the write at `position`. That
-   * write hides their values. Does nothing if the operation at `position` is not a write.
+   * Linearizes the pending writes whose values nobody reads, so that the write at `position`
+   * overwrites them at once. Does nothing if that operation is not a write.
    *
    * @param next the state after the operation at `position`
    */
@@ -133,7 +139,7 @@ export class RequiredValues {
     return this.#readers[value] === 0 && this.#possibleReaders[value] === 0;
   }
 
-  /** Returns the index of the value in `state`, or NONE if no operation requires or writes it. */
+  /** Returns the id of the register's value, or NONE if no operation expects or writes it. */
   #findValue(state: number): number {
     let value = this.#valueOfState[state];
     if (value === undefined) {

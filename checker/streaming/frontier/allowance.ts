@@ -1,4 +1,4 @@
-/** Unused budget carries over to later events, up to this many times the budget of one event. */
+/** The capacity of the token bucket: it holds the tokens of this many events. */
 const SAVED_EVENTS = 64;
 
 /**
@@ -16,7 +16,7 @@ export class Allowance {
     this.#left = perEvent * SAVED_EVENTS;
   }
 
-  /** Must be called for each event. */
+  /** Adds the tokens for one event. */
   refill(): void {
     this.#left = Math.min(this.#left + this.#perEvent, this.#perEvent * SAVED_EVENTS);
   }

@@ -12,15 +12,19 @@ export interface Step {
  * only one of them is kept.
  */
 export interface Configuration {
-  /** The object's state, as an index into `LiveStates`. */
+  /** The object's state, as the number that `LiveStates` gave it. */
   state: number;
-  /** One bit per pending operation, set if it is linearized. See `PendingOperations`. */
+  /**
+   * The pending operations that have taken effect, as a bit set. `PendingOperations` assigns bits.
+   */
   mask: Int32Array;
   /** How many of the bits set in `mask` belong to crashed operations. */
   readonly used: number;
   /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /** Where `steps` begins: an index into the configurations saved at the last cut (checkpoint). */
+  /**
+   * This configuration's ancestor at the last cut (checkpoint), as an index into `Frontier.starts`.
+   */
   from: number;
 }
 

@@ -102,7 +102,7 @@ export class Expansion {
     return null;
   }
 
-  /** Linearizes the operations that never change the state and whose answers fit it. */
+  /** Linearizes every pending read-only operation whose answer fits the configuration's state. */
   #linearizePure(one: Configuration): void {
     const { slots, isPure } = this.#pending;
     for (let slot = 0; slot < slots.length; slot++) {
@@ -112,7 +112,7 @@ export class Expansion {
       if (this.#states.after(one.state, operation) !== one.state) continue;
       flip(one.mask, slot);
       one.steps = { operation, before: one.steps };
-      // The next sub-operation may now be ready, and its slot may be an earlier one. So scan again.
+      // Restart the loop: this step may have unblocked a sub-operation in a lower slot.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
@@ -163,8 +163,8 @@ export class Expansion {
 /**
  * Returns the crashed operations that are worth trying now, in groups of identical ones.
  *
- * For a register, these are the writes whose values a pending operation needs. If a pending cas was
- * answered with a mismatch, all writes are returned, because any value may have caused it.
+ * For a register, these are the writes of values that a read or cas in progress expects. If a cas
+ * in progress will report a mismatch, every write is worth trying: any of them may be the cause.
  */
 function findUsableClasses(
   pending: PendingOperations,

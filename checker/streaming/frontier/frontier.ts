@@ -9,8 +9,8 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * A cut (checkpoint) verifies the order of every configuration, which is slow if there are many. So
- * the cut is postponed while the number of configurations exceeds this limit.
+ * The maximum number of configurations at which a cut (checkpoint) happens on schedule. With more,
+ * the cut is postponed, because it has to verify one order per configuration.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
 /** A cut (checkpoint) is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */

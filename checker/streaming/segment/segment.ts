@@ -52,15 +52,15 @@ export function findSegmentProblem(
 
 /**
  * Returns the functions that express a state as operations, such as write(3) for a register that
- * holds 3. Returns null for a custom model, which may have inherited ones that do not fit it.
+ * holds 3. Only built-in models qualify: a custom model may copy `states` from a different model.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
 /**
- * Returns a copy of the model whose `firstWrong` replays an order from the state `from`, and
- * requires it to end in the state `to`.
+ * Returns a copy of the model that accepts an order only if it leads from the state `from` to the
+ * state `to`. Only the verifier `firstWrong` is replaced.
  */
 function anchorModel(
   model: Model,
