@@ -30,16 +30,16 @@ interface ViolationContext {
   /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
   /**
-   * True while time is left to confirm and minimize the violation. `share` is the fraction of the
-   * time budget that may be spent: with 0.5, the result turns false halfway through.
+   * True while the time budget for confirming and minimizing lasts. `canContinue(0.5)` allows only
+   * the first half of that budget.
    */
   readonly canContinue: (share: number) => boolean;
 }
 
 /**
- * Confirms and explains a violation that a streaming engine found. If the stream has kept all
- * operations on the object, this builds a counterexample. Otherwise it rechecks the operations
- * since the last cut (checkpoint), once for each state that the object could have had at that cut.
+ * Double-checks and explains a violation that a streaming engine found. The result has a
+ * counterexample only if the object's whole history is still in memory. Without one, the operations
+ * since the last cut (checkpoint) are rechecked from each possible start state.
  *
  * @throws Error if the operations are linearizable after all, which is a bug in this checker
  */
@@ -106,8 +106,8 @@ function findCounterexample(
 }
 
 /**
- * Tries to prove that `window` is not linearizable from `start`. Returns true if the proof finishes
- * within the budget.
+ * True if the operations in `window` are proven to have no linearization from the state `start`.
+ * False if time or memory runs out first.
  */
 function isRefutedFrom(
   start: SegmentStart,

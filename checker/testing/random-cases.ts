@@ -1,6 +1,6 @@
 import { env } from 'node:process';
 
-/** `npm run test:long` sets this. Otherwise, tests try a tenth of their random cases. */
+/** True under `npm run test:long`, which tries more random cases. */
 const IS_LONG = env.SPLITBRAIN_TEST_LONG === '1';
 
 /** Added to the seeds, so that a nightly run tries new cases. */
@@ -9,7 +9,7 @@ if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30)
   throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
 }
 
-/** The usual seeds are the same in each run, so half of their cases are enough. */
+/** The share of its cases that a long test runs: all with new seeds, half with the fixed ones. */
 const LONG_SHARE = SEED_OFFSET > 0 ? 1 : 0.5;
 
 /** The random cases that a `*.random.test.ts` file tries. */
@@ -24,8 +24,9 @@ export interface RandomCases {
 }
 
 /**
- * Returns the seeds for a random test. `npm run test:long` tries `longRuns` cases, and a normal run
- * tries a tenth as many. So a test should assert a share of `runs`, never a fixed number of cases.
+ * Returns the first seed and the number of cases for a random test. `npm run test:long` tries up to
+ * `longRuns` cases, and a normal run a tenth of `longRuns`. Because `runs` varies, a test should
+ * assert a share of it, never a fixed count.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
   const runs = Math.ceil(IS_LONG ? longRuns * LONG_SHARE : longRuns / 10);

@@ -20,8 +20,8 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * The edges of all cycles that together rule out every order of the writes. Empty if one cycle
-   * proves the violation without a search.
+   * The rest of the proof, if the search tried several orders of the writes: the edges of the
+   * cycles that ruled them out. Empty if no search was needed.
    */
   readonly support: readonly Edge[];
 }
@@ -66,7 +66,7 @@ const CYCLE_ANOMALIES = {
 } as const;
 
 /**
- * Returns the common name of a cycle and its class in Elle's notation: `write skew (G2-item)`.
+ * Names the anomaly that a cycle shows, with Elle's label: for example `write skew (G2-item)`.
  *
  * @param hasUnreadAppend whether the cycle relies on an append that no read saw. Such an append
  *   must come after all appends that were read.

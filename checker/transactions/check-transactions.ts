@@ -107,7 +107,7 @@ function buildResult(
   const operations = table.length - countOutcome(transactions, FAIL);
   const exhausted = verdict === 'inconclusive' ? decision.reason : null;
   const counterexample = found && buildCounterexample(transactions, found);
-  // The fields are listed one by one, because object spread would dominate a small check's time.
+  // The fields are listed one by one, because object spread is slow enough to matter here.
   const whole = {
     verdict,
     engine: ENGINE,

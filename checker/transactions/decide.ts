@@ -28,8 +28,8 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * The maximum number of attempts that assume, for speed, that writers commit in real-time order. If
- * an attempt finds a cycle, the next one drops the assumption for the writers on that cycle.
+ * How often to try the fast path, which assumes that writers commit in real-time order. After a
+ * cycle, the next try exempts the transactions on that cycle from the assumption.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -66,7 +66,10 @@ export function decide(
 
 interface Attempt {
   readonly consistency: Consistency;
-  /** For each transaction, 1 if this attempt assumes that it commits in real-time order, else 0. */
+  /**
+   * The transactions that are assumed to commit in real-time order, as a 0 or 1 for each row. The
+   * assumption speeds up the search. Null if none is made.
+   */
   readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
 }
@@ -132,15 +135,18 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // Decide whether this key needs a search for the order of its writes. A list needs one only
-    // under snapshot isolation, which forbids concurrent appends to the same key.
+    // Collect the keys whose writes the search must put in order. For lists, only snapshot
+    // isolation requires this, because it forbids concurrent appends to one key.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }
   return { finding: null, unordered, doubt };
 }
 
-/** Adds process and real-time edges. Returns the committed transactions, by return time. */
+/**
+ * Adds process and real-time edges to the graph. Returns the rows of the committed transactions,
+ * sorted by return time.
+ */
 function addTimes(
   graph: Graph,
   history: Transactions,

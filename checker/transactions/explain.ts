@@ -137,8 +137,8 @@ export class Explainer {
   }
 
   /**
-   * Whether this is a ww edge to an append that no read observed. Such an append must come after
-   * all observed appends.
+   * True if the edge is a ww edge and no read saw the append of `to`. Such an append must come
+   * after all appends that were read.
    */
   #isUnread({ kind, key, to, isInferred }: Edge): boolean {
     if (kind !== 'ww' || isInferred) return false;
@@ -156,8 +156,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // Add the writers of `version` and of the versions before it. They prove the order of these
-    // versions, because each writer read the value that it replaced.
+    // The proof also needs the writers of `version` and of its predecessors. Each of them read the
+    // value that it overwrote, which shows the order of the versions.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
@@ -175,7 +175,10 @@ export class Explainer {
   }
 }
 
-/** Returns the transaction whose read proves that `from` appended to a list before `to`. */
+/**
+ * Returns the row of a reader that proves a ww edge on a list. Its read shows that the append of
+ * `from` came first.
+ */
 function findReader(writes: Writes, { from, to }: Edge): number {
   return (
     [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??

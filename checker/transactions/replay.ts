@@ -116,7 +116,7 @@ class Database {
     return true;
   }
 
-  /** Returns the position of the key's first write that commits at `moment` or later. */
+  /** Returns the index in `#values` of the key's first write with a commit time >= `moment`. */
   #firstFrom(key: number, moment: number): number {
     const start = this.#starts[key] as number;
     const end = this.#ends[key] as number;
@@ -165,8 +165,8 @@ class Database {
   }
 
   /**
-   * True if index `at` of `#values` is a boundary between transactions. A list read must end at
-   * such a boundary, because it sees all of a transaction's appends or none.
+   * True if the key's writes before index `at` of `#values` form whole transactions. A list read
+   * must see all appends of a transaction, or none.
    */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];

@@ -36,14 +36,15 @@ export interface Anomaly {
  */
 export interface TransactionResult extends CheckResult {
   /**
-   * The level that was checked. With the option `consistency: 'all'`, it is the weakest level that
-   * is violated. If none is violated, it is the strongest level.
+   * The consistency level that the verdict is about. `consistency: 'all'` reports the weakest
+   * violated level, or `strict-serializable` if none is violated.
    */
   readonly consistency: Consistency;
   /** The anomaly that was found. Null unless the verdict is `violation`. */
   readonly anomaly: Anomaly | null;
   /**
-   * For `valid`: the ids of the committed transactions, in a commit order that explains every read.
+   * The ids of the committed transactions, in a commit order that explains every read. Null unless
+   * the verdict is `valid`.
    */
   readonly order: readonly number[] | null;
   /** The verdict for each level, strongest first. Set only with `consistency: 'all'`. */

@@ -83,8 +83,8 @@ export class Transactions {
   }
 
   /**
-   * True if an event's `key` field is just a label: it names one of the keys in the event's steps.
-   * In `jepsen.independent` histories it is a namespace for those keys instead.
+   * True if the `key` field of events can be ignored, because it only repeats a key from the steps.
+   * In `jepsen.independent` histories it matters: each `key` has its own set of objects.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {

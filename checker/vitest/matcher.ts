@@ -30,9 +30,10 @@ const RESERVED_SHARE = 0.1;
 const MIN_SHARE = 0.25;
 
 /**
- * Runs a check for a matcher. By default, the check's time limit ends before the test's timeout.
+ * Runs a check and converts its verdict to a matcher result. By default, the check stops before the
+ * test would time out.
  *
- * @param promise a function that names the checked property for messages, such as `linearizable`
+ * @param promise returns the adjective for failure messages, such as `linearizable`
  */
 export function match<Options extends TimeLimitOption, Result extends CheckResult>(
   context: MatcherContext | undefined,

@@ -21,8 +21,8 @@ const OWN_WORKER = import.meta.url.endsWith('.ts')
   : new URL('./checker-worker.js', import.meta.url);
 
 /**
- * The options of `check`, without `engines` and `nowMs`, because functions cannot be sent to a
- * thread.
+ * The options of `checkWithWorkers`. Unlike `check`, it accepts neither `engines` nor `nowMs`,
+ * because functions cannot be sent to a thread.
  */
 export interface WorkersOptions
   extends Pick<

@@ -12,7 +12,7 @@ export interface Task {
   };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
-  /** The time limit of the whole check, including the `elapsedMs` spent before this task. */
+  /** The time limit of the whole check. `elapsedMs` of it were used before this task began. */
   readonly timeLimitMs: number;
   readonly elapsedMs: number;
   readonly memoryLimitBytes: number;

@@ -2,27 +2,27 @@ import type { JsonKey } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
 /**
- * The record of one register value. It exists from the call of the value's write until no operation
- * can read the value any more.
+ * A register value, with the operations that wrote and read it. It is tracked from the call of its
+ * write until it can no longer be read.
  */
 export interface Value {
   readonly key: JsonKey;
-  /** The write or cas that wrote the value; null for the register's first value. */
+  /** The write or cas that wrote the value; null for the initial value. */
   readonly writer: Operation | null;
-  /** If `writer` is a cas, the value that it expects to replace. Otherwise undefined. */
+  /** The value that `writer` expects: 1 for cas(1, 2). Undefined unless `writer` is a cas. */
   readonly replacedKey: JsonKey | undefined;
-  /** The block that this value belongs to. Null until its write is known to have taken effect. */
+  /** The cas chain that contains this value. Null until `writer` is known to have taken effect. */
   block: Block | null;
   /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
   /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** The value before this one in its block. If cas(1, 2) wrote this value, `previous` is 1. */
+  /** The value that this one replaced through a cas. After cas(1, 2), `previous` of 2 is 1. */
   previous: Value | null;
   next: Value | null;
   /**
-   * The time by which a cas had certainly overwritten this value. An operation that is called later
-   * cannot read the value. Infinity until such a cas is known.
+   * The deadline for reading this value: a read that is called later is stale, because a cas has
+   * overwritten the value. Infinity until such a cas is known.
    */
   closedAt: number;
 }
@@ -40,13 +40,13 @@ export interface Block {
   /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * The time by which a later block had certainly begun; Infinity if none is known. Operations that
-   * use this block's values must be called by then.
+   * The deadline for calling an operation of this block. By this time, an operation of a later
+   * block has returned. Infinity until a later block is known.
    */
   closedAt: number;
 }
 
-/** Creates the record of a value when its write is called. */
+/** Creates the `Value` for a write or cas that was just called. */
 export function makeValue(
   key: JsonKey,
   writer: Operation | null,
@@ -66,7 +66,7 @@ export function makeValue(
   };
 }
 
-/** Makes a block that begins with a value whose writer certainly happened. */
+/** Starts a new block with the value `first`, which the register is known to have held. */
 export function makeBlock(first: Value): Block {
   const lastCallAt = first.writer?.callAt ?? Number.NEGATIVE_INFINITY;
   const firstReturnAt = first.writer === null ? lastCallAt : Number.POSITIVE_INFINITY;

@@ -57,8 +57,8 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas certainly had a reason to fail: its expected value, `key`, was missing
-   * from the register at some moment between its call and its return.
+   * True if a failed cas is sure to be linearizable. That is the case if, at some moment during the
+   * cas, the register cannot have held the expected value `key`.
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -98,8 +98,8 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the operations at the start of `block` whose position is final. Without
-   * this, an endless chain of cas operations would fill the memory.
+   * Removes and returns the oldest operations of an unfinished block, once no future operation can
+   * precede them. This keeps an endless cas chain from filling the memory.
    *
    * @param block the only active block
    */
@@ -121,10 +121,10 @@ export class Blocks {
   }
 
   /**
-   * Adds a value to its block, together with the values that led to it. For example, if cas(1, 2)
-   * took effect, so did write(1), and both 1 and 2 are added.
+   * Returns the block of a value, after adding the value and its predecessors to it. For example,
+   * if cas(1, 2) wrote the value, the block must also contain 1.
    *
-   * @returns the block; null if the cas cannot have succeeded
+   * @returns null on a violation, such as two cas operations that both replaced 1
    */
   #addToBlock(value: Value): Block | null {
     const chain: Value[] = [];
@@ -151,8 +151,8 @@ export class Blocks {
 }
 
 /**
- * Holds the active blocks. A block is active from the first return of one of its operations until
- * its position in the linearization is final.
+ * The blocks (cas chains) that still have to be put in order. A block is added as soon as one of
+ * its operations returns.
  *
  * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
  * also precede X, the history is not linearizable (Gibbons and Korach 1997).
@@ -174,9 +174,10 @@ class ActiveBlocks {
   }
 
   /**
-   * Updates each block's `closedAt` after an operation has joined the block `grown`.
+   * Tightens the deadline (`closedAt`) of every block that must precede `grown`.
    *
-   * @returns false on a violation: block X must precede block Y, and Y must also precede X
+   * @param grown the block that just gained an operation
+   * @returns false on a violation: two blocks must each precede the other
    */
   update(grown: Block): boolean {
     for (const block of this.#blocks) {

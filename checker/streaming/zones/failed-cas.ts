@@ -2,9 +2,9 @@ import type { Json } from '../../history/event.ts';
 import { sameJson } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
-/** A position in an order, and the value that the register holds there. */
+/** A point in a register's linearization, and the value that the register holds there. */
 export interface Position {
-  /** The number of operations before this position. */
+  /** An index into the unverified part of the linearization. */
   readonly at: number;
   readonly held: Json;
 }
@@ -13,15 +13,15 @@ interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * The position from which the linearization may need reordering to make this cas fit. Null if the
-   * cas is sure to fit.
+   * How far the linearization had been built when this cas returned. Operations beyond that point
+   * may need reordering to explain why it failed. Null if the cas is sure to be linearizable.
    */
   readonly uncertainFrom: Position | null;
 }
 
 /**
- * The failed cas operations that have returned but are not linearized yet. Each waits for a moment
- * when the register differs from its expected value, which explains why it failed.
+ * The failed cas operations that have returned but are not linearized yet. For example, a failed
+ * cas(1, 2) waits here until the register holds a value other than 1.
  */
 export class FailedCas {
   /** The failed cas operations that are not linearized yet, sorted by return time. */
@@ -32,8 +32,8 @@ export class FailedCas {
   }
 
   /**
-   * The position from which the linearization may need reordering to make a failed cas fit. Null if
-   * every failed cas is sure to fit.
+   * The point up to which the linearization can no longer change. Operations beyond it may need
+   * reordering to explain why a cas failed. Null if every failed cas is sure to be linearizable.
    */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
@@ -47,11 +47,11 @@ export class FailedCas {
   }
 
   /**
-   * Calls `append` for each failed cas that can come next in the linearization. Such a cas expected
-   * a value other than `held`, and all operations that precede it are already linearized.
+   * Passes to `append` each failed cas that can be linearized now. A cas qualifies if its expected
+   * value differs from `held`, and all operations that precede it are linearized.
    *
    * @param held the register's current value
-   * @param oldestReturn gives the earliest return time among the operations not yet linearized
+   * @param oldestReturn returns the earliest return time of the operations not yet linearized
    */
   appendPossible(
     held: Json,
@@ -66,8 +66,8 @@ export class FailedCas {
   }
 
   /**
-   * True if a failed cas has to be linearized before the given operation, because it returned
-   * before that operation was called. Ignores each cas that is sure to fit.
+   * True if the operation must wait for a failed cas that precedes it in real time. Only a cas that
+   * may turn out not to be linearizable makes operations wait.
    */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {

@@ -8,8 +8,8 @@ import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /**
- * The maximum number of operations that may queue up behind a failed cas that is not linearized
- * yet. With more, the `Frontier` engine takes over.
+ * The maximum number of operations that may wait for a failed cas to be linearized. If more are
+ * waiting, the `Frontier` engine takes over.
  */
 const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
@@ -18,11 +18,11 @@ const NONE: ReadonlySet<number> = new Set();
  * Builds the linearization of a register while the history is still being recorded. At each cut
  * (checkpoint), it verifies the linearization so far and discards it.
  *
- * A failed cas is linearized once the register differs from its expected value. Later operations
- * may have to wait for that.
+ * A failed cas(1, 2) is added only when the register holds a value other than 1. Until then, it may
+ * hold up later operations.
  */
 export class OrderBuilder {
-  /** The value that the register holds at the end of the order. */
+  /** The register's value after the last linearized operation. */
   #held: Json;
   readonly #model: Model;
   readonly #cutEvery: number;
@@ -55,7 +55,7 @@ export class OrderBuilder {
     return this.#window.size;
   }
 
-  /** True if a failed cas has returned, and it is not yet certain that it can be linearized. */
+  /** True while some failed cas may still turn out not to be linearizable. */
   get hasUncertainCas(): boolean {
     return this.#failedCas.uncertainFrom !== null;
   }
@@ -74,10 +74,10 @@ export class OrderBuilder {
   }
 
   /**
-   * Adds the return of a failed cas.
+   * Records that a failed cas has returned.
    *
    * @param value the value that the cas expected
-   * @param hasRoom true if the cas is known to fit into every order
+   * @param hasRoom true if the cas is sure to be linearizable, however the others are ordered
    */
   addFailedCas(operation: Operation, value: Json, hasRoom: boolean): void {
     this.#returned.add(operation);
@@ -86,8 +86,9 @@ export class OrderBuilder {
   }
 
   /**
-   * Extends the linearization with operations whose position is final. Returns false if they are
-   * stuck behind a failed cas; another engine must then take over.
+   * Appends operations to the linearization, once no future operation can precede them.
+   *
+   * @returns false if this engine must give up, because it cannot linearize a failed cas
    */
   addSettled(settled: readonly SettledOperations[]): boolean {
     this.#queue.add(settled);
@@ -109,9 +110,9 @@ export class OrderBuilder {
   }
 
   /**
-   * Appends the last operations of the history, and verifies the remaining linearization.
+   * Completes and verifies the linearization at the end of the history.
    *
-   * @returns false if the linearization has no room for a failed cas
+   * @returns false if this engine must give up, because it cannot linearize a failed cas
    */
   finish(settled: readonly SettledOperations[]): boolean {
     if (!this.addSettled(settled) || this.#queue.operations + this.#failedCas.count > 0) {

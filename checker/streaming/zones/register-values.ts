@@ -2,13 +2,13 @@ import type { Json } from '../../history/event.ts';
 import { isList } from '../../history/json.ts';
 import type { Operation } from '../../history/operation.ts';
 
-/** The register values that an operation reveals. */
+/** What one operation says about the register's value. */
 interface RegisterValues {
-  /** The value before the operation, for a read or a successful cas. */
+  /** The value that a read returned, or that a successful cas replaced. */
   readonly valueRead?: Json;
-  /** The value after the operation, for a write or a successful cas. */
+  /** The value that a write or a successful cas stored. */
   readonly valueWritten?: Json;
-  /** The value that the register did not hold, for a failed cas. */
+  /** The value that a failed cas expected but did not find. */
   readonly valueNotHeld?: Json;
 }
 

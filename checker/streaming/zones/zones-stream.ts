@@ -62,7 +62,7 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
-  /** True if a failed cas has returned, and it is not yet certain that it can be linearized. */
+  /** True while some failed cas may still turn out not to be linearizable. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }

@@ -3,8 +3,8 @@ import type { Spec } from '../histories/spec.ts';
 import { tryOrders } from './try-orders.ts';
 
 /**
- * Checks that the culprits (a counterexample's operations) prove a violation. No order may explain
- * their answers, even with the help of other operations from the history.
+ * Checks that the culprits (a counterexample's operations) prove a violation. They must have no
+ * linearization, even if any other operations of the history are added.
  *
  * @param operations the whole history of one object
  * @throws Error if the culprits prove nothing
@@ -26,7 +26,7 @@ export function expectEvidence(
 }
 
 /**
- * Checks that the return of `violatingOperation` ends the shortest non-linearizable prefix.
+ * Checks that the history first becomes non-linearizable when `violatingOperation` returns.
  *
  * @param operations the operations on one object, without failed ones
  * @throws Error if brute force finds a different operation

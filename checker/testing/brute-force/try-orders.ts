@@ -25,7 +25,7 @@ export function tryOrders(
     (mask, one, i) => (one.outcome === 'info' || !mustHappen(one) ? mask : mask | (1 << i)),
     0,
   );
-  // The sub-operations of one recorded operation happen in their order.
+  // `a` precedes `b` in real time, or as an earlier sub-operation of the same operation.
   const isBefore = (a: Operation, b: Operation) =>
     a.returnAt < b.callAt ||
     (a.partOf !== undefined && a.partOf.id === b.partOf?.id && a.partOf.index < b.partOf.index);
@@ -41,8 +41,8 @@ export function tryOrders(
       const earlier = before[i] ?? 0;
       if ((left & (1 << i)) === 0 || (earlier & left & needed) !== 0) continue;
       const next = apply(state, operation, spec);
-      // Remove this operation from `left`, along with all that precede it. Any of those that were
-      // skipped have missed their chance to take effect.
+      // Drop this operation from `left`. Also drop the optional operations that precede it, because
+      // it is now too late for them to take effect.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
     deadEnds.add(configuration);
@@ -52,8 +52,8 @@ export function tryOrders(
 }
 
 /**
- * Like `tryOrders`, for the history up to a moment. Operations still pending then may have happened
- * or not.
+ * True if the history up to the time `moment` is linearizable. An operation that returns after
+ * `moment` is optional.
  */
 export function tryOrdersUpTo(
   operations: readonly Operation[],
@@ -64,7 +64,7 @@ export function tryOrdersUpTo(
   return tryOrders(called, spec, ({ returnAt }) => returnAt <= moment);
 }
 
-/** The state after the operation; null if its answer is impossible here. */
+/** Returns the next state; null if the recorded answer is impossible in `state`. */
 function apply(state: string, operation: Operation, spec: Spec): string | null {
   const { outcome, output } = operation;
   const answer = spec(state, operation);

@@ -88,7 +88,7 @@ export function randomHistory(maxOperations = 7): fc.Arbitrary<HistoryEvent[]> {
   });
 }
 
-/** Returns the parameters of a linearizable history of one register with many failed cas. */
+/** Returns the parameters of a linearizable history of one register, in which cas often fails. */
 export function busyRegisterPlan(operations: number, clients: number, crashes: number): RunPlan {
   const style = { unique: true, reads: false, removes: false, delta: null };
   const faultless = { wrongAnswers: 0, equalTimes: 0, timed: true };
@@ -161,8 +161,8 @@ class Simulation {
 
   #takeEffect(client: Client, open: OpenOperation): void {
     const answer = this.#answer(open);
-    // If an operation cannot succeed yet, it usually stays pending and is retried, like a client
-    // that waits for a lock. A cas never waits: it fails at once.
+    // Simulate blocking: an operation that would fail, such as acquiring a held lock, usually waits
+    // and tries again later. A cas never waits.
     const isRefused = answer.outcome !== 'ok' && open.invocation.f !== 'cas';
     if (isRefused && !this.#chance.percent(20 + this.#plan.wrongAnswers)) return;
     client.answer = answer;

@@ -4,8 +4,8 @@ export interface Request {
   readonly f: string;
   readonly input: unknown;
   /**
-   * The answer in the history, which brute force passes along. It lets a `Spec` choose among
-   * several right answers, such as the fencing tokens of a lock.
+   * The result that the history recorded. A `Spec` needs it when several results are correct, as
+   * with the fencing token of a lock.
    */
   readonly output?: unknown;
   readonly outcome?: string;
@@ -17,7 +17,10 @@ export interface Answer {
   /** The value that the operation returns, as JSON text. Null if it has no result, like a write. */
   readonly seen: string | null;
   readonly state: string;
-  /** An error, such as `not-found`, that the simulated store may return in place of this answer. */
+  /**
+   * An error code that means the same as this answer, such as `not-found`. Random histories
+   * sometimes record the operation as failed with this code.
+   */
   readonly error?: string;
 }
 

@@ -10,7 +10,7 @@ export interface Synthetic {
   readonly seed: number;
 }
 
-/** What a `SyntheticStore` gets in order to choose and perform the next operation. */
+/** The input from which a `SyntheticStore` chooses and performs one operation. */
 export interface Turn {
   /** Draws an integer from 0 to `limit - 1`. */
   readonly int: (limit: number) => number;
@@ -77,7 +77,10 @@ export function syntheticHistory(
   });
 }
 
-/** 50 % of the operations are reads, 40 % writes and 10 % cas. Every written value is new. */
+/**
+ * Creates a store of registers that runs 50 % reads, 40 % writes and 10 % cas. Written values are
+ * unique.
+ */
 function createRegisters(): SyntheticStore {
   const registers = new Map<string, Json>();
   return {

@@ -40,8 +40,8 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
 };
 
 /**
- * Checks that minimizing cannot create a violation. It removes each unit (a group of related
- * operations) in turn, and expects the history up to `moment` to stay linearizable.
+ * Checks that the minimizer cannot create a violation. The history up to the time `moment` must
+ * stay linearizable after removing any one unit (a group of related operations).
  */
 function expectUnits(
   operations: readonly Operation[],

@@ -7,8 +7,8 @@ import type { Trial } from './try-many.ts';
 const MAX_STEPS = 300;
 
 /**
- * Uses brute force to confirm what the shortcuts (`decideByValue` and `Windows`) find. Returns
- * `unknown` if the history has a violation that both shortcuts miss.
+ * Compares the shortcuts (`decideByValue` and `Windows`) with brute force. Returns `unknown` if
+ * both shortcuts miss a violation.
  */
 export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   const { operations } = subject;
@@ -16,7 +16,7 @@ export const partsTrial: Trial = ({ model, spec, subject, answer }) => {
   if (decision !== null && decision.verdict !== answer) {
     throw new Error(`expected ${answer}, but its values say ${decision.verdict}`);
   }
-  // Try again with so few steps that `decideByValue` has to skip some reads of a set or list.
+  // Repeat with a tiny budget, which forces `decideByValue` to skip some reads of a set or list.
   const verdict = decideByValue(operations, model, 2 * operations.length)?.verdict ?? answer;
   if (verdict !== answer) throw new Error(`expected ${answer}, but few reads say ${verdict}`);
   if (decision?.verdict === 'valid') {

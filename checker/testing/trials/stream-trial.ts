@@ -104,8 +104,8 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
 }
 
 /**
- * The models that get shorter histories. Their write order stays unknown for a long time, so a
- * streaming check has to track very many orders.
+ * The models that are tested with shorter histories. In a queue or list, the order of concurrent
+ * writes stays unknown for long, so a streaming check must track very many orders.
  */
 const ORDERED = ['fifo-queue', 'list-append'];
 

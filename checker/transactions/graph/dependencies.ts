@@ -5,10 +5,10 @@ import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 /** A sequence of versions of one key, in which each version directly follows the previous one. */
 export interface Chain {
   readonly key: number;
-  /** The transactions (as rows) that wrote the chain's first and last version. */
+  /** The rows of the transactions that wrote the chain's first and last version. */
   readonly first: number;
   readonly last: number;
-  /** The transactions (as rows) that read the chain's last version. */
+  /** The rows of the transactions that read the chain's last version. */
   readonly readers: readonly number[];
 }
 
@@ -53,8 +53,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Add a ww edge from this version's writer to the next writer. A register needs none: its next
-  // writer also read this version, and so gets a wr edge.
+  // Only lists need a ww edge between consecutive writers. In a register, the next writer has also
+  // read this version, so a wr edge already orders the two.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {
@@ -68,8 +68,8 @@ function addVersionEdges(
  * Adds edges between consecutive transactions of each process.
  *
  * @param byCall the rows of the committed transactions, sorted by call time
- * @param hasRealTime whether the graph also gets real-time edges. If so, a process edge is needed
- *   only where one transaction returns at the same time as the next is called.
+ * @param hasRealTime whether the graph also gets real-time edges. They make a process edge
+ *   redundant, unless the return and the next call have the same timestamp.
  */
 export function addProcessEdges(
   graph: Graph,

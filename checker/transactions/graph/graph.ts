@@ -8,8 +8,8 @@ export const RW = 2;
 export const PROCESS = 3;
 export const REALTIME = 4;
 /**
- * Marks a helper edge, which is not a dependency. For example, a helper edge leads from a
- * transaction's snapshot node to its commit node.
+ * The edge kind for helper edges, which order two nodes but never appear in an explanation. For
+ * example, one leads from a transaction's snapshot to its commit.
  */
 export const ONWARD = 5;
 
@@ -98,7 +98,7 @@ export class Graph {
   /**
    * Converts a cycle of graph edges to dependencies between transactions. Omits helper edges.
    *
-   * @param firstInferred the index of the first edge that the search for a write order added
+   * @param firstInferred edges from this index on come from the write-order search, not from reads
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);

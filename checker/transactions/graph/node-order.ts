@@ -23,8 +23,7 @@ export class NodeOrder {
   /**
    * Moves node `early` before node `late`. Nodes that must precede `early` move with it.
    *
-   * @returns null on success. If a path leads from `late` to `early`, nothing moves and the path's
-   *   edges are returned.
+   * @returns null on success, or the edges of a path from `late` to `early` that prevents the move
    */
   putBefore(early: number, late: number): number[] | null {
     const [start, end] = [this.getPosition(late), this.getPosition(early)];

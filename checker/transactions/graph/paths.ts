@@ -17,14 +17,14 @@ interface Components {
 const DONE = 0x7fff_ffff;
 
 /**
- * Finds shortest paths, where length is the number of transactions on a path. It searches
- * breadth-first, backwards from the target.
+ * Finds the path with the fewest transactions between two nodes. It searches breadth-first,
+ * backwards from the target.
  */
 export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
-  /** For each node, which call of `find` reached it most recently. Calls are numbered from 1. */
+  /** For each node, the number of the last search that visited it; 0 if none has. */
   readonly #searches: Int32Array;
   /** For each node, the first edge of the shortest path from there to the destination of `find`. */
   readonly #edges: Int32Array;
@@ -117,8 +117,8 @@ export function findShortestCycle(
 }
 
 /**
- * Among the edges with the same source and target as `edge`, returns the one that indicates the
- * worst anomaly. From worst to mildest, the kinds are ww, wr and rw.
+ * Returns the most severe edge between the two nodes that `edge` connects. A ww edge is more severe
+ * than wr, and wr is more severe than rw.
  */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
   let worst = edge;
@@ -132,7 +132,8 @@ function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
 /**
  * Finds strongly connected components with Tarjan's algorithm, without recursion.
  *
- * @param roots the start nodes. The result keeps their order wherever the edges allow it.
+ * @param roots the start nodes, in the preferred order. The returned `order` differs from it only
+ *   where edges require that.
  */
 export function findComponents(graph: Graph, roots: Int32Array): Components {
   const column = () => new Int32Array(graph.nodeCount);

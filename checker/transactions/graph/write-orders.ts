@@ -14,7 +14,10 @@ interface Choice {
 /** A dependency cycle that the search ran into while it tried an order of the writes. */
 interface Conflict {
   readonly edges: readonly Edge[];
-  /** The earlier cycles that forced the search to add some of these edges. */
+  /**
+   * The cycles that justify edges of this one. When one order of two chains gives a cycle, the
+   * search adds edges for the opposite order.
+   */
   readonly reasons: readonly Conflict[];
   /** The indices in `#choices` of the guesses that this cycle depends on. */
   readonly guesses: Set<number>;
@@ -49,8 +52,8 @@ export class WriteOrders {
    * @returns a cycle if there is no such order, or `'late'` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // Make all forced choices before the first guess. Early guesses could cause much backtracking
-    // on unrelated keys before a simple violation is found.
+    // Guess only after ordering all chains that can go only one way. Otherwise the search could
+    // backtrack on unrelated keys for a long time before it finds a simple violation.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -67,8 +70,9 @@ export class WriteOrders {
   }
 
   /**
-   * Tries both orders of two chains. If one order gives a cycle, it chooses the other. If both
-   * work, it leaves the chains unordered. If both fail, it returns a cycle.
+   * Orders two chains of versions if only one of their two orders is free of cycles.
+   *
+   * @returns a cycle if neither order works, otherwise null
    */
   #probe(early: Chain, late: Chain): Conflict | null {
     const at = this.#choices.length;
@@ -170,8 +174,8 @@ export class WriteOrders {
   }
 
   /**
-   * Returns the cycle to report after both orders of two chains have failed. It picks the cycle
-   * from the first attempt, which is easier to follow.
+   * Builds the violation to report when two chains give a cycle in either order. It shows the cycle
+   * of the order that was tried first, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

@@ -5,7 +5,7 @@ import type { Chance } from '../../testing/histories/chance.ts';
 export interface Plan {
   readonly transactions: number;
   readonly clients: number;
-  /** The number of keys in use at a time. After `writesPerKey` writes, a new key takes over. */
+  /** The number of keys in use at a time. Each is replaced after `writesPerKey` writes. */
   readonly keys: number;
   readonly writesPerKey: number;
   readonly isRegister: (key: Json) => boolean;
@@ -23,8 +23,8 @@ export interface Plan {
 }
 
 /**
- * How many generations of old keys keep their data, because a running transaction may still use
- * them. A generation lasts `writesPerKey` writes.
+ * How many retired keys the database keeps for each key in use. A slow transaction may still access
+ * a retired key.
  */
 const KEPT_GENERATIONS = 1000;
 

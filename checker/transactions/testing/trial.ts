@@ -12,9 +12,8 @@ import { type Plan, toyHistory } from './toy-database.ts';
 const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (key) => key === 0];
 
 /**
- * Compares the checker with brute force on one small history, at every consistency level. Also
- * checks that each counterexample proves its violation, whether or not the other transactions
- * committed.
+ * Compares the checker with brute force on one small history, at every consistency level. Each
+ * counterexample must remain a violation when all other transactions are marked as crashed.
  *
  * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree

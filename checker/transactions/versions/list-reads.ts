@@ -6,9 +6,7 @@ import type { Version, Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
-/**
- * Formats a list for an explanation. It shows only a few elements, those leading up to index `end`.
- */
+/** Formats a list for an explanation. A long list is cut to the few elements before index `end`. */
 export function formatList(list: readonly Json[], end: number = list.length): string {
   const start = Math.max(0, end - MAX_SHOWN_ELEMENTS);
   const shown = list.slice(start, start + MAX_SHOWN_ELEMENTS).map(valueText);
@@ -23,8 +21,8 @@ export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
   /**
-   * The version that appended each element: entry n is for the nth element of the list, counted
-   * from 1. Entry 0 is the initial, empty version.
+   * The version for each length of the list. If one transaction appends two elements to the empty
+   * list, entries 1 and 2 are both its version.
    */
   readonly #owners: Version[];
 
@@ -110,8 +108,8 @@ export class ListReads {
   }
 
   /**
-   * Reports a wrong read of a list. A duplicate or unwritten element takes priority: if the list
-   * has one, it is reported instead of `name` and `why`.
+   * Builds the finding for a wrong read of a list. If the list has an element that is duplicated or
+   * was never committed, the finding reports that element instead.
    */
   #wrong(
     name: WrongRead['name'],

@@ -80,7 +80,7 @@ function findRegisterVersion(
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // If nobody writes this key, it may be an empty list, so accept `[]` as its initial value.
+  // A key without writes could be a list as well as a register, so a read may return `[]`.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&
@@ -112,9 +112,10 @@ function findRegisterVersion(
 }
 
 /**
- * Links each version to the next: a transaction that reads a version and then writes the key
- * creates the next version. If two transactions update the same version, that is a lost update, and
- * this function returns its cycle.
+ * Orders versions by read-modify-write: a transaction that reads version A and writes version B
+ * puts B directly after A.
+ *
+ * @returns the cycle of a lost update if two transactions updated the same version, otherwise null
  */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;

@@ -15,7 +15,10 @@ export class Version {
   readonly values: Json[];
   /** The rows of the transactions whose read returned this version. */
   readonly readers: number[] = [];
-  /** The row of one transaction that read this version, or a list that includes it; -1 if none. */
+  /**
+   * The row of one transaction that saw this version; -1 if none did. A list read sees every
+   * version whose elements it contains.
+   */
   seenBy = -1;
   /** The adjacent versions, if reads reveal them. */
   previous: Version | null = null;
@@ -83,7 +86,9 @@ export class Writes {
     return version?.row === row ? version : undefined;
   }
 
-  /** Returns the version that contains a value, ignoring failed transactions. */
+  /**
+   * Returns the version that introduced `value`; undefined if no write did, or only a failed one.
+   */
   findWriter(value: Json): Version | undefined {
     const version = this.#writers.get(jsonKey(value));
     return version === undefined || this.#hasFailed(version) ? undefined : version;
@@ -120,8 +125,8 @@ export class Writes {
   }
 
   /**
-   * Records that `version` wrote `value`. If the value is a duplicate, it goes into `repeated`
-   * instead. A value from a failed transaction may be written again.
+   * Maps `value` to its version, for `findWriter`. A duplicate is stored in `repeated` instead.
+   * Writes of failed transactions do not count as duplicates.
    */
   #add(value: Json, version: Version): void {
     const isTaken =
