@@ -25,14 +25,14 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * The maximum number of skipped records per event. A file with more is refused, because the reader
- * probably missed most of its events.
+ * A file is refused if skipped records outnumber its events by more than this factor. The reader
+ * has then probably missed most of the events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
 
 /** Options for reading a history file. */
 export interface HistoryFileOptions {
-  /** Default: detected from the beginning of the file. */
+  /** The file's format. Default: detected from its first lines. */
   readonly format?: FormatName;
   /**
    * Says where each event field is in the file's records (`f=op,value=args.new`), and what the
@@ -52,15 +52,18 @@ export interface HistoryFileOptions {
 
 /** Internal options, for a file that is one of several or that is read a second time. */
 export interface EventStreamOptions extends HistoryFileOptions {
-  /** The time of each file's first event. A short file's time unit is inferred from these. */
+  /**
+   * The start times of all files that may belong to this history. They help to guess the time unit
+   * of a file that has few events.
+   */
   readonly clockStarts?: readonly ClockStart[];
   /**
    * Files to read after this one as if they were concatenated, such as the rest of a rotated log.
    */
   readonly continuedBy?: readonly string[];
-  /** Whether to read `5.0` in a table as 5. Set it if a first pass reported `hasFloats`. */
+  /** Whether to read `5.0` in a table as the integer 5. */
   readonly hasFloats?: boolean;
-  /** A pipe can be read only once. Its bytes are saved here, so that they can be read again. */
+  /** A copy of the bytes read from a pipe, so that the input can be read a second time. */
   readonly copy?: PipeCopy;
   /** Called before each piece of the file is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
@@ -72,15 +75,15 @@ export interface FileFacts {
   readonly format: FormatName;
   /** Whether an incomplete last event was dropped. */
   readonly truncated: boolean;
-  /** Whether values were `[key value]` tuples of `jepsen.independent` and have been split. */
+  /** Whether the keys were taken from the `[key value]` tuples of `jepsen.independent`. */
   readonly independent: boolean;
   /** The number of log records that were skipped because they are not events. */
   readonly skipped: number;
   /** The fields that the `fields` option names, but that no record contains. */
   readonly missing: readonly string[];
   /**
-   * Whether a table writes integers as `5` in one column and as `5.0` in another. If so, the caller
-   * must read the file again with the `hasFloats` option, which makes them equal.
+   * Whether a table writes integers as `5` in one column and as `5.0` in another. To treat both as
+   * the same number, read the file again with the option `hasFloats: true`.
    */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;
@@ -93,7 +96,7 @@ export interface FileFacts {
  * events.
  */
 export class EventStream {
-  /** Null until the format is detected. */
+  /** The file's format, or null until it is detected. */
   format: FormatName | null = null;
   #truncated = false;
   readonly #file: string;
@@ -282,7 +285,11 @@ export class EventStream {
     return error instanceof SyntaxError ? locateSyntaxError(error, this.#file, line) : error;
   }
 
-  /** @param isLast whether the format must be decided now, without waiting for more lines */
+  /**
+   * Starts parsing if the lines so far reveal the file's format.
+   *
+   * @param isLast whether to choose a format now, without waiting for more lines
+   */
   #detect(isLast: boolean): void {
     const lines = this.#firstLines.map(({ text }) => text);
     const format = detectFormat(lines, isLast, this.#options.fields !== undefined);

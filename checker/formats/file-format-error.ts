@@ -1,6 +1,6 @@
 import { HistoryError } from '../history/history-error.ts';
 
-/** The command that messages suggest. */
+/** The command that checks a file, as it is shown in error messages. */
 export const CHECK_COMMAND = 'npx splitbrain check';
 
 /** Why a file was refused. Code must look at these facts, never at the message. */
@@ -28,7 +28,7 @@ type ErrorFacts =
 export class FileFormatError extends Error {
   override readonly name = 'FileFormatError';
   readonly file: string;
-  /** Counts from 1. Null if the problem concerns the whole file. */
+  /** The 1-based line number, or null if the problem concerns the whole file. */
   readonly line: number | null;
   /** The message without the file and line. */
   readonly problem: string;
@@ -87,7 +87,7 @@ export function locateSyntaxError(error: SyntaxError, file: string, line: number
 /** The file and line where an event begins. */
 export interface FileLocation {
   readonly file: string;
-  /** Counts from 1. */
+  /** The 1-based line number. */
   readonly line: number;
 }
 

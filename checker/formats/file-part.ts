@@ -25,7 +25,7 @@ export interface FilePart extends FileFacts {
   readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/** Returns options that allow a second read of the file. For a pipe, they save its bytes. */
+/** Adds an empty `copy` buffer to the options if the file is a pipe, so it can be read twice. */
 export function addPipeCopy(file: string, options: EventStreamOptions): EventStreamOptions {
   const isNeeded =
     options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);

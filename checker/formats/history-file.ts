@@ -18,7 +18,7 @@ export interface ReadFile {
   readonly format: FormatName;
   /** Whether an incomplete last event was dropped. */
   readonly truncated: boolean;
-  /** Whether values were `[key value]` tuples of `jepsen.independent` and have been split. */
+  /** Whether the keys were taken from the `[key value]` tuples of `jepsen.independent`. */
   readonly independent: boolean;
   /** What the reader guessed or ignored. */
   readonly notes?: ReadingNotes;
@@ -36,9 +36,8 @@ export interface OperationsFile extends ReadFile {
 }
 
 /**
- * Reads a history file, which may be compressed. Each event is validated by itself; whether the
- * events fit together is left to `check`. If `check` throws a `HistoryError`, the returned `lineOf`
- * finds the line of the offending event.
+ * Reads the events of a history file, which may be compressed. Pairing calls with completions is
+ * left to `check`. If `check` throws a `HistoryError`, use the returned `lineOf` to find the line.
  *
  * @throws FileFormatError if the file cannot be read, has no events, has a malformed record or an
  *   incomplete last event, or if the verdict depends on an unused field
@@ -89,8 +88,10 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Refuses the file if the verdict depends on an unused field, for example one that may be the key.
- * If `options` names no model, the verdict comes from the first built-in model that fits.
+ * Returns the file's format and notes. If the file can be read in several ways, first compares
+ * their verdicts. The model is `options.model`, or else the first built-in model that fits.
+ *
+ * @throws FileFormatError if two plausible ways give different verdicts
  */
 async function finishReading(
   facts: FileFacts & ReadFile,

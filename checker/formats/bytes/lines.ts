@@ -18,7 +18,7 @@ export interface Line {
 
 /** A part of a file: either a block of complete lines, or a last line without a newline. */
 interface Piece {
-  /** Excludes the final newline. */
+  /** The lines, without the newline after the last one. */
   readonly bytes: Buffer;
   readonly ended: boolean;
 }
@@ -59,8 +59,8 @@ export async function* readPieces(
 }
 
 /**
- * Converts CR line endings to LF if the first line ends with a lone CR. Excel for Mac writes such
- * files.
+ * Converts the CR line endings of Excel for Mac to LF. If the first line ends with LF or CRLF, the
+ * file passes through unchanged.
  */
 async function* normalizeNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let hasReturns: boolean | null = null;
@@ -114,7 +114,7 @@ function decode({ bytes, ended }: Piece, file: string, before: number): string {
   }
 }
 
-/** @param before the number of lines before this text */
+/** Splits text into numbered lines. The first line gets the number `before + 1`. */
 export function splitLines(text: string, ended: boolean, before: number): Line[] {
   if (!ended) return [{ text, number: before + 1, ended }];
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));

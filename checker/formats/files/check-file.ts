@@ -29,7 +29,10 @@ const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall w
  */
 const MAX_SEARCHED_OPERATIONS = 100;
 
-/** Reads and checks one file, or the history file in a folder. Returns errors as results. */
+/**
+ * Reads and checks one file, or the history file in a folder. Never throws: an error becomes the
+ * verdict `refused` or `error`.
+ */
 export async function checkFile(path: string, settings: CheckSettings): Promise<FileResult> {
   try {
     const [file] = findHistory(path);
@@ -57,8 +60,8 @@ async function checkWholeFile(file: string, settings: CheckSettings): Promise<Fi
 }
 
 /**
- * Returns a hint with the command that checks a rotated log together with its older files. Returns
- * null if there are no older files.
+ * Returns a message that tells the user how to check `ops.log` together with its older files, such
+ * as `ops.log.1`. Returns null if there are none.
  */
 function suggestOlderLogs(file: string): string | null {
   const [oldest, ...others] = file === STANDARD_INPUT ? [] : findOlderLogs(file);
@@ -185,10 +188,10 @@ function hasTransactions({ table }: Paired): boolean {
 }
 
 /**
- * Computes the final result. Checks whether another plausible reading of the file changes the
- * verdict. Downgrades `valid` to `inconclusive` if nothing was answered or all times are equal.
+ * Returns the result to show to the user. `valid` becomes `inconclusive` if no operation was
+ * answered or all events have the same time, because such a history proves nothing.
  *
- * @throws FileFormatError if another reading gives another verdict
+ * @throws FileFormatError if another plausible way to read the file gives a different verdict
  */
 async function decideVerdict(
   file: string,

@@ -40,10 +40,10 @@ export async function checkHistoryFiles(
 }
 
 /**
- * Like `checkHistoryFiles`, but returns an entry for each file. Files of one history share a
- * result.
+ * Like `checkHistoryFiles`, but returns one entry per file, not per history. Files that were merged
+ * have the same result.
  *
- * @param checkAlone checks a file or folder that is a history by itself
+ * @param checkAlone the function that checks a path that is not merged with any other
  */
 export async function checkEachFile<Result extends HistorySource>(
   paths: readonly string[],

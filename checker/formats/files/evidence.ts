@@ -18,15 +18,18 @@ export interface Evidence {
   /** The number of answers that granted a lock. */
   readonly acquisitions: number;
   /**
-   * How much real-time order the history has. `none`: no operation returned before another was
-   * called. `one time`: all events have the same time.
+   * Whether real time orders any operations:
+   *
+   * - `some`: at least one operation returned before another was called
+   * - `none`: all operations overlap
+   * - `one time`: all events have the same timestamp
    */
   readonly order: 'some' | 'none' | 'one time';
   /** Whether some call has the same time as another operation's return, due to a coarse clock. */
   readonly hasTies?: boolean;
   /**
-   * The number of failed `cas` operations that the check ignored, by error text. The user should
-   * see them, because one of these errors may really mean that the comparison failed.
+   * For each error text, how many `cas` operations failed with it and were left out of the check.
+   * The user should see these errors, because one may really mean "the comparison failed".
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -62,7 +65,7 @@ export class EvidenceCounter {
     this.#defaultValue = INITIAL_VALUES[model] ?? null;
   }
 
-  /** Counts an operation that succeeded, or that failed with an error such as "not found". */
+  /** Counts one answer. A failure such as "not found" is an answer too, with `isOk` false. */
   add(f: string, key: string | null, isOk: boolean, input?: Json, output?: Json): void {
     const { evidence } = this;
     evidence.answers += 1;

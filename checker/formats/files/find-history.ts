@@ -47,7 +47,7 @@ export function findHistory(path: string): readonly [string, ...string[]] {
   throw new ArgumentError(`${path} contains no history (${HISTORIES.join(', ')})${hint}`);
 }
 
-/** Expands a folder into its history files, if it has several. Otherwise returns `[path]`. */
+/** Returns the history files in a folder if there are two or more, and `[path]` otherwise. */
 export function expandPath(path: string): readonly string[] {
   try {
     const files = findHistory(path);
@@ -82,8 +82,8 @@ function isVisible(name: string): boolean {
 }
 
 /**
- * Whether a folder holds a splitbrain or Jepsen run. This ignores `history.jsonl`, because a single
- * client's file can have that name too.
+ * Whether a folder holds a splitbrain or Jepsen run. A `history.jsonl` is not enough to tell,
+ * because a single client's file can have that name too.
  */
 function isRunFolder(folder: string): boolean {
   return [RUN_MARKER, ...JEPSEN_HISTORIES].some((name) => existsSync(join(folder, name)));
@@ -105,7 +105,8 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // No file has a typical extension such as `.jsonl`, so choose the list with the most files.
+  // No file has a typical extension such as `.jsonl`. Look at text files and at tables, in the
+  // folder and in its subfolders, and take the largest of these four sets.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

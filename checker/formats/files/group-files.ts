@@ -11,7 +11,7 @@ import { ArgumentError, type CheckSettings } from './options.ts';
 /** The files of one history. */
 export interface FileGroup {
   readonly files: readonly string[];
-  /** A sentence on why the files form one history, or why this file stands alone. */
+  /** A message for the user that says why the files were merged, or why a file was not. */
   readonly reading: string;
   /** The contents of the files, or the error of the first file that could not be read. */
   readonly parts: readonly FilePart[] | { readonly error: unknown };
@@ -20,8 +20,9 @@ export interface FileGroup {
 /** When a log was recorded, and by which processes. */
 interface LogSummary {
   readonly log: Log;
-  /** `startsAt` and `endsAt` span the events that have been read so far, in nanoseconds. */
+  /** The time of the log's first event, in nanoseconds. */
   readonly startsAt: bigint;
+  /** The time of the last event read so far, in nanoseconds. */
   readonly endsAt: bigint;
   readonly processes: ReadonlySet<number | string>;
 }
@@ -35,7 +36,7 @@ interface LoadedLog extends LogSummary {
 
 interface Interval {
   readonly callAt: number;
-  /** Infinity if the operation never returned. */
+  /** The return time, or Infinity if the operation never returned. */
   readonly returnAt: number;
 }
 
@@ -55,10 +56,10 @@ const SEVERAL_CLIENTS =
   'checked alone, because each file has operations at the same time, like a whole test; if they are clients of one test, pass --merge';
 
 /**
- * Groups the files that form one history, and reads them. Some files may be in no group; the caller
- * must check each of those separately.
+ * Finds out which files belong to the same history, and yields them as a group, already read. The
+ * caller must check any file that is in no group.
  *
- * @param filesByPath for each path that the user named, the files that it stands for
+ * @param filesByPath one list per path that the user gave: a single file, or the files of a folder
  * @throws ArgumentError if files need to be merged, but `stream` is set
  */
 export async function* groupFiles(
@@ -175,8 +176,8 @@ async function* groupByTime(
 }
 
 /**
- * Returns the options with the start time of each log added. If a log is too short to show its time
- * unit, the reader infers the unit from these start times.
+ * Returns a copy of `options` in which `clockStarts` lists the start time of each log. These times
+ * help to guess the time unit of a log that has few events.
  */
 async function addClockStarts(
   logs: readonly Log[],
@@ -227,10 +228,10 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Returns stand-in process names for a file that has none, to decide whether it can be merged.
+ * Makes up process names for a file that has none. Files that share a name are not merged.
  *
- * - If its operations never overlap, it is probably one client's file, and gets no names.
- * - Otherwise it may be a whole test. It gets a fixed name, so two such files are never merged.
+ * - If no operations overlap, the file is probably from one client. Returns [], to allow merging.
+ * - Otherwise the file may be a whole test. Returns the same name for every such file.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -247,8 +248,8 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
 }
 
 /**
- * Whether a log seems to be a separate test: it has several processes, and is in a different folder
- * than `others`.
+ * Whether a log seems to come from a different test than the logs in `others`. The sign is that it
+ * has several processes and lies in another folder.
  */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;
@@ -265,7 +266,7 @@ function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string):
   return { files, reading, parts: part === null ? { error } : [part] };
 }
 
-/** Puts all logs into one group. Returns [] if there are no logs. */
+/** Returns a list with one group that holds all the logs, or [] if there are no logs. */
 function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
   if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
   const files = logs.flatMap(({ log }) => log.files);

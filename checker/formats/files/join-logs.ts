@@ -7,7 +7,7 @@ import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 
 /** A single file, or several files that continue each other because a log was rotated or split. */
 export interface Log {
-  /** Oldest first. */
+  /** The paths of the files, oldest first. */
   readonly files: readonly [string, ...string[]];
   /** The operations of the joined files. Null for a single file, which has not been read yet. */
   readonly part: FilePart | null;
@@ -16,15 +16,14 @@ export interface Log {
 /** The first batch of events in a file. */
 interface Preview {
   readonly file: string;
-  /** Empty if no event could be read. */
   readonly events: readonly HistoryEvent[];
-  /** Null if no event could be read. */
+  /** The file's format, or null if no event could be read. */
   readonly format: FormatName | null;
   /** Whether the first line is malformed, which suggests that a log was split in mid-line. */
   readonly isCut: boolean;
   /** The time of the first event in nanoseconds; null if it has no time. */
   readonly startsAt: bigint | null;
-  /** The closed stream that read these events. It knows the unit and origin of their times. */
+  /** The stream that read `events`, now closed. It is kept for facts such as the time unit. */
   readonly stream: EventStream;
 }
 
@@ -32,10 +31,7 @@ export function toLog(file: string): Log {
   return { files: [file], part: null };
 }
 
-/**
- * Joins the parts of each rotated or split log into one `Log`. Every other file becomes a `Log` by
- * itself.
- */
+/** Returns one `Log` for each rotated or split log, and one for each remaining file. */
 export async function joinLogs(
   files: readonly string[],
   options: EventStreamOptions,
@@ -129,8 +125,8 @@ async function guessOrder(
 }
 
 function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
-  // A file that begins in mid-line has no detected format, so assume that it has the format of
-  // `first`. Do not assume a Jepsen log, because its reader silently skips unknown lines.
+  // A file that begins in mid-line has no detected format, so it may match any format. The
+  // exception is `jepsen-log`, whose parser would silently skip the lines of an unrelated file.
   return format === first.format || (isCut && first.format !== 'jepsen-log');
 }
 

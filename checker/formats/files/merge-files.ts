@@ -12,8 +12,8 @@ interface MergedFiles {
 }
 
 /**
- * Merges files into one history by their times. Each file has its own clients: if two files use
- * process 0, the later one is renamed to `0 of FILE`.
+ * Merges files into one history, in time order. Files never share a client: if two files both have
+ * a process 0, the second file's process is renamed to `0 of FILE`.
  *
  * @throws FileFormatError if a file has no times, if the files use different clocks or time zones,
  *   or if only some files have keys
@@ -46,7 +46,10 @@ export function mergeFiles(files: readonly FilePart[]): MergedFiles {
 type Locate = FilePart['locate'];
 /** Later than any real timestamp. */
 const MAX_TIME_NS = 2n ** 80n;
-/** About 52 days. A JavaScript number cannot represent longer spans to the nanosecond. */
+/**
+ * The limit on how far apart two files may start: about 52 days. With a much larger gap, times in
+ * nanoseconds would no longer be exact as JavaScript numbers.
+ */
 const MAX_EXACT_NS = 2n ** 52n;
 /** Half an hour, the smallest common offset between two time zones. */
 const MIN_ZONE_OFFSET_NS = 1_800_000_000_000n;

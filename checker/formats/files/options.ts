@@ -44,7 +44,7 @@ export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOption
   readonly findConsistency?: (file: string) => Consistency | undefined;
 }
 
-/** The options contradict each other, or a folder contains no history. */
+/** Thrown if options are invalid or contradict each other, or if a folder has no history. */
 export class ArgumentError extends RangeError {}
 
 /**

@@ -18,7 +18,7 @@ export interface HistorySource {
   readonly file: string;
   /** All files of the history, if it has several. */
   readonly files?: readonly string[];
-  /** A sentence on why the files were read as one history, or why this file was checked alone. */
+  /** A message for the user that says why the files were merged, or why a file was not. */
   readonly reading?: string;
 }
 
@@ -40,12 +40,12 @@ export interface CheckedHistory {
    */
   readonly verdict: CheckVerdict;
   readonly result: CheckResult | StreamResult;
-  /** Null after a streaming check, which does not keep the history. */
+  /** The operations that were checked. Null with `stream`, which does not keep them. */
   readonly history: Paired | null;
   readonly format: FormatName;
   /** Whether an incomplete last line was ignored. */
   readonly truncated: boolean;
-  /** Whether values were `[key value]` tuples of `jepsen.independent`. */
+  /** Whether the keys were taken from the `[key value]` tuples of `jepsen.independent`. */
   readonly independent: boolean;
   /** The number of log records that were skipped because they are not events. */
   readonly skipped: number;
@@ -62,8 +62,8 @@ export interface CheckedHistory {
   /** `FILE:LINE` of the violating operation's call. Set only if the history has several files. */
   readonly calledAt?: string;
   /**
-   * The line on which the violating operation was called. May be undefined if line numbers match
-   * event numbers.
+   * The line number of the violating operation's call. It may be omitted if the file has one event
+   * per line, because the event's index then gives the line.
    */
   readonly calledInLine?: number;
   readonly details: ViolationDetails;
@@ -73,19 +73,22 @@ export interface CheckedHistory {
 interface ViolationDetails {
   /** Whether events have times. If not, the explanation refers to events by their numbers. */
   readonly hasTimes: boolean;
-  /** Whether the violating key was used as a string, although the `kv` model appends to lists. */
+  /**
+   * Whether clients appended strings to the violating key and read a string back. This suggests the
+   * wrong model: `kv` appends to lists, not to strings.
+   */
   readonly readsAppendedStrings: boolean;
   /** For transactions: the explanation of the anomaly, with one line for each dependency. */
   readonly anomalyLines: readonly string[];
 }
 
-/**
- * The result of a history's first check. `doubts` lists other ways to read the file, which have yet
- * to be tried.
- */
+/** The result of checking a history, before the other ways to read its files have been tried. */
 export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
   readonly doubts: readonly Doubt[];
-  /** Checks the history again with other `fields`. Null if the input cannot be read twice. */
+  /**
+   * A function that returns the verdict for another `fields` option. It is null for a pipe that
+   * cannot be read twice.
+   */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
@@ -97,11 +100,12 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit that the user should verify, or null. The user should verify a unit that
- * was guessed. After a violation, they should also verify nanoseconds if the times seem too small.
+ * Returns the time unit if it may be wrong, so that the user can verify it, and null otherwise. A
+ * guessed unit may always be wrong. The default, nanoseconds, is suspect only if there is a
+ * violation and the test seems impossibly short.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
- * @param lastNs the time of the last call since the test began; null if times count from 1970
+ * @param lastNs the time from the test's start to its last call; null if times count from 1970
  */
 export function describeTimeUnit(
   detected: string | null,

@@ -17,11 +17,11 @@ import { describeTimeUnit, type FirstCheck } from './result.ts';
 
 /** At most this many events are read from the file again to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
-/** How often to test whether a history is still being recorded. */
+/** After a violation, how often to check whether the reader has caught up with a live input. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * The maximum speed of a live input, in seconds of history per real second. A faster input is
- * replaying old events. The limit is above 1 because delayed events can arrive in a burst.
+ * The speed, in seconds of history per real second, below which the reader has caught up with a
+ * live input. It is above 1 because delayed events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';
@@ -126,7 +126,7 @@ function isAnswered({ process, type, error }: HistoryEvent): boolean {
   return process !== 'nemesis' && (type === 'ok' || (type === 'fail' && isAnswer(error)));
 }
 
-/** @param previousNs the time of the event before this batch */
+/** Whether any event is older than the one before it. The first is compared to `previousNs`. */
 function goesBackInTime(events: readonly HistoryEvent[], previousNs: number): boolean {
   return events.some(({ time = 0 }, at) => time < (events[at - 1]?.time ?? previousNs));
 }
@@ -145,13 +145,14 @@ interface RemainingInput {
   /** The rest of the current batch. */
   readonly next: readonly HistoryEvent[];
   readonly rest: AsyncIterable<readonly HistoryEvent[]>;
-  /** Closes a live input. Null for a file, which ends by itself. */
+  /** A function that stops reading standard input, which may never end. Null for a file. */
   readonly end: (() => void) | null;
 }
 
 /**
- * Whether the rest of the input has an event that happened before the violation. Such an event
- * could make the history valid. A live input is read only until its backlog is used up.
+ * Whether the rest of the input has an event with an earlier time than `violating`. If so, the
+ * input is unsorted and the violation may be false. A live input may never end, so it is read only
+ * until the reader has caught up with the writer.
  *
  * @param violating the event that made the violation certain
  */
@@ -217,8 +218,8 @@ async function addCounterexample(
 }
 
 /**
- * Returns the events needed to explain a violation, or null if there are too many. These are the
- * events of its key, until all operations that were running at the violation have returned.
+ * Returns the events of the violating key, or null if there are too many. Reading stops once all
+ * operations that were running at the time of the violation have completed.
  */
 async function readEventsUpTo(
   { key, violatingOperation }: StreamViolation,

@@ -9,10 +9,10 @@ type Process = RecordedEvent['process'];
  * Most test programs do not do this themselves.
  */
 export class ClientRenamer {
-  /** An example of a new name, such as `0.1`, for the notes. Null if no client was renamed. */
+  /** The first name given to a renamed client, such as `0.1`, to show the user as an example. */
   renamed: string | null = null;
   readonly #timeouts = new Map<Process, number>();
-  /** The number of locks that each client holds. Null if it timed out while holding one. */
+  /** The number of locks that each client holds; null for a client that timed out holding one. */
   readonly #held = new Map<Process, number | null>();
   readonly #hasOwners: boolean;
 

@@ -12,8 +12,8 @@ export interface Doubt {
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries that the user can pass to reject this alternative, such as `ignore=id`.
-   * Undefined if the alternative is too unlikely to justify refusing the file.
+   * The `--fields` entries that rule out this alternative, such as `ignore=id`. An unlikely
+   * alternative has none: it can add a note to the verdict, but never gets the file refused.
    */
   readonly otherwise?: string | undefined;
   /** The verdict that this alternative could overturn. Default: any verdict. */
@@ -28,13 +28,16 @@ export interface DoubtfulVerdict {
   /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
-  /** Returns the verdict for another `--fields` value. Null if the input cannot be read twice. */
+  /**
+   * A function that returns the verdict for another `--fields` value. It is null if the history
+   * cannot be checked again.
+   */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
 /**
- * Limits for trying several alternative readings together. The number of combinations to try is
- * `MAX_RECHECKED_OPERATIONS` divided by the history's length, clamped to the other two limits.
+ * Limits on how many combinations of doubts are tried. Each combination checks the whole history
+ * again, so a longer history gets fewer: 100 for 1,000 operations, and 10 for 10,000.
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
@@ -102,8 +105,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
 }
 
 /**
- * Returns the error with the unused fields listed in its message. One of them may hold a value that
- * the error reports as missing.
+ * Returns the error with the names of the unused fields added to its message. If the error is about
+ * a missing value, one of those fields may hold it.
  */
 export function mentionUnusedFields(
   error: FileFormatError,

@@ -9,7 +9,7 @@ import type { EndingField } from './fields.ts';
 import { getLastName, isObject, type Properties, type Reading } from './reading.ts';
 import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
 
-/** How an operation ended. If `outcome` is undefined, the error determines it. */
+/** How an operation ended. An undefined `outcome` must still be inferred from `error`. */
 export interface Ending {
   readonly outcome: Outcome | undefined;
   readonly error: string | undefined;
@@ -70,8 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // Keep the field's value as the error text, unless it is a known error such as "not found". The
-    // model would treat that as an answer, although `--fields` says `fail` or `info`.
+    // Use the value as the error text. But omit a text such as "not found": the model would take it
+    // as an answer, and so override the `fail` or `info` that the user asked for.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -85,7 +85,8 @@ function findMeaning(
   if (outcomes.size === 0) return undefined;
   const text = toText(value);
   const exact = outcomes.get(text) ?? outcomes.get(headOfError(text));
-  // Try wildcards such as `ok=*` on one field only: the outcome field, or else the error field.
+  // A wildcard such as `ok=*` applies only to the outcome field, or to the error field if
+  // `--fields` names no outcome field.
   const isNamed = name === (paths.get('outcome') ?? paths.get('error') ?? 'error');
   if (exact !== undefined || !isNamed) return exact;
   return [...outcomes].find(([word]) => word.includes('*') && matches(text, word))?.[1];
@@ -108,8 +109,8 @@ function interpretFalse(name: string, f: string): Ending {
   if (/found/i.test(getLastName(name))) {
     return { outcome: undefined, error: f === 'dequeue' || f === 'drain' ? 'empty' : 'not-found' };
   }
-  // For a cas, `false` means that the comparison failed. But `applied=false` is ambiguous: a store
-  // may also report it after a leader change.
+  // For a cas, `swapped=false` or the like means that the comparison failed. The exception is
+  // `applied=false`, which can also mean that the leader changed.
   if (f === 'cas' && !/applied/i.test(name)) return { outcome: 'mismatch', error: undefined };
   return { outcome: undefined, error: `${name}=false` };
 }

@@ -6,11 +6,11 @@ import type { Doubt } from './doubts.ts';
 type Timed = { time?: number };
 
 /**
- * The maximum number of calls to buffer before the first completion. That completion confirms or
- * disproves the reader's guess of the time field.
+ * The maximum number of calls to buffer while waiting for the file's first completion. A guessed
+ * time field is trusted only once a completion has it too.
  */
 const MAX_WAITING_CALLS = 1_000;
-/** A field that was guessed to be the time may really be a counter if it is below this value. */
+/** If a guessed time field goes backwards before reaching this value, it may be a counter. */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
@@ -19,10 +19,7 @@ export class EventList {
   readonly events: HistoryEvent[] = [];
   readonly times: EventTimes;
   count = 0;
-  /**
-   * The line number of each event. To save memory, this stays null while every line of the file
-   * holds exactly one event.
-   */
+  /** The line number of each event. It is null, to save memory, as long as event n is on line n. */
   #lines: number[] | null = null;
   readonly #file: string;
   /** The first events, held back until the time field and its unit are known. */
@@ -49,7 +46,7 @@ export class EventList {
    * Adds an event to the list.
    *
    * @param isGuessed whether the reader guessed which field holds the time
-   * @returns whether to keep the guess. It is dropped if one of the first events has no time.
+   * @returns false if that guess was wrong, because one of the first events lacks the field
    */
   add(event: HistoryEvent, line: number, isGuessed: boolean): boolean {
     this.count += 1;
@@ -80,8 +77,8 @@ export class EventList {
   }
 
   /**
-   * Returns another way to read the file's times, or [] if they raise no doubt. For example, if
-   * they go backwards, the order of the lines may be the true order.
+   * Returns another plausible way to order the file's events, or [] if there is none. For example,
+   * if times go backwards, a clock may have been reset, and the line order may be the real one.
    *
    * @param guessed the path of the time field, if it was guessed
    * @param isOneRecorder whether the file has an `index` or `recorder` field, which says how to
@@ -111,8 +108,8 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // The clock went backwards if a return is older than the last call, or a call is older than the
-    // last return. Calls are exempt in a history that was merged from several recorders.
+    // Detect a clock that went backwards: a return is older than a call above it in the file, or a
+    // call is older than the return above it. Skip the second test if events name a `recorder`.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

@@ -16,24 +16,24 @@ import {
 export type Draft = Record<string, unknown>;
 
 /**
- * The role of each property in a record: a standard field, an outcome, or unused. Records with the
- * same property names share a layout.
+ * Says what each property of a record is: an event field, a sign of how the operation ended, or
+ * unused. This depends only on the property names, so one layout serves many records.
  */
 interface RecordLayout {
   readonly names: readonly string[];
   /** The standard fields that were found, each with the property that holds it. */
   readonly fields: readonly (readonly [field: string, name: string])[];
   /**
-   * The properties that say how an operation ended, such as `status`. Some names, such as `acked`,
-   * count only if their value is a boolean; these have `isFlag` set.
+   * The properties that say how an operation ended, such as `status`. If `isFlag` is set, as for
+   * `acked`, the property is used only when its value is a boolean.
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
   /**
-   * The properties with no known role. Flags such as `acked` are listed too, because their role
-   * depends on their value.
+   * The properties that may be unused. They include flags such as `acked`, which are unused in any
+   * record where they are not booleans.
    */
   readonly others: readonly string[];
-  /** Whether the record already uses the standard field names, and so can serve as its `Draft`. */
+  /** Whether all event fields in the record already have their standard names. */
   readonly isDraft: boolean;
   /** Whether the record has only the fields of a standard event. */
   readonly isEvent: boolean;
@@ -48,13 +48,13 @@ export interface EndingField {
   readonly kind: EndingKind;
   readonly value: unknown;
   /**
-   * The `--fields` entry that shows the user how this field was read, such as `outcome=status`.
-   * Undefined if the reader did not have to guess.
+   * The reader's guess about this field, written as a `--fields` entry: `outcome=status`. Undefined
+   * if no guess was needed.
    */
   readonly guess?: string;
 }
 
-/** A record's properties, sorted by role: event fields, how the operation ended, and unused. */
+/** A record, split into its event fields, the fields that say how it ended, and the rest. */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
@@ -72,7 +72,7 @@ const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
 /** Nested objects are flattened into paths such as `a.b.c`, down to this depth. */
 const MAX_PATH_LENGTH = 5;
-/** The size of the layout cache. A file rarely has more kinds of records. */
+/** How many `RecordLayout`s are cached. Few files have more kinds of records than this. */
 const MAX_LAYOUTS = 8;
 
 /** Finds the event fields in records: at the paths from `--fields`, or else by standard names. */
@@ -108,6 +108,8 @@ export class FieldFinder {
   }
 
   /**
+   * Splits a record into its event fields, the fields that say how it ended, and the rest.
+   *
    * @param text the text before the record in its log line, such as a date
    * @param canChange whether `record` may be modified, which saves a copy
    */
@@ -145,8 +147,8 @@ export class FieldFinder {
       else if (this.guessedTime !== null) draft.time = properties[this.guessedTime];
       others.delete(this.guessedTime ?? '');
     }
-    // Fields such as `node` and `term` have a known meaning only in splitbrain's own files. In
-    // other files, treat them as unused.
+    // splitbrain's own files have fields such as `node` and `term`. In another program's file,
+    // these names could mean anything, so list them among the unused fields.
     for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
       const isOurs =
         Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);
@@ -158,8 +160,8 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // Convert `ok=1` to true and `ok=0` to false. Skip the completion event of a read, where the
-      // number may be the value that was read.
+      // Convert `ok=1` to true and `ok=0` to false. But in the completion of a read, `ok=1` may
+      // mean that the read returned 1, so keep the number.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -249,8 +251,9 @@ export class FieldFinder {
   }
 
   /**
-   * Returns the path of the field that probably holds the time, or null. Prefers the timestamp that
-   * is nested closest to the operation name, and falls back to the date of the log line.
+   * Returns the path of the field that probably holds the time. With `f=op.kind`, `op.ts` is
+   * preferred to `ts`. Without a time field, returns `LINE_DATE` if `text` has a date, or else
+   * null.
    */
   #guessTime(others: UnusedValues, text: string | undefined): string | null {
     const times = [...others.keys()].filter((path) => {

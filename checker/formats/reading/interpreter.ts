@@ -35,7 +35,10 @@ const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:
 export class Interpreter {
   /** The number of log records that were skipped because they are not events. */
   skipped = 0;
-  /** Whether the file has no process names. Null if calls and completions are separate records. */
+  /**
+   * Whether the file's operations have no process names. Only a record that holds a whole operation
+   * may omit the name, so this is null until such a record is read.
+   */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
   readonly #list: EventList;
@@ -76,7 +79,7 @@ export class Interpreter {
     if (line !== this.#lastLine) this.skipped += 1;
   }
 
-  /** @returns whether the object is an event or operation, or contains a list of them */
+  /** Adds the events in a parsed object to the event list. Returns whether it had any. */
   addObject(object: object, line: number, text?: string, depth = 0): boolean {
     const record = object as Draft;
     if (this.#list.count === 0)
@@ -184,8 +187,8 @@ export class Interpreter {
     const declared = isOperation ? null : this.#reading.outcomes.get(toText(type ?? ''));
     const word = declared === undefined ? classifyWord(type) : declared;
     if (isOperation && draft.time !== undefined) others.set('time', draft.time);
-    // `node` has a known meaning only in splitbrain's own files, which have an `index` or
-    // `recorder` field. In other files, it counts as unused.
+    // In another program's file, `node` could mean anything, so list it among the unused fields.
+    // splitbrain's own files are recognized by their `index` or `recorder` field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
     for (const { guess } of word === 'invoke' ? [] : endingFields)
@@ -205,7 +208,9 @@ export class Interpreter {
   }
 
   /**
-   * @param word the meaning of the event's `type`, such as `invoke`; null if the type is unknown
+   * Turns a record that holds one call or one completion into an event with a standard `type`.
+   *
+   * @param word what the record's type means, such as `invoke` for `start`; null if unknown
    */
   #readEvent(
     draft: Draft,
@@ -264,8 +269,8 @@ export class Interpreter {
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
     if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
     const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
-    // An operation that never returned has no answer. Drop its error, because the model would treat
-    // an error such as "not found" as an answer.
+    // If a failed operation has no return time, drop its error text. Otherwise the model would take
+    // a text such as "not found" as an answer, although none arrived.
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
@@ -307,7 +312,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Add the event. If it shows that the time field was guessed wrongly, drop that guess.
+    // `add` returns false if the event disproves the guess of which field holds the time.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

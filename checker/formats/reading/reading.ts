@@ -3,7 +3,10 @@ import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
 /** The parsed `--fields` option, which says how to turn a file's records into events. */
 export interface Reading {
-  /** The path of each event field, such as `args.value`. It is '' if the file lacks the field. */
+  /**
+   * Maps an event field to its path in a record, such as `value` to `args.new`. An empty path means
+   * that the file has no such field.
+   */
   readonly paths: ReadonlyMap<string, string>;
   /** Maps the file's operation names to standard ones, such as `SET` to `write`. */
   readonly operations: ReadonlyMap<string, string>;
@@ -90,8 +93,8 @@ export function splitExpression(expression: string): string[] {
 }
 
 /**
- * Looks up a dotted path such as `op.kind`. Property names may contain dots themselves, and strings
- * along the path are parsed as JSON.
+ * Looks up a dotted path such as `op.kind`. This finds `{"op":{"kind":1}}` as well as
+ * `{"op.kind":1}`. If `op` is a string, it is parsed as JSON.
  *
  * @returns the value and its property name, or undefined if the path does not exist
  */

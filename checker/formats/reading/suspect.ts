@@ -90,8 +90,8 @@ export function suspectField(
 }
 
 /**
- * Returns the guess that an unused field is the key, or [] if its values rule that out. For
- * example, a key never changes between a call and its completion.
+ * Returns the doubt "this unused field is the key", or [] if the field cannot be the key. For
+ * example, it cannot be the key if it differs between a call and its completion.
  */
 function suspectKey(
   name: string,
@@ -120,8 +120,8 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // Some fields are unlikely to be the key, such as an id that differs in every operation. Try
-  // those only if the verdict is `violation`.
+  // An id that differs in every operation, for example, is unlikely to be the key. Such a field is
+  // tried as the key only if the verdict is `violation`.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -129,8 +129,8 @@ function suspectKey(
 }
 
 /**
- * Counts the reads that would return another key's value if the unused field were the key. A high
- * count suggests that it is not the key.
+ * Counts the reads that suggest the unused field is not the key. For example, if the value 7 is
+ * written only with `id=1` but is read with `id=2`, then `id` is probably not the key.
  */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
@@ -146,8 +146,8 @@ function countCrossings(rows: readonly Row[]): number {
 }
 
 /**
- * Whether the field may be the time: every event has it, and it never decreases within a process. A
- * field that grows in steps of 1 is a sequence number instead.
+ * Whether an unused field looks like a timestamp: every event has it, and it never decreases within
+ * a process. A sequence number, which grows in steps of 1, does not qualify.
  */
 function isLikeTime(rows: readonly Row[]): boolean {
   const last = new Map<unknown, number>();
@@ -218,9 +218,9 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Guess that the values in `bad` mean a timeout, with two exceptions:
-    // 1. They are common. Many timeouts would make almost any history valid.
-    // 2. They depend only on the operation name: for example, every write has one.
+    // Guess that the values in `bad` mean a timeout, but only if they are rare: many timeouts make
+    // almost any history valid. Also skip values that merely mark a kind of operation, such as
+    // writes.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -245,10 +245,10 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
 }
 
 /**
- * Returns a copy of `doubt` that also says which values mean failure. For example, if `bad` is
- * `['E7']`, its `fields` may become `outcome=code,info=E7,ok=*`.
+ * Returns a copy of `doubt` whose `fields` declare the values in `bad` as failures, and all others
+ * as `ok`. For example, `outcome=code` becomes `outcome=code,info=E7,ok=*`.
  *
- * @param usual the outcome of the values in `bad`, except for known errors such as "not found"
+ * @param usual the outcome to give each value in `bad`, unless it is a known error like "not found"
  */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
@@ -256,8 +256,7 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // A guess that only adds timeouts cannot make a valid history invalid, so try it only if the
-  // verdict is `violation`.
+  // Turning answers into timeouts keeps a valid history valid, so it can overturn only a violation.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

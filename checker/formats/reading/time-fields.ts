@@ -17,15 +17,15 @@ const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
 /**
- * A time field and a duration field that were assumed to have the same unit. For `start+took`,
- * `time` is `start` and `duration` is `took`.
+ * The assumption that a time and a duration, as in `start+took`, have the same unit. `time` and
+ * `duration` are the paths of the two fields.
  */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
   /**
-   * The assumed unit, such as `ms` for `start+took_ms`. It is set only if the time looks like
-   * seconds, as 12.5 does, so that the assumption may be wrong.
+   * The duration's unit, if the time seems to have a different one. For example, with `start=12.5`
+   * and `took_ms=3` this is `ms`, because 12.5 looks like seconds. Otherwise undefined.
    */
   readonly doubted: Unit | undefined;
 }
@@ -88,8 +88,8 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // With a duration such as `took_ns`, a 10-digit time is probably nanoseconds, not Unix
-      // seconds. Clear the duration's unit, so that the two numbers are added without conversion.
+      // A 10-digit time looks like Unix seconds, but next to `took_ns` it is probably nanoseconds
+      // too. Setting `own` to undefined makes the code below add the two without converting.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
       const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
@@ -112,8 +112,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // Add the two numbers without rounding errors. Treating them as seconds, whatever their real
-      // unit, preserves nine decimal places.
+      // Add the two numbers as bigints, to avoid rounding errors. The unit 's' is only a way to
+      // scale both by 10^9, which keeps nine decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);
@@ -125,8 +125,8 @@ export function createTimeFinder(
 /**
  * Returns the unit of `time` if it is a Unix timestamp, or else null.
  *
- * @param named the unit that the field's name states. `start_us=1500000000` looks like Unix
- *   seconds, but its name says microseconds, so the result is null.
+ * @param named the unit in the field's name. It overrules a guess of seconds: `start_us=1500000000`
+ *   is 1,500 seconds into the test, not a date in 2017.
  */
 function detectEpochUnit(time: string | number, named: Unit | undefined) {
   const unit = detectUnitSince1970(time);

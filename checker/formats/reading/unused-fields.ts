@@ -22,7 +22,7 @@ const MAX_COLUMNS = 200;
 
 /** Collects statistics about unused fields: those that the reader does not put into events. */
 export class UnusedFields {
-  /** Whether any record so far had an unused field. If none had, `count` can replace `add`. */
+  /** Whether any record so far had an unused field. */
   isActive = false;
   readonly #columns = new Map<string, ColumnStats>();
   readonly #sample: SampledOperation[] = [];
@@ -111,8 +111,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // Never refuse a Jepsen file because of its `time` field: the order of its lines is the true
-      // order. A doubt without `otherwise` only adds a note to the verdict.
+      // In a Jepsen file, the line order counts and `time` does not. So a doubt about `time` gets
+      // no `otherwise`, which means that it can add a note but cannot get the file refused.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

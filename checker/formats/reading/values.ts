@@ -19,8 +19,8 @@ const CAPITALS = /^[A-Z_-]+$/;
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * The alternative readings in which a placeholder such as `NA` is a real value, not null. A
-   * client in another file may have written that value.
+   * The doubts of the form "`NA` is a value, not null", one for each such placeholder. They arise
+   * because a client in another file may really have written `NA`.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
@@ -43,7 +43,7 @@ export class ValueReader {
    */
   read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;
-    // Programs may log enum constants in capitals, such as `WRITE`.
+    // Convert a name such as `WRITE` to lower case if it seems to be an enum constant.
     const isConstant = CAPITALS.test(toText(word)) && (isOperation || CAPITALS.test(toText(type)));
     const f =
       this.#reading.operations.get(toText(word)) ?? (isConstant ? `${word}`.toLowerCase() : word);
@@ -78,7 +78,7 @@ export class ValueReader {
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
   }
 
-  /** Whether `text` stands for null. In a table, `NA` does, unless a client wrote that value. */
+  /** Whether `text` means null. By default, `NA` in a table means null unless a client wrote it. */
   #isNull(text: string, isWritten: boolean): boolean {
     const { nulls } = this.#reading;
     if (nulls !== null) return nulls.includes(text) && text !== '';

@@ -1,9 +1,9 @@
 import { type Finding, findingIn } from '../../models/failures.ts';
 
 /**
- * The words and field names that are understood in every format without `--fields`. The user is
- * told whenever one of them leads to a guess. These lists need not be complete, because
- * `suspect.ts` guesses the meaning of any other field from its values.
+ * The words and field names that are understood in every format without `--fields`. Each guess
+ * based on them is reported to the user. The lists need not be complete, because `suspect.ts`
+ * judges any other field by its values.
  */
 
 /**
@@ -35,7 +35,7 @@ export const toRegisterOperation: Lookup<string> = createLookup({
   delete: 'delete del',
 });
 
-/** The name that `--fields` uses for each known kind of error. */
+/** Maps each error that the models understand to its name in `--fields`, as in `not-found=404`. */
 export const ERRORS: Readonly<Record<Finding, string>> = {
   'other value': 'mismatch',
   empty: 'empty',
@@ -49,7 +49,7 @@ export const ERRORS: Readonly<Record<Finding, string>> = {
 
 /** The operations that take no argument and return a value. */
 export const READS: readonly unknown[] = ['read', 'get', 'dequeue', 'drain'];
-/** The operations whose argument a later read may return. */
+/** The operations that store a value in the object. */
 export const WRITES: readonly unknown[] = ['write', 'put', 'cas', 'append', 'add', 'enqueue'];
 export const ACQUIRES: readonly unknown[] = ['acquire', 'lock'];
 export const LOCKS: readonly unknown[] = [...ACQUIRES, 'release', 'unlock'];
@@ -81,7 +81,10 @@ export const CAS_NAMES: readonly RegExp[] = [
  */
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
-/** Returns the kind of a well-known field. For example, `statusCode` is a `status`. */
+/**
+ * Returns what a field says about an operation's end, judging by its name: `statusCode` is a
+ * `status`, and `err` is an `error`. Returns undefined for an unknown name.
+ */
 export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
   status: 'status result code statuscode httpstatus',
@@ -109,7 +112,10 @@ export function classifyWord(word: unknown): WordKind | null {
   return WORDS(word) ?? (findingIn(word) === null ? null : 'unclear');
 }
 
-/** Classifies the name of a flag, such as `acked`, that may say how an operation ended. */
+/**
+ * Returns what a boolean field says about an operation's end, judging by its name: `acked` is a
+ * `flag`, `acquired` an `answer`, and `timedOut` an `error`. Returns undefined for an unknown name.
+ */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
   return WORDS(word) === 'unclear' || word === 'fail' ? 'error' : FLAG_NAMES(word);
