@@ -24,7 +24,7 @@ export class Kinds {
     this.#cached = new Map(operations.map((operation) => [operation, this.of(operation)]));
   }
 
-  /** The number of the operation's kind, from 0. */
+  /** Returns the id of the operation's kind. Ids start at 0. */
   of(operation: Operation): number {
     return this.#cached?.get(operation) ?? this.#intern(operation);
   }

@@ -165,8 +165,8 @@ class Database {
   }
 
   /**
-   * True if the key's writes before index `at` of `#values` form whole transactions. A list read
-   * must see all appends of a transaction, or none.
+   * True unless index `at` of `#values` splits the appends of one transaction. A list read must see
+   * all appends of a transaction, or none.
    */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];

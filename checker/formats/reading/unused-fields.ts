@@ -111,8 +111,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // In a Jepsen file, the line order counts and `time` does not. So a doubt about `time` gets
-      // no `otherwise`, which means that it can add a note but cannot get the file refused.
+      // A Jepsen file is ordered by its lines, and not by `time`. So a doubt about that field only
+      // adds a note: it has no second reading that could get the file refused.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

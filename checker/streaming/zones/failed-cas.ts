@@ -32,8 +32,8 @@ export class FailedCas {
   }
 
   /**
-   * The point up to which the linearization can no longer change. Operations beyond it may need
-   * reordering to explain why a cas failed. Null if every failed cas is sure to be linearizable.
+   * The first position of the linearization that may still change, to make room for a failed cas.
+   * Null if every failed cas already fits.
    */
   get uncertainFrom(): Position | null {
     for (const { uncertainFrom } of this.#waiting.values()) {
