@@ -30,7 +30,7 @@ export function confirm(
     if (hasNoOrder(operations, context.model)) return by('brute force');
     throw contradictionError(operations, 'brute force');
   }
-  // There was no time to minimize, so the search that found the violation is the only proof.
+  // If time ran out before anything was removed, rely on the search that found the violation.
   if (operations.length === among.length && !context.canContinue()) return by('search');
   const decided = askEngines({ ...context.subject, operations }, context.model, context.engines);
   if (decided?.decision.verdict === 'valid') throw contradictionError(operations, decided.engine);

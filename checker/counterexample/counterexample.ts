@@ -40,7 +40,7 @@ export interface CounterexampleLimits {
  * answer, and removes as many operations as time allows. Then it confirms that the remaining
  * operations (the culprits) are still a violation.
  *
- * @param phase the last phase of the object's check. Its search found that no linearization exists.
+ * @param phase the phase of the check that proved the violation
  * @throws Error if the linearization up to the first wrong answer fails its replay, or the culprits
  *   turn out to be linearizable. Both are bugs in this checker.
  */

@@ -65,7 +65,7 @@ export function explainViolation(findings: Findings, context: RefuteContext): st
 
 /**
  * Returns the best available reason. In order of preference: an engine's explanation, the model's
- * proof, a list of the culprits, or how far the search got.
+ * explanation, a list of the culprits, or how far the search got.
  */
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
@@ -94,8 +94,8 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 /**
  * Returns an engine's explanation of the violation; null if there is none.
  *
- * If possible, the engines run again on just the culprits. For objects such as lists they do not,
- * because a value would look "never written" if minimizing removed its write.
+ * It runs the engines again, so that the explanation mentions only the culprits. Lists and similar
+ * objects keep the original explanation: their culprits may include a read without its writes.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -196,7 +196,8 @@ export function explainSearch(violation: Violation, prefix: readonly number[]): 
   const { operations, violatingOperation } = violation;
   const hadReturned = (one: Operation) =>
     hasAnswer(one) && one.returnAt < violatingOperation.returnAt;
-  // Skip pending operations: their position at the end of the order is arbitrary.
+  // Skip operations that were still running at the wrong answer: their position in the
+  // linearization is arbitrary.
   const answered = new Map(operations.filter(hadReturned).map((one) => [one.id, one]));
   const last = answered.get(prefix.findLast((id) => answered.has(id)) ?? Number.NaN);
   const say = wordViolation(violation, 'the object', (last ?? violatingOperation).callAt);

@@ -13,8 +13,8 @@ export interface FirstViolation {
   /** An order (as operation ids) that explains every answer before the first wrong one. */
   readonly prefix: readonly number[];
   /**
-   * A time by which the first wrong answer had certainly arrived. It is set only if the budget ran
-   * out, in which case `violatingOperation` is only the earliest candidate.
+   * The latest time at which the first wrong answer can have arrived. It is set only if the budget
+   * ran out before that answer was found. `violatingOperation` is then the earliest candidate.
    */
   readonly latestAt?: number;
 }

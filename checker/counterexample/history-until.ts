@@ -21,13 +21,13 @@ export function takePrefix(
   for (const one of operations) {
     if (one.callAt > moment) continue;
     if (one.outcome === 'info' || hasReturned(one)) history.push(one);
-    // Pending read-only operations are dropped, because no other operation depends on them.
+    // Keep a running operation only if it can change the state. Nothing depends on a running read.
     else if (one.outcome === 'ok' && !model.isPure(one)) history.push(toPending(one));
   }
   return history;
 }
 
-/** Copies the operation and makes the copy pending: its outcome is `info`, and it never returns. */
+/** Returns a copy of the operation as if it had crashed: it is `info`, and never returns. */
 export function toPending(operation: Operation): Operation {
   return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
 }

@@ -33,7 +33,7 @@ export function minimize(operations: readonly Operation[], context: RefuteContex
 
 interface Pass {
   readonly operations: readonly Operation[];
-  /** True if the check of some removal hit a limit, so `operations` may not be minimal. */
+  /** True if the result may not be minimal, because a search ran out of budget. */
   readonly isUnsure: boolean;
 }
 

@@ -40,7 +40,7 @@ interface Refutation {
  * Returns operations that show the object's earliest violation. If the budget runs out, they may
  * show a later violation.
  *
- * @param phase the last phase of the object's check. Its search found that no linearization exists.
+ * @param phase the phase of the check that proved the violation
  */
 export function findRefutation(
   partition: Partition,
@@ -59,16 +59,15 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // An earlier violation may lie between the part of the history that is known to be linearizable
-  // (up to `orderedUntil`) and the violation that the shortcut found.
+  // A shortcut can skip over an earlier violation, because the history is known to be linearizable
+  // only up to the time `orderedUntil`.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * Looks for the shortest non-linearizable prefix of the history. The known violation (`found`) is
- * usually the earliest, so it first checks the prefix that ends just before that violation. If that
- * prefix is linearizable, it is done. Otherwise it checks shorter prefixes.
+ * Returns the earliest violation, by checking prefixes of the history. The known violation is
+ * usually the earliest, so the first prefix to be checked ends just before it.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -89,8 +88,8 @@ function findEarliest(
   const answers = all.map(({ returnAt }) => returnAt).filter((at) => at < endAt);
   const moments = Float64Array.from(answers).sort();
   let earliest = found;
-  // Binary search. The prefix that ends at `moments[right]` is linearizable, and the prefix that
-  // ends at `moments[wrong]` is not.
+  // Binary search over the return times. The history is linearizable up to the lower bound
+  // (`right`, as in "correct"), but not up to the upper bound (`wrong`).
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {

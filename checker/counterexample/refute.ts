@@ -21,8 +21,8 @@ export interface RefuteContext {
 }
 
 /**
- * If no engine could decide an object, subsets of up to this many operations go straight to the
- * search.
+ * The size limit for skipping the engines. If they could not decide the whole object, a subset of
+ * up to this many operations goes straight to the search.
  */
 const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */

@@ -1,8 +1,8 @@
 import type { Search } from '../search/search.ts';
 
 /**
- * One object's budget is `each + perOperation * operations` steps, but at most `max`. With built-in
- * models, a million steps take well under a second.
+ * The step budget of one object: a million steps plus 30 per operation, up to six million. With
+ * built-in models, a million steps take well under a second.
  */
 const STEPS = { each: 1_000_000, perOperation: 30, max: 6_000_000 };
 const STEPS_PER_SLICE = 2_000;
@@ -40,7 +40,7 @@ export class StepBudget {
 
   /** Runs the search until it ends or the budget is used up. */
   run(search: Search): Search {
-    // The batch in which the search finishes costs no budget, because it is usually short.
+    // The search runs in batches of steps. Its final batch is free, because it is usually short.
     while (search.run(STEPS_PER_SLICE) === 'running' && this.take(STEPS_PER_SLICE));
     search.abandon();
     return search;

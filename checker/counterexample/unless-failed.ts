@@ -12,11 +12,11 @@ const MAX_NAMED_OPERATIONS = 3;
 /** The maximum number of failed cas operations that are tested as possible client retries. */
 const MAX_RETRY_CANDIDATES = 16;
 /**
- * Above this many operations, `suggestFailedOperations` rechecks only the counterexample instead of
- * the object's whole history. It also skips looking for client retries.
+ * The longest history that is rechecked in full to see if a failed operation explains the
+ * violation. In a longer one, only the culprits are rechecked, and client retries are ignored.
  */
 const MAX_OPERATIONS = 20_000;
-/** How many batches of steps a search of a short history may run: well under a second's worth. */
+/** The budget of one search in a short history, in batches of steps. It lasts under a second. */
 const MAX_SLICES = 25;
 
 /**
@@ -120,8 +120,8 @@ function toFirstAttempt(operation: Operation): Operation {
 }
 
 /**
- * Returns `operations` with a successful copy of the failed cas `attempt` before the original. This
- * is what really happened if the client retried the cas and recorded only the retry.
+ * Returns the history as if the client had sent a failed cas twice: the first attempt succeeded,
+ * and only the retry failed.
  */
 function addFirstAttempt(
   operations: readonly Operation[],

@@ -73,8 +73,8 @@ export interface Engine {
 }
 
 /**
- * If a violation has more culprits than this, their reads are shortened to the set or list elements
- * that show the violation. This makes verifying it faster.
+ * The most culprits that are verified unchanged. With more, each read of a set or list is first cut
+ * down to the elements that show the violation, which is faster.
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 

@@ -49,8 +49,8 @@ function sortByLogIndex(operations: readonly Operation[], model: Model): Operati
 }
 
 /**
- * Wherever an answer in the order is impossible, inserts a crashed operation that makes it
- * possible. Returns null if it finds no such operation.
+ * Returns the order with crashed operations inserted where an answer needs one. For example, a
+ * crashed `write(3)` goes right before a read of 3. Returns null if an answer stays unexplained.
  */
 function insertCrashed(
   order: readonly Operation[],

@@ -2,8 +2,8 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * A violation: a range of the counter's increments, such as the 3rd to the 5th, cannot get exactly
- * one add each. Either too few adds were called in time, or too many must take effect there.
+ * A violation: too few or too many adds for a range of the counter's increments. For example, a
+ * read returned 5, but only four adds of 1 had been called.
  */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';
@@ -49,8 +49,8 @@ export function assignAdds(adds: readonly Operation[], windows: Windows): number
 }
 
 /**
- * Returns a range of increments in which more adds must take effect than there are increments. For
- * example, it returns 4 to 5 if three adds must each be the counter's 4th or 5th increment.
+ * Returns a range of increments that has too many adds. For example, it returns 4 to 5 if three
+ * adds must each be the counter's 4th or 5th increment.
  */
 function findOverfullRange(
   assigned: readonly number[],
@@ -63,7 +63,10 @@ function findOverfullRange(
   return { first: first + 1, last };
 }
 
-/** Returns, for each add, the lowest n for which it was called in time to be the nth increment. */
+/**
+ * Returns the earliest increment that each add can perform. For example, it is the 4th if a read
+ * had already seen three adds before this add was called.
+ */
 function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
   return Int32Array.from(adds, ({ callAt }) => {
     let [from, until] = [1, to.length];
@@ -77,8 +80,8 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
 }
 
 /**
- * Returns the highest n for which an add that returned at `returnAt` can be the nth increment; 0 if
- * there is none.
+ * Returns the latest increment that an add can perform, given its return time; 0 if there is none.
+ * For example, it is the 3rd if a read was called after that time and saw only three adds.
  */
 function findLastFit(returnAt: number, { from }: Windows): number {
   let [min, max] = [0, from.length - 1];

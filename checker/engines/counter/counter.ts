@@ -86,8 +86,8 @@ function findBoundingReads(
 }
 
 /**
- * Returns the reads, plus every add that was called before the last of them returned. No such add
- * can be left out, because it changes which sums the reads may return.
+ * Returns the reads, plus every add that one of them may have seen. Leaving out such an add could
+ * create a false violation.
  */
 function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
   const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);

@@ -6,7 +6,7 @@ export type UsedAddCounts = ReadonlyMap<number, number>;
 
 /** The maximum number of amounts to try when looking for two adds with a given sum. */
 const MAX_PAIR_ATTEMPTS = 8;
-/** The step limit when looking for any number of crashed adds with a given sum. */
+/** The maximum number of steps to spend on finding crashed adds with a given sum. */
 const MAX_SUBSET_STEPS = 64;
 
 /**

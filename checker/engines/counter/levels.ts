@@ -9,8 +9,8 @@ export interface Level {
   /** The reads that returned this value, in call order. */
   readonly reads: readonly Operation[];
   /**
-   * The earliest time at which the counter can rise above `value`. Every read that returned `value`
-   * or less must have been called by then.
+   * The time of the last call among the reads that returned this value or less. The counter cannot
+   * rise above this value any earlier.
    */
   readonly from: number;
   /**
@@ -19,18 +19,18 @@ export interface Level {
    */
   readonly to: number;
   /**
-   * The answered adds that were called in time to be part of `value`, but too late to be part of
-   * any smaller value that was read.
+   * The answered adds that first become available at this level. They were called early enough for
+   * its reads to see them, but too late for the reads of lower levels.
    */
   readonly called: readonly Operation[];
   /**
-   * `value` minus the sum of the adds that returned before the time `from`. Adds that returned
-   * later, or crashed, must supply this difference.
+   * The part of this value that must come from running or crashed adds. For example, it is 3 if the
+   * value is 10, and the adds that returned before the time `from` total 7.
    */
   readonly room: number;
   /**
-   * An upper bound on the sum of the crashed adds in `value`: the smallest `room` of this level and
-   * all higher ones.
+   * The smallest `room` of this level and all higher ones. The crashed adds that have taken effect
+   * so far cannot total more than this.
    */
   readonly minRoom: number;
 }

@@ -10,13 +10,13 @@ const MAX_EXTENSIONS = 16;
 /** The maximum number of adds that `extendOrder` tries in one pass. */
 const MAX_SUBSET_ATTEMPTS = 800;
 
-/** The beginning of a linearization. It explains all reads up to some value of the counter. */
+/** A partial linearization. It explains the reads of the lowest values, but not yet the others. */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
   /**
-   * The answered adds that are linearized, but had not returned before the last linearized read was
-   * called.
+   * The answered adds that took effect early: they are already linearized, but were still running
+   * when the last linearized read was called.
    */
   readonly ahead: readonly Operation[];
   /** The crashed adds that this partial linearization uses, counted by amount. */
@@ -49,8 +49,8 @@ export function extendOrder(
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // The order is a dead end if it has already passed a deadline. The counter must reach its next
-  // value by `level.to`, and each remaining add must take effect before it returns.
+  // Give up if this order ends too late. It must end by the time a read returns the next value, and
+  // by the time any of the remaining adds returns.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
@@ -94,8 +94,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Skip the other adds of this amount: they return later, so they fit no better. But if this
-      // add was called after `earliest`, it delays the reads, so the others are still worth trying.
+      // Among adds of equal amount, the first to return is the best choice, so skip the others. The
+      // exception is an add that was called so late that it would delay the reads.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };

@@ -16,8 +16,8 @@ const BEAM_WIDTH = { first: 2, max: 128 };
  */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
 /**
- * The beam search gives up after this many attempts to extend a partial linearization: `perLevel`
- * for each distinct value that was read, plus a fixed allowance (`more`).
+ * The budget of the beam search, in attempts to extend a partial linearization. It gets 20,000
+ * attempts, plus 20 for each distinct value that was read.
  */
 const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 
@@ -90,8 +90,8 @@ function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrd
 }
 
 /**
- * Returns the partial linearizations that the beam search keeps, in two groups of at most `width`.
- * The first group uses the fewest crashed adds, and the second uses one more.
+ * Returns the partial linearizations that the beam search keeps. If the best ones use n crashed
+ * adds, it keeps up to `width` that use n, and up to `width` that use n + 1.
  */
 function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[] {
   const min = orders.reduce(

@@ -20,8 +20,8 @@ export function separateReads(operations: readonly Operation[]): AppendsAndReads
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // Leave the history undecided if a `kv` get returned `[]`. An unwritten key holds null, and
-      // this engine cannot distinguish null from `[]`.
+      // A `get` counts as a read of the list, unless it returned `[]`. The `kv` model distinguishes
+      // `[]` from null (never written), but this engine cannot.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

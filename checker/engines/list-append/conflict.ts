@@ -90,8 +90,8 @@ export function findInversion(
 }
 
 /**
- * Returns an operation that precedes `second` in `order`, but was called after `second` returned.
- * It prefers a read, because two appends need a read as a third culprit to show their order.
+ * Returns an operation that contradicts real time: it is ordered before `second`, but was called
+ * after `second` returned. A read is preferred, because that can save one culprit.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

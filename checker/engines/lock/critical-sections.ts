@@ -11,8 +11,8 @@ type CriticalSections =
   | {
       readonly sections: readonly CriticalSection[];
       /**
-       * The earliest crashed acquire that has no release, by a process that did not hold the lock.
-       * It may have taken the lock forever, or had no effect.
+       * A crashed acquire that may have taken the lock and never released it. If there are several,
+       * this is the one that was called first.
        */
       readonly spare: Operation | null;
     }
@@ -68,13 +68,13 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * A critical section with the first return and the last call among its two operations. Normally the
- * lock is certainly held from `firstReturn` (the acquire's) to `lastCall` (the release's).
+ * A critical section, and the time span in which it certainly held the lock. The span runs from the
+ * acquire's return to the release's call, unless the two operations overlap or are swapped.
  */
 export interface SectionTimes {
   readonly section: CriticalSection;
   readonly firstReturn: number;
-  /** Infinity if the lock is never released. */
+  /** The later of the two call times; Infinity if the lock is never released. */
   readonly lastCall: number;
 }
 

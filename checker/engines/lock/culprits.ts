@@ -28,8 +28,8 @@ export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | 
 }
 
 /**
- * Returns a run of one process's operations that contains `section`. The run includes enough of the
- * neighboring acquires and releases that it can be checked without the rest.
+ * Returns the acquire and release of `section`, plus any neighboring operations of the same process
+ * that could change how acquires pair with releases.
  */
 export function expandToCutPoints(
   operations: readonly Operation[],
@@ -89,13 +89,13 @@ export function collectRefusalCulprits(
   };
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
-  /** A cutoff time: a critical section is a culprit if its release was called then or later. */
+  /** The cutoff time. A section is a culprit if its release was called at this time or later. */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // This section's release was called before `since`. The section is a culprit only if that
-      // release returned at `since` or later, and its process has overlapping operations.
+      // This section is older than the cutoff. It matters only if its release was still running at
+      // the cutoff, and the operations of its process overlap each other.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -104,8 +104,8 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // The section had to end as soon as its release was called. Add the refused operations that
-    // forced it to end so early.
+    // This section gave up the lock at the earliest possible time: the call of its release. Blame
+    // the refused operations that kept it from holding the lock longer.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -119,9 +119,9 @@ export function collectRefusalCulprits(
 }
 
 /**
- * Returns the time at which a refusal is known to be wrong: normally, when the refused operation
- * returns. If some acquire is still running then, it might hold the lock, so the proof must also
- * wait until `next.acquire` returns.
+ * Returns the time at which a refusal is known to be wrong. Normally that is when the refused
+ * operation returns. If an acquire is still running then, it might hold the lock, so the proof is
+ * complete only when the acquire of the next critical section returns.
  */
 function findProofTime(
   operations: readonly Operation[],

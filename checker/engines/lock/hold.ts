@@ -21,7 +21,7 @@ interface Holds {
 /** Refused acquires or releases that no timing of the critical sections can explain. */
 export interface UnexplainedRefusals {
   readonly unexplained: readonly Operation[];
-  /** The critical sections that precede the unexplained refusals, in time order. */
+  /** The critical sections that come before the wrongly refused operations, in time order. */
   readonly before: readonly Hold[];
   /**
    * The critical section that conflicts with the refused operations, if any. It either begins too
@@ -58,9 +58,9 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // A release was refused although its process held the lock. If that release was called at the
-      // instant when the section's acquire returned, the lock might still have been free. The
-      // refused acquire (`waiting`) rules that out, so it is a culprit too.
+      // Violation: a release was refused while its process held the lock. If the release was called
+      // just as the acquire returned, those two operations alone do not prove this. Then also blame
+      // the refused acquire (`waiting`), which shows that the lock was held by then.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };

@@ -20,7 +20,9 @@ export function groupByDrain(items: readonly Item[]): ReadonlyMap<number, readon
   return drains;
 }
 
-/** Finds two items that one drain returned in the opposite order of their enqueues. */
+/**
+ * Finds a FIFO violation within one drain: A was enqueued before B, but the drain lists B first.
+ */
 export function findReversed(items: readonly Item[]): { first: Item; second: Item } | null {
   for (const taken of groupByDrain(items).values()) {
     let latest: Item | null = null;

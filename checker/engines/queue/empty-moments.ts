@@ -6,9 +6,9 @@ import { groupByDrain } from './drains.ts';
 import type { Item } from './items.ts';
 
 /**
- * Chooses a time for each dequeue that found the queue empty: the earliest moment between its call
- * and its return at which the queue can be empty. These moments never force an order on the items
- * beyond what real time already requires.
+ * Returns a linearization point for each dequeue that found the queue empty: the earliest moment
+ * between its call and its return at which the queue can be empty. This choice puts no extra
+ * constraint on the order of the items.
  *
  * @returns one moment per dequeue, or the conflict if a dequeue has no such moment
  */

@@ -115,8 +115,8 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Returns one item for each copy of a value that was enqueued more than once. For example, the
- * second copy enters the queue after two enqueues were called, and before two have returned.
+ * Returns one item for each copy of a value that was enqueued more than once. The nth copy enters
+ * the queue between the nth call and the nth return of the value's enqueues.
  *
  * These items can prove a violation but not linearizability, because an item's times may come from
  * different operations.

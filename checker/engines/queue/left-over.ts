@@ -6,11 +6,16 @@ import { foundEmpty } from '../../models/fifo-queue/facts.ts';
 /** A violation: a dequeue found the queue empty, but more items had gone in than come out. */
 export interface LeftOver {
   readonly dequeue: Operation;
-  /** Values with more enqueues than dequeues: just enough to prove that the queue was not empty. */
+  /**
+   * Values that were enqueued more often than dequeued. Only as many are listed as the proof needs.
+   */
   readonly values: readonly Json[];
 }
 
-/** How often a value was certainly enqueued, and how many dequeues may have returned it. */
+/**
+ * The number of enqueues that certainly added a value, and the number of dequeues that may have
+ * taken it.
+ */
 interface ValueCount {
   readonly value: Json;
   enqueued: number;

@@ -54,8 +54,8 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
   /**
-   * For each item, the number of orderings in which no remaining item precedes it. There are three:
-   * by enqueue, by dequeue, and within a drain. An item that is first in all three can go next.
+   * For each item, how many of three conditions it meets: it can be enqueued next, it can be
+   * dequeued next, and no earlier item of its drain is left. With all three, the item is ready.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const index of nextInDrain.values()) firstIn[index] = 0;

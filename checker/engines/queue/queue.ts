@@ -35,11 +35,11 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // Give up if a crashed dequeue has a known output, as it can in a prefix of a history. This
-    // engine assumes that a crashed dequeue may have taken any value.
+    // This engine assumes that a crashed dequeue may have taken any value. Give up if one has an
+    // output, which happens when a history was cut to a prefix while that dequeue was running.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
-    // Look for a violation among the items that no crashed dequeue can have taken. If any dequeue
-    // crashed, that leaves only the unique values that an answered dequeue returned.
+    // First check only the items that no crashed dequeue can have taken. If any dequeue crashed,
+    // these are the items with a unique value and an answered dequeue.
     const certain =
       crashedDequeues.length === 0
         ? items

@@ -8,8 +8,7 @@ import type { Register } from './register.ts';
  * values. For example: `write(1)`, `read 1`, `cas(1, 2)`, `read 2`. A block is contiguous in every
  * linearization. The first block starts with the initial value instead of a write.
  *
- * The arrays below have an entry for each block, at the version number of its first write (see
- * `Writers`).
+ * The arrays below are indexed by block id, which is the id of the block's first write.
  */
 export interface Blocks {
   /** For each block, its operation that returned first; NONE for the initial value's block. */
@@ -58,7 +57,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation, `start + 1` of the path that reached it; 0 if no path has yet. */
+  /** For each operation, the id of the path that visited it, or 0. Path ids start at 1. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -126,7 +125,7 @@ class BlockWalker {
     return null;
   }
 
-  /** True if operation `at` returned before one of its predecessors in the block was called. */
+  /** True if the operation returned too early: before an earlier one in its block was called. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

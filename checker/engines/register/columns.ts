@@ -14,10 +14,7 @@ export const MISMATCH = 2;
 /** The id that stands for the register's initial value in all columns. */
 export const INITIAL_VALUE = 0;
 
-/**
- * The length of the array in which `ValueIds` looks up small integers, as a multiple of the
- * expected number of distinct values.
- */
+/** The fast path for small integers has this many array slots per expected value. */
 const ARRAY_FACTOR = 3;
 
 /**

@@ -6,11 +6,14 @@ export interface BlockEnds {
   /** The block's id, which is the version number of its first write (see `Writers`). */
   readonly first: number;
   /**
-   * An operation of this block that returned before the conflicting block's `late` was called. It
-   * is NONE for the block of the initial value, which always comes first.
+   * Evidence that this block comes first: an operation that returned before one in the other block
+   * was called. It is NONE for the block of the initial value, which is always first.
    */
   readonly early: number;
-  /** An operation of this block that was called after the conflicting block's `early` returned. */
+  /**
+   * Evidence that this block comes second: an operation that was called after one in the other
+   * block returned.
+   */
   readonly late: number;
 }
 

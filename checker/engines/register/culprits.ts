@@ -79,8 +79,8 @@ function* listCandidates(
 }
 
 /**
- * Lists pairs of a block's operations that might show its conflict with another block. It uses only
- * operations that are culprits already, so that the counterexample does not grow.
+ * Lists candidates for the two operations that represent a block in a conflict. All candidates are
+ * culprits already, so the counterexample does not grow.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,
@@ -96,8 +96,8 @@ function listAlternativeEnds(
 }
 
 /**
- * Finds the first write (not a cas) that interrupts a block (see `Blocks`). Such a write belongs to
- * another block, but ran entirely between the operations `ends.early` and `ends.late`.
+ * Finds the first write (not a cas) that interrupts a block: it belongs to another block, but ran
+ * entirely between the two given operations of this one.
  */
 function findWriteBetween(
   { columns, required, writers }: Register,

@@ -94,7 +94,10 @@ function findNextChanges(held: Int32Array): Int32Array {
 /** Tells where an operation can be inserted into a linearization without violating real time. */
 class GapLimits {
   readonly #calledAtReturn: Int32Array;
-  /** Entry n is the earliest return in `order.slice(n)`, as the number of calls up to then. */
+  /**
+   * Entry n is the time of the earliest return in `order.slice(n)`. Time is counted in calls: 5
+   * means that five operations had been called.
+   */
   readonly #returnAfter: Int32Array;
   /** Entry n is the index of the operation that was called last among `order.slice(0, n)`. */
   readonly #callBefore: Int32Array;
@@ -117,8 +120,8 @@ class GapLimits {
   }
 
   /**
-   * Returns the earliest position in the order at which operation `at` can be inserted. It must
-   * follow all operations that returned before it was called.
+   * Returns the earliest position in the linearization at which the operation can be inserted:
+   * after all operations that returned before it was called.
    */
   first(at: number): number {
     return findFirstMatch(
@@ -128,8 +131,8 @@ class GapLimits {
   }
 
   /**
-   * Returns the latest position in the order at which operation `at` can be inserted. It must
-   * precede all operations that were called after it returned.
+   * Returns the latest position in the linearization at which the operation can be inserted: before
+   * all operations that were called after it returned.
    */
   last(at: number): number {
     const returned = this.#calledAtReturn[at] as number;

@@ -12,7 +12,7 @@ import type { Register } from './register.ts';
  * register certainly held the block's values. So two blocks conflict if their forward zones
  * overlap, or if one's backward zone lies inside the other's forward zone.
  *
- * @returns the blocks in order, each as the version of its first write; or two conflicting blocks
+ * @returns the ids of the blocks in order, or two conflicting blocks
  */
 export function orderBlocks(
   { columns, writers }: Register,
@@ -21,13 +21,13 @@ export function orderBlocks(
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;
   /**
-   * The blocks with a forward zone, in which one operation returned before another was called. A
-   * block's index is the number of calls up to its first return, so the array is in time order.
+   * The blocks in which one operation returned before another was called (a forward zone). Entry n
+   * is the block whose first return came after exactly n calls, or NONE.
    */
   const forward = new Int32Array(count + 1).fill(NONE);
   /**
-   * The blocks with a backward zone, in which all operations overlap. Entry i is the block whose
-   * last call is operation i, or NONE.
+   * The blocks in which all operations overlap (a backward zone). Each is stored at the index of
+   * its operation that was called last. The other entries are NONE.
    */
   const backward = new Int32Array(count).fill(NONE);
   const getEnds = (first: number) => ({

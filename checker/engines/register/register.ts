@@ -20,7 +20,7 @@ export interface Writers {
    * value, and for a value that was read but never written.
    */
   readonly writerByVersion: Int32Array;
-  /** For each operation, its version (the id of its write); NONE if it writes nothing. */
+  /** For each operation, the version that it wrote, or NONE. A version identifies one write. */
   readonly versionWritten: Int32Array;
   /** For each value, 1 if it has several writes. The initial value counts as already written. */
   readonly isRepeated: Uint8Array;

@@ -9,7 +9,7 @@ import { getReadValues, type SortedReads } from './reads.ts';
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
-  /** The index of the first read (by size) that saw the value, or `reads.length` if none did. */
+  /** The index of the smallest read that saw the value, or `reads.length` if none did. */
   readonly readIndex: number;
   readonly from: Operation;
   readonly to: Operation;
@@ -107,9 +107,9 @@ function wrongOrder(first: Window, second: Window, reads: readonly Operation[]):
  * value, and precede every read that has it. Indexes refer to the reads sorted by size.
  */
 interface Bounds {
-  /** Entry i is the read with the latest call among the i smallest reads. */
+  /** Entry i is the read that was called last in `reads.slice(0, i)`. */
   readonly lastBefore: readonly (Operation | null)[];
-  /** Entry i is the read with the earliest return among all but the i smallest reads. */
+  /** Entry i is the read that returned first in `reads.slice(i)`. */
   readonly firstFrom: readonly (Operation | null)[];
 }
 

@@ -47,8 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // This read must contain the whole previous read. Comparing counts is enough, because the
-    // previous read contains every value seen before (unless a conflict was already found).
+    // This read must contain all values of the previous read. Until the first conflict, those are
+    // exactly the values seen so far, so it is enough to count them.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

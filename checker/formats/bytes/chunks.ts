@@ -63,7 +63,7 @@ export async function* readChunks(file: string, copy?: PipeCopy): AsyncGenerator
     const kind = cause instanceof CorruptionError ? 'corrupted' : 'malformed';
     throw new FileFormatError(file, null, `cannot be read: ${why}`, { cause, facts: { kind } });
   } finally {
-    // The caller may stop early, and an open standard input would keep the process alive.
+    // Close the input even if the caller stops early. An open stdin would keep the process alive.
     source.destroy();
   }
 }
