@@ -25,8 +25,8 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * A file is refused if skipped records outnumber its events by more than this factor. The reader
- * has then probably missed most of the events.
+ * The maximum number of skipped records per event. A file with more is refused, because the reader
+ * has probably missed most of its events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
 
@@ -35,8 +35,9 @@ export interface HistoryFileOptions {
   /** The file's format. Default: detected from its first lines. */
   readonly format?: FormatName;
   /**
-   * Says where each event field is in the file's records (`f=op,value=args.new`), and what the
-   * file's own words mean (`write=SET`). Records without these fields are skipped.
+   * How to read the records, in the syntax of `--fields`. For example, `f=op,write=SET` says that
+   * `op` holds the operation name, and that `SET` means `write`. Records that lack the named fields
+   * are skipped.
    */
   readonly fields?: string;
   /**
@@ -82,8 +83,8 @@ export interface FileFacts {
   /** The fields that the `fields` option names, but that no record contains. */
   readonly missing: readonly string[];
   /**
-   * Whether a table writes integers as `5` in one column and as `5.0` in another. To treat both as
-   * the same number, read the file again with the option `hasFloats: true`.
+   * Whether the file has integers like `5` in one column and like `5.0` in another. To treat both
+   * as the same number, read the file again with the option `hasFloats: true`.
    */
   readonly hasFloats: boolean;
   readonly notes: ReadingNotes;

@@ -88,8 +88,8 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Returns the file's format and notes. If the file can be read in several ways, first compares
- * their verdicts. The model is `options.model`, or else the first built-in model that fits.
+ * Returns the file's format and notes. An ambiguous file is first checked once for each way to read
+ * it. These checks use `options.model`, or else the first built-in model that fits.
  *
  * @throws FileFormatError if two plausible ways give different verdicts
  */

@@ -4,7 +4,7 @@ import { type PipeCopy, readChunks } from './chunks.ts';
 import { formatConverter } from './standard-input.ts';
 
 const NEWLINE = 0x0a;
-/** Precedes each value in a JSON text sequence (RFC 7464), which `jq --seq` writes. */
+/** The character before each value in a JSON text sequence (RFC 7464), as `jq --seq` writes it. */
 const RECORD_SEPARATOR = '\x1e';
 
 /** A line of a file, without its newline. */
@@ -59,8 +59,8 @@ export async function* readPieces(
 }
 
 /**
- * Converts the CR line endings of Excel for Mac to LF. If the first line ends with LF or CRLF, the
- * file passes through unchanged.
+ * Converts CR line endings, which Excel for Mac writes, to LF. If the first line ends with LF or
+ * CRLF, the file passes through unchanged.
  */
 async function* normalizeNewlines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let hasReturns: boolean | null = null;

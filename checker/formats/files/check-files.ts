@@ -43,7 +43,7 @@ export async function checkHistoryFiles(
  * Like `checkHistoryFiles`, but returns one entry per file, not per history. Files that were merged
  * have the same result.
  *
- * @param checkAlone the function that checks a path that is not merged with any other
+ * @param checkAlone called for each path that is a history of its own
  */
 export async function checkEachFile<Result extends HistorySource>(
   paths: readonly string[],

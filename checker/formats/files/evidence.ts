@@ -7,7 +7,7 @@ import { ACQUIRES, READS } from '../reading/vocabulary.ts';
 import type { CheckFilesOptions } from './options.ts';
 
 /**
- * Counts that show how much a `valid` verdict is worth. For example, if no read ever returned a
+ * Statistics that show how much a `valid` verdict is worth. For example, if no read ever returned a
  * written value, even a broken store would pass.
  */
 export interface Evidence {
@@ -18,7 +18,7 @@ export interface Evidence {
   /** The number of answers that granted a lock. */
   readonly acquisitions: number;
   /**
-   * Whether real time orders any operations:
+   * How much the timestamps say about the order of operations:
    *
    * - `some`: at least one operation returned before another was called
    * - `none`: all operations overlap
@@ -40,7 +40,7 @@ const INITIAL_VALUES: Readonly<Record<string, Json>> = {
   'knossos-cas-register': 0,
   'porcupine-kv': '',
 };
-/** How many operations `hasTies` scans for a call and a return with the same time. */
+/** Only this many operations are searched for a tie: a call and a return with the same time. */
 const MAX_SAMPLED_OPERATIONS = 10_000;
 
 /** Collects the `Evidence` of a history, either answer by answer or all at once. */

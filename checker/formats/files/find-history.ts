@@ -59,8 +59,8 @@ export function expandPath(path: string): readonly string[] {
 }
 
 /**
- * Whether a path may hold only part of a history, and so may be merged with other files. Folders
- * and the files of a splitbrain run always hold a whole history.
+ * Whether a path can be merged with other files. Folders and the files of a splitbrain run cannot,
+ * because they hold a whole history.
  */
 export function mayBePart(path: string): boolean {
   const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
@@ -105,8 +105,8 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // No file has a typical extension such as `.jsonl`. Look at text files and at tables, in the
-  // folder and in its subfolders, and take the largest of these four sets.
+  // No file has a typical extension such as `.jsonl`. Choose text files or tables, from the folder
+  // or from its subfolders, whichever gives the most files.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

@@ -11,7 +11,7 @@ import { ArgumentError, type CheckSettings } from './options.ts';
 /** The files of one history. */
 export interface FileGroup {
   readonly files: readonly string[];
-  /** A message for the user that says why the files were merged, or why a file was not. */
+  /** A message that tells the user why the files were merged, or why a file was checked alone. */
   readonly reading: string;
   /** The contents of the files, or the error of the first file that could not be read. */
   readonly parts: readonly FilePart[] | { readonly error: unknown };
@@ -228,10 +228,11 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Makes up process names for a file that has none. Files that share a name are not merged.
+ * Returns stand-in processes for a file that names none. They decide whether it can be merged,
+ * because files with a common process are checked separately.
  *
  * - If no operations overlap, the file is probably from one client. Returns [], to allow merging.
- * - Otherwise the file may be a whole test. Returns the same name for every such file.
+ * - Otherwise the file may be a whole test. Returns one fixed process, common to all such files.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -248,8 +249,8 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
 }
 
 /**
- * Whether a log seems to come from a different test than the logs in `others`. The sign is that it
- * has several processes and lies in another folder.
+ * Whether a log seems to be a test of its own: it has several processes, and some log in `others`
+ * is in a different folder.
  */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;
@@ -266,7 +267,7 @@ function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string):
   return { files, reading, parts: part === null ? { error } : [part] };
 }
 
-/** Returns a list with one group that holds all the logs, or [] if there are no logs. */
+/** Puts all logs into one group. Returns [] if there are no logs. */
 function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
   if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
   const files = logs.flatMap(({ log }) => log.files);

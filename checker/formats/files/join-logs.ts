@@ -45,7 +45,10 @@ export async function joinLogs(
   return logs.sort((a, b) => files.indexOf(a.files[0]) - files.indexOf(b.files[0]));
 }
 
-/** Finds files that seem to continue each other, oldest first. Reads only their first events. */
+/**
+ * Returns the parts of a split log, oldest first, or [] if `files` contains no such log. Reads only
+ * the first events of each file.
+ */
 export async function findSplitLog(
   files: readonly string[],
   options: EventStreamOptions,
@@ -79,7 +82,7 @@ export function addTime(origin: bigint | null, time: number): bigint {
   return (origin ?? 0n) + BigInt(Math.floor(time));
 }
 
-/** Returns one group for the files of each rotated log, and one group for all remaining files. */
+/** Groups rotated files by log, such as `a.log` with `a.log.1`. All other files form one group. */
 function groupByName(files: readonly string[]): string[][] {
   const byLog = new Map<string, string[]>();
   for (const file of files) {
@@ -125,8 +128,8 @@ async function guessOrder(
 }
 
 function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
-  // A file that begins in mid-line has no detected format, so it may match any format. The
-  // exception is `jepsen-log`, whose parser would silently skip the lines of an unrelated file.
+  // A file that begins in mid-line has an unknown format, so assume that it matches. Never assume
+  // this for `jepsen-log`: that parser would silently skip the lines of an unrelated file.
   return format === first.format || (isCut && first.format !== 'jepsen-log');
 }
 

@@ -6,7 +6,7 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 import { ArgumentError } from './options.ts';
 
-/** The shortest plausible time per operation. Less suggests that times are not nanoseconds. */
+/** The shortest plausible time per operation. A faster history probably has another time unit. */
 const MIN_OPERATION_NS = 1_000;
 
 /** The result for one history. It has a `result` property only if the history was checked. */
@@ -18,7 +18,7 @@ export interface HistorySource {
   readonly file: string;
   /** All files of the history, if it has several. */
   readonly files?: readonly string[];
-  /** A message for the user that says why the files were merged, or why a file was not. */
+  /** A message that tells the user why the files were merged, or why a file was checked alone. */
   readonly reading?: string;
 }
 
@@ -100,9 +100,9 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit if it may be wrong, so that the user can verify it, and null otherwise. A
- * guessed unit may always be wrong. The default, nanoseconds, is suspect only if there is a
- * violation and the test seems impossibly short.
+ * Returns the time unit that the user should verify, or null if there is no need. A guessed unit is
+ * always returned. The default, nanoseconds, is returned only for a violation in a test that seems
+ * impossibly short.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
  * @param lastNs the time from the test's start to its last call; null if times count from 1970

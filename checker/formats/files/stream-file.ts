@@ -17,11 +17,11 @@ import { describeTimeUnit, type FirstCheck } from './result.ts';
 
 /** At most this many events are read from the file again to build a counterexample. */
 const MAX_REREAD_EVENTS = 400_000;
-/** After a violation, how often to check whether the reader has caught up with a live input. */
+/** How often to test whether the reader has caught up with a live input. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * The speed, in seconds of history per real second, below which the reader has caught up with a
- * live input. It is above 1 because delayed events can arrive in a burst.
+ * The top speed of a live input, in seconds of history per real second. Anything faster is a
+ * backlog. The limit is above 1 because delayed events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';

@@ -22,7 +22,7 @@ export class ClientRenamer {
   }
 
   /**
-   * Changes the event's `process` to the client's new name, if the client timed out earlier.
+   * Renames the event's process if it timed out earlier: after two timeouts, `0` becomes `0.2`.
    *
    * @throws SyntaxError if a renamed client may still hold a lock, which only its old name can
    *   release

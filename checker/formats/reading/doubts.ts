@@ -5,18 +5,18 @@ import { addFields } from './reading.ts';
 
 /** A plausible alternative way to read a file, such as taking an unused field as the key. */
 export interface Doubt {
-  /** The event field that this alternative is about, such as `key` or `time`. */
+  /** The event field that would be read differently, such as `key` or `time`. */
   readonly role: string;
   /** The alternative in words, for messages: `id is the key`. */
   readonly claim: string;
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries that rule out this alternative, such as `ignore=id`. An unlikely
-   * alternative has none: it can add a note to the verdict, but never gets the file refused.
+   * The `--fields` entries with which the user can reject this alternative, such as `ignore=id`.
+   * Undefined if the alternative is unlikely: a different verdict is then a note, not an error.
    */
   readonly otherwise?: string | undefined;
-  /** The verdict that this alternative could overturn. Default: any verdict. */
+  /** The only verdict that this alternative can change. Undefined if it can change any verdict. */
   readonly only?: CheckVerdict;
 }
 
@@ -36,8 +36,8 @@ export interface DoubtfulVerdict {
 }
 
 /**
- * Limits on how many combinations of doubts are tried. Each combination checks the whole history
- * again, so a longer history gets fewer: 100 for 1,000 operations, and 10 for 10,000.
+ * Limits for trying several alternative readings at once. Each combination checks the whole history
+ * again, so 1,000 operations allow 100 combinations, and 10,000 operations allow 10.
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
@@ -105,8 +105,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
 }
 
 /**
- * Returns the error with the names of the unused fields added to its message. If the error is about
- * a missing value, one of those fields may hold it.
+ * Returns an error whose message also lists the file's unused fields. One of them may hold a value
+ * that the error reports as missing.
  */
 export function mentionUnusedFields(
   error: FileFormatError,

@@ -9,7 +9,7 @@ import type { EndingField } from './fields.ts';
 import { getLastName, isObject, type Properties, type Reading } from './reading.ts';
 import { classifyWord, findErrorWord, isNoError, LOCKS, PLACEHOLDERS } from './vocabulary.ts';
 
-/** How an operation ended. An undefined `outcome` must still be inferred from `error`. */
+/** How an operation ended. If `outcome` is undefined, the caller infers it from `error`. */
 export interface Ending {
   readonly outcome: Outcome | undefined;
   readonly error: string | undefined;
@@ -57,8 +57,8 @@ export function readEnding(
 }
 
 /**
- * Returns the failure that `--fields` assigns to this record, or null if it assigns none. For
- * example, with `fail=409`, a status of 409 means `fail`, whatever the other fields say.
+ * Returns how an operation ended if `--fields` declares its status a failure, as `fail=409` does.
+ * This overrules the other fields of the record. Returns null if no such entry matches.
  */
 export function readDeclaredEnding(
   f: string,
@@ -70,8 +70,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // Use the value as the error text. But omit a text such as "not found": the model would take it
-    // as an answer, and so override the `fail` or `info` that the user asked for.
+    // Drop an error text such as "not found". The model would treat it as an answer, although the
+    // user declared this status to be `fail` or `info`.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }

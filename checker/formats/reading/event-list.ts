@@ -10,7 +10,10 @@ type Timed = { time?: number };
  * time field is trusted only once a completion has it too.
  */
 const MAX_WAITING_CALLS = 1_000;
-/** If a guessed time field goes backwards before reaching this value, it may be a counter. */
+/**
+ * The highest plausible value of a counter. If a guessed time field is still below this limit when
+ * it first decreases, it may be a counter and not a clock.
+ */
 const MAX_COUNTER_VALUE = 1_000_000;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
@@ -68,7 +71,7 @@ export class EventList {
     return !isWrong;
   }
 
-  /** Stops waiting for the time unit to be detected, and moves the buffered events to `events`. */
+  /** Moves the buffered events to `events`. The time unit is chosen from the times seen so far. */
   end(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
@@ -108,8 +111,8 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // Detect a clock that went backwards: a return is older than a call above it in the file, or a
-    // call is older than the return above it. Skip the second test if events name a `recorder`.
+    // The clock went backwards if a return has an earlier time than a call above it in the file.
+    // The same goes for a call and the last return above it, unless the call names a `recorder`.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

@@ -16,22 +16,19 @@ import {
 export type Draft = Record<string, unknown>;
 
 /**
- * Says what each property of a record is: an event field, a sign of how the operation ended, or
- * unused. This depends only on the property names, so one layout serves many records.
+ * The properties of a record, sorted into event fields, status or error fields, and unused fields.
+ * Records with the same property names share one layout.
  */
 interface RecordLayout {
   readonly names: readonly string[];
-  /** The standard fields that were found, each with the property that holds it. */
+  /** Pairs of an event field and its name in the record, such as `['process', 'Process']`. */
   readonly fields: readonly (readonly [field: string, name: string])[];
   /**
-   * The properties that say how an operation ended, such as `status`. If `isFlag` is set, as for
-   * `acked`, the property is used only when its value is a boolean.
+   * The properties that say how an operation ended, such as `status`. `isFlag` marks a property
+   * like `acked`, whose value must be a boolean to count.
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
-  /**
-   * The properties that may be unused. They include flags such as `acked`, which are unused in any
-   * record where they are not booleans.
-   */
+  /** The unused properties, plus flags like `acked`. A flag is unused if it is not a boolean. */
   readonly others: readonly string[];
   /** Whether all event fields in the record already have their standard names. */
   readonly isDraft: boolean;
@@ -48,13 +45,13 @@ export interface EndingField {
   readonly kind: EndingKind;
   readonly value: unknown;
   /**
-   * The reader's guess about this field, written as a `--fields` entry: `outcome=status`. Undefined
-   * if no guess was needed.
+   * How the reader understood this field, as a `--fields` entry for the file's notes:
+   * `outcome=status`. Undefined if nothing was guessed.
    */
   readonly guess?: string;
 }
 
-/** A record, split into its event fields, the fields that say how it ended, and the rest. */
+/** A record, split into event fields, status or error fields, and unused fields. */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
@@ -90,7 +87,7 @@ export class FieldFinder {
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
   /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
-  /** The path of the object that holds the operation name: `op.` for `--fields f=op.kind`. */
+  /** The prefix of the event fields in a nested record: `op.` if `--fields` has `f=op.kind`. */
   #parentPath = '';
   readonly #layouts: RecordLayout[] = [];
 
@@ -108,7 +105,7 @@ export class FieldFinder {
   }
 
   /**
-   * Splits a record into its event fields, the fields that say how it ended, and the rest.
+   * Splits a record into event fields, status or error fields, and unused fields.
    *
    * @param text the text before the record in its log line, such as a date
    * @param canChange whether `record` may be modified, which saves a copy
@@ -160,8 +157,8 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // Convert `ok=1` to true and `ok=0` to false. But in the completion of a read, `ok=1` may
-      // mean that the read returned 1, so keep the number.
+      // `ok=1` means true and `ok=0` means false, except in the completion of a read. There the
+      // number may be the value that was read.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -208,8 +205,8 @@ export class FieldFinder {
   }
 
   /**
-   * Returns `value` if it is a nested object, or else null. A string that contains JSON counts as
-   * an object only if `--fields` names a path inside it.
+   * Returns `value` as a nested object, or null if it is not one. A string is parsed as JSON if
+   * `--fields` names a path inside it.
    */
   #open(path: string, value: unknown): Properties | null {
     if (typeof value !== 'string') return isObject(value) && !Array.isArray(value) ? value : null;
@@ -251,9 +248,10 @@ export class FieldFinder {
   }
 
   /**
-   * Returns the path of the field that probably holds the time. With `f=op.kind`, `op.ts` is
-   * preferred to `ts`. Without a time field, returns `LINE_DATE` if `text` has a date, or else
-   * null.
+   * Guesses the path of the time field. The field nearest to the operation name wins, so `op.ts`
+   * beats `ts` if the name is in `op.kind`.
+   *
+   * @returns the path; else `LINE_DATE` if `text` has a date; else null
    */
   #guessTime(others: UnusedValues, text: string | undefined): string | null {
     const times = [...others.keys()].filter((path) => {
@@ -266,7 +264,7 @@ export class FieldFinder {
   }
 }
 
-/** Lists the accepted spellings of a field: Go writes `Process`, and spreadsheets `PROCESS`. */
+/** Lists the accepted spellings of a field name, such as `process`, `Process` and `PROCESS`. */
 export function spellField(field: string): string[] {
   const capital = field.charAt(0).toUpperCase() + field.slice(1);
   return [field, capital, field.toUpperCase(), field.toLowerCase()];

@@ -25,7 +25,7 @@ export class IndependentKeys {
   /** The key of each process's last invocation. */
   readonly #keys = new Map<number | string, string>();
 
-  /** @param isOn whether values are tuples, or undefined if the events should decide */
+  /** @param isOn whether values are tuples; undefined to detect this from the events */
   constructor(isOn: boolean | undefined) {
     this.isOn = isOn ?? null;
   }
@@ -53,8 +53,8 @@ export class IndependentKeys {
    *   depend on it
    */
   end(): HistoryEvent[] {
-    // Look for an operation that observes the state. Without one, the history is valid whether or
-    // not its values are tuples.
+    // Tuples matter only if some operation observes the state. A history of plain writes is valid
+    // either way.
     const position = this.#heldBack.findIndex(({ type, f }) => {
       return type === 'invoke' && (f === 'cas' || WITHOUT_ARGUMENT.has(f));
     });

@@ -36,8 +36,8 @@ export class Interpreter {
   /** The number of log records that were skipped because they are not events. */
   skipped = 0;
   /**
-   * Whether the file's operations have no process names. Only a record that holds a whole operation
-   * may omit the name, so this is null until such a record is read.
+   * Whether the file's operations have no process names. Null until a record with both a call and
+   * its completion is read, because only such records may omit the name.
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
@@ -312,7 +312,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // `add` returns false if the event disproves the guess of which field holds the time.
+    // Drop the guessed time field if `add` returns false: one of the first events lacks it.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

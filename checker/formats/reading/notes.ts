@@ -3,7 +3,7 @@
  * them.
  */
 export interface ReadingNotes {
-  /** Which field was read as what, such as `time=ts (ms)`. Empty if nothing was guessed. */
+  /** How fields were interpreted, such as `time=ts (ms)`. Empty if nothing was guessed. */
   readonly fields: readonly string[];
   /** The fields that were not used. */
   readonly unused: readonly string[];

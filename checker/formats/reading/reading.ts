@@ -81,8 +81,8 @@ export function addFields(text: string | undefined, more: string): string {
 }
 
 /**
- * Lists every path that an expression may refer to. For example, `start+took` may be one field's
- * name or the sum of two fields, so it gives `['start+took', 'start', 'took']`.
+ * Lists the paths that a `--fields` entry may refer to. `start+took` may be one field or the sum of
+ * two, so it gives `['start+took', 'start', 'took']`.
  */
 export function splitExpression(expression: string): string[] {
   const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');

@@ -90,8 +90,8 @@ export function suspectField(
 }
 
 /**
- * Returns the doubt "this unused field is the key", or [] if the field cannot be the key. For
- * example, it cannot be the key if it differs between a call and its completion.
+ * Proposes an unused field as the key. Returns [] if its values rule that out, for example because
+ * a call and its completion have different ones.
  */
 function suspectKey(
   name: string,
@@ -120,8 +120,7 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // An id that differs in every operation, for example, is unlikely to be the key. Such a field is
-  // tried as the key only if the verdict is `violation`.
+  // An unlikely key, such as a request id that never repeats, is tried only after a violation.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -129,8 +128,8 @@ function suspectKey(
 }
 
 /**
- * Counts the reads that suggest the unused field is not the key. For example, if the value 7 is
- * written only with `id=1` but is read with `id=2`, then `id` is probably not the key.
+ * Counts the reads that would cross keys if the unused field were the key. For example, 7 is
+ * written only with `id=1`, but a read with `id=2` returns it.
  */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
@@ -164,8 +163,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether an unused field looks like the result of a read. For example, it appears when a read
- * completes, and holds a value that some client wrote.
+ * Whether an unused field seems to hold the results of reads, for example because it contains a
+ * written value when a read completes.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -218,9 +217,8 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Guess that the values in `bad` mean a timeout, but only if they are rare: many timeouts make
-    // almost any history valid. Also skip values that merely mark a kind of operation, such as
-    // writes.
+    // Treat the values in `bad` as timeouts only if they are rare: many timeouts make almost any
+    // history valid. A value that appears in every write, say, is just a label.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -245,10 +243,10 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
 }
 
 /**
- * Returns a copy of `doubt` whose `fields` declare the values in `bad` as failures, and all others
- * as `ok`. For example, `outcome=code` becomes `outcome=code,info=E7,ok=*`.
+ * Adds `--fields` entries to a copy of `doubt`, so that the values in `bad` mean failure and all
+ * other values mean `ok`. For example, `outcome=code` becomes `outcome=code,info=E7,ok=*`.
  *
- * @param usual the outcome to give each value in `bad`, unless it is a known error like "not found"
+ * @param usual the kind of failure, such as `info`. Known errors like "not found" keep their own.
  */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
@@ -256,7 +254,7 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // Turning answers into timeouts keeps a valid history valid, so it can overturn only a violation.
+  // A valid history stays valid if answers become timeouts, so only a violation needs a recheck.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

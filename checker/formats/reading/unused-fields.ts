@@ -111,8 +111,8 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // A Jepsen file is ordered by its lines, and not by `time`. So a doubt about that field only
-      // adds a note: it has no second reading that could get the file refused.
+      // In a Jepsen file, the order of the lines counts. If ordering by `time` gives another
+      // verdict, the user gets a note and not an error.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

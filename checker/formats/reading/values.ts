@@ -19,8 +19,8 @@ const CAPITALS = /^[A-Z_-]+$/;
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * The doubts of the form "`NA` is a value, not null", one for each such placeholder. They arise
-   * because a client in another file may really have written `NA`.
+   * Alternative readings in which a placeholder such as `NA` is a real value instead of null. A
+   * client in another file may have written it.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;

@@ -7,8 +7,10 @@ import { type Finding, findingIn } from '../../models/failures.ts';
  */
 
 /**
- * What the word in a type or status field means. `return`: the operation completed, with any
- * outcome. `unclear`: something went wrong, and the error text decides the outcome.
+ * The meaning of a type or status value.
+ *
+ * - `return`: the operation completed, with any outcome
+ * - `unclear`: something went wrong, and the error text decides the outcome
  */
 type WordKind = 'invoke' | 'return' | 'ok' | 'fail' | 'info' | 'mismatch' | 'unclear';
 
@@ -35,7 +37,7 @@ export const toRegisterOperation: Lookup<string> = createLookup({
   delete: 'delete del',
 });
 
-/** Maps each error that the models understand to its name in `--fields`, as in `not-found=404`. */
+/** Maps each known error to its keyword in `--fields`, such as `not-found` in `not-found=404`. */
 export const ERRORS: Readonly<Record<Finding, string>> = {
   'other value': 'mismatch',
   empty: 'empty',
@@ -82,8 +84,8 @@ export const CAS_NAMES: readonly RegExp[] = [
 export type EndingKind = 'outcome' | 'status' | 'flag' | 'answer' | 'error';
 
 /**
- * Returns what a field says about an operation's end, judging by its name: `statusCode` is a
- * `status`, and `err` is an `error`. Returns undefined for an unknown name.
+ * Classifies a status or error field by its name: `statusCode` gives 'status', and `err` gives
+ * 'error'. Returns undefined for an unknown name.
  */
 export const classifyField: Lookup<EndingKind> = createLookup({
   outcome: 'outcome',
@@ -113,8 +115,8 @@ export function classifyWord(word: unknown): WordKind | null {
 }
 
 /**
- * Returns what a boolean field says about an operation's end, judging by its name: `acked` is a
- * `flag`, `acquired` an `answer`, and `timedOut` an `error`. Returns undefined for an unknown name.
+ * Classifies a boolean field by its name: `acked` gives 'flag', `acquired` gives 'answer', and
+ * `timedOut` gives 'error'. Returns undefined for an unknown name.
  */
 export function classifyFlag(name: string): EndingKind | undefined {
   const word = name.replace(/^(?:is|has|was)(?=[A-Z_])_?/, '');
