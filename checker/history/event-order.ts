@@ -2,7 +2,7 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** The nanoseconds added to a call at time 0 if it follows a return at time 0, to break the tie. */
+/** The time that counts as "just after 0", in nanoseconds. It breaks a tie at time 0. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
@@ -33,7 +33,7 @@ export class EventOrder {
 
   /**
    * @param openCallAt returns the call time of a process's pending operation, if it has one
-   * @param canSort true if times may decrease, because the caller sorts the operations at the end
+   * @param canSort whether to accept events out of time order. The caller must then sort them.
    */
   constructor(openCallAt: (process: number | string) => number | undefined, canSort: boolean) {
     this.#openCallAt = openCallAt;

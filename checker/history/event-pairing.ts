@@ -16,7 +16,7 @@ const RETIRED = -1;
 export abstract class EventPairing {
   readonly #order: EventOrder;
   readonly #processes: Processes = new Processes();
-  /** Maps a process to the index of its `info` event. The process must not be used after that. */
+  /** Maps each crashed process to the index of its `info` event, for error messages. */
   readonly #infos = new Map<number, number>();
   readonly #processNames: NameNumbers<string> = new NameNumbers();
 
@@ -33,7 +33,7 @@ export abstract class EventPairing {
   /** Stores the completion of the operation in `row`. `outcome` is an index into `OUTCOMES`. */
   protected abstract complete(row: number, event: HistoryEvent, outcome: number): void;
 
-  /** Called for each event of the nemesis. */
+  /** Handles a nemesis event. Does nothing by default. */
   protected note(_event: HistoryEvent): void {}
 
   protected abstract operationAt(row: number): Operation;

@@ -72,7 +72,10 @@ function isType(type: unknown): boolean {
   return type === 'invoke' || type === 'ok' || type === 'info' || type === 'fail';
 }
 
-/** True for a pair of 32-bit integers or nulls. This quick test covers most cas arguments. */
+/**
+ * Whether the value is a pair like `[3, 4]` or `[null, 4]`, whose numbers are 32-bit integers. This
+ * is a fast path for most cas arguments.
+ */
 function isPairOfSmall(value: object): boolean {
   if (!Array.isArray(value) || value.length !== 2) return false;
   const [a, b] = [value[0] as unknown, value[1] as unknown];

@@ -33,7 +33,7 @@ export function sameJson(a: Json, b: Json): boolean {
   return jsonKey(a) === jsonKey(b);
 }
 
-/** True if `start` is a list and a prefix of `list`. */
+/** Whether `start` is a prefix of the list: `[1,2,3]` begins with `[1,2]`, but not with `1`. */
 export function beginsWith(list: readonly Json[], start: Json): boolean {
   if (!isList(start) || start.length > list.length) return false;
   for (let at = 0; at < start.length; at++) {

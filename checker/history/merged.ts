@@ -6,7 +6,7 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** The nanoseconds that `EventOrder` adds to a call at time 0 if it follows a return at time 0. */
+/** The time that counts as "just after 0", in nanoseconds. Must match `event-order.ts`. */
 const STEP_AFTER_ZERO = 1e-9;
 /** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
@@ -26,8 +26,8 @@ export interface HistoryPart {
 }
 
 /**
- * Merges histories that share a clock into one, sorted by call time. A return and a call in the
- * same nanosecond count as concurrent.
+ * Merges several histories into one, sorted by call time. They must use the same clock. A return
+ * and a call in the same nanosecond count as concurrent.
  *
  * Each operation gets a new id: the index that its `invoke` would have if the histories were
  * concatenated.
@@ -143,8 +143,8 @@ class Clients {
 }
 
 /**
- * Shifts all times so that none is negative. Times count from the first event in the file, so an
- * unsorted file can have negative ones.
+ * Shifts all times so that none is negative. In an unsorted file, an event gets a negative time if
+ * it happened before the event on the first line.
  *
  * @returns the earliest time before the shift, or 0 if no time was negative
  */

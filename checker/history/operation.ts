@@ -43,9 +43,9 @@ export interface Operation {
   readonly f: string;
   /** The key of the object that the operation acts on; null if the history has no keys. */
   readonly key: string | null;
-  /** The value of the `invoke`. */
+  /** The operation's argument: the `value` of its `invoke` event. */
   readonly input: Json | undefined;
-  /** The value of the `ok`; undefined for every other outcome. */
+  /** The operation's answer: the `value` of its `ok` event. Undefined for any other outcome. */
   readonly output: Json | undefined;
   readonly outcome: Outcome;
   /**

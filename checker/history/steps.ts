@@ -37,8 +37,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 }
 
 /**
- * Whether the completed `step` is the one that the client invoked as `asked`. For a read, only the
- * key must match, and a null key in `asked` matches any key.
+ * Whether a step in a transaction's completion matches `asked`, the same step in its invocation.
+ * Two reads match if they have the same key, or if the invocation's key is null.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
@@ -52,8 +52,8 @@ export function stripAnswers(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Whether `asked` is `steps` without the read results: `["r","x",null]` for `["r","x",5]`. Lists
- * and objects inside a step are compared by reference.
+ * Whether a transaction's input (`asked`) can be rebuilt from its output (`steps`) by setting each
+ * read's result to null. Lists and objects inside a step are compared by reference.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;

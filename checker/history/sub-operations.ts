@@ -14,7 +14,7 @@ import type { Operation } from './operation.ts';
  */
 const FIRST_EXTRA_ID = -2;
 
-/** Gives ids to the sub-operations on one object. */
+/** Assigns ids to sub-operations. The ids are unique within one object, such as one queue. */
 export class SubOperationIds {
   #nextId = FIRST_EXTRA_ID;
 
@@ -33,8 +33,8 @@ export class SubOperationIds {
 }
 
 /**
- * Creates the next sub-operation after `operation`, by copying it. The copy gets an id that no
- * operation in `others` has.
+ * Returns a copy of the operation, numbered as the next sub-operation of the same parent. The copy
+ * has a new id, which no operation in `others` uses.
  */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
@@ -55,7 +55,7 @@ export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
 
-/** Returns 0 for the first sub-operation, 1 for the second, and so on. A whole operation has 0. */
+/** Returns a sub-operation's index within its parent, from 0. Returns 0 for other operations. */
 export function partIndex(operation: Operation): number {
   return operation.partOf?.index ?? 0;
 }

@@ -16,7 +16,7 @@ export function valueText(value: Json | undefined): string {
   return text.length > MAX_LENGTH ? `${partOf(text, 0, MAX_LENGTH)}…` : text;
 }
 
-/** True if `valueText` truncates the value. */
+/** Whether the value is too long to show in full in a message. */
 export function isLongValue(value: Json | undefined): boolean {
   return JSON.stringify(value ?? null).length > MAX_LENGTH;
 }
@@ -31,7 +31,7 @@ export function timesText(count: number): string {
   return count === 1 ? 'once' : `${count} times`;
 }
 
-/** Formats a key for a message. Returns `withoutKey` if the history has no keys. */
+/** Formats a key for a message. A null key is shown as "the register" by default. */
 export function keyText(key: string | null, withoutKey = 'the register'): string {
   if (key === null) return withoutKey;
   const isLong = key.length > 3 * KEY_END;
@@ -67,7 +67,7 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${seconds(at, digits)} s`;
 }
 
-/** Formats an error for a message: plain text in quotes, a JSON list or object without them. */
+/** Formats an error for a message. Adds quotes, unless the error is a JSON list or object. */
 function formatError(error: string): string {
   try {
     return valueText(/^[[{]/.test(error) ? JSON.parse(error) : error);

@@ -50,7 +50,10 @@ interface Moment {
   readonly event: RecordedEvent;
   readonly isCall: boolean;
   readonly returnAt: number;
-  /** Whether the operation was called at this very time: `callAt === at`. Used to break ties. */
+  /**
+   * Whether the operation was called at the time of this event. It is true for every call, and for
+   * the return of an operation that took no time.
+   */
   readonly isNew: boolean;
 }
 
@@ -102,7 +105,7 @@ export function toEvents(
   const error = operation.error ?? undefined;
   const hasReturned = returnAt !== undefined && returnAt !== Number.POSITIVE_INFINITY;
   const outcome = operation.outcome ?? (hasReturned ? inferOutcome(f, error) : 'info');
-  // Both events get a `recorder`, because the checker then treats equal times as concurrent.
+  // Setting `recorder` makes the checker treat a return and a call at the same time as concurrent.
   const call: Fields = { process, f, recorder: 0, type: 'invoke', time: callAt };
   const type = outcome === 'mismatch' ? 'fail' : outcome;
   const end: Fields = { process, f, recorder: 0, type, time: hasReturned ? returnAt : callAt };
@@ -157,8 +160,8 @@ function toMoments(operation: TimedOperation, position: number): Moment[] {
 }
 
 /**
- * Sorts calls and returns by time. In a tie, the return of an earlier operation comes first,
- * because its process may make the next call at that same instant.
+ * Sorts calls and returns by time. In a tie, running operations return before new ones are called,
+ * because a process may make its next call at the instant of a return.
  */
 function sortMoments(moments: Moment[]): Moment[] {
   return moments.sort(

@@ -34,7 +34,7 @@ const SURELY_EDN = /^\s*(?:;|#[\w.]+\s*\{|#_|[[(\s]*\{\s*:[\w./?-]+(?![\w./?-]|\
 /** Matches a line that does not start like JSON, EDN or a comment. */
 const TEXT = /^\s*[^\s[({;#'\uFEFF]/;
 
-/** True for Jepsen's own formats. They have fixed field names, and list the events in order. */
+/** Whether this is a Jepsen format. Those have fixed field names, and list events in order. */
 export function isJepsenFormat(format: FormatName | undefined): boolean {
   return format === 'edn' || format === 'jepsen-log';
 }

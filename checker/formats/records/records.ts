@@ -17,7 +17,7 @@ export interface FileRecord {
 
 /** An incomplete line or event at the end of a file. */
 export interface Truncation {
-  /** What `--allow-truncated` would drop: the last line or the last event. */
+  /** Which part is incomplete: the last line or the last event. `--allow-truncated` drops it. */
   readonly what: 'line' | 'event';
   /** The number of the line on which the incomplete part begins, from 1. */
   readonly line: number;

@@ -75,11 +75,10 @@ const FORMS: readonly Form[] = [
 ];
 
 /**
- * Builds the error message for a file that has no events because its format is unsupported, such as
- * YAML or an SQL dump.
+ * Returns an error message if the file is in an unsupported format, such as YAML or an SQL dump.
+ * Returns null if it does not recognize the format.
  *
  * @param all the start of the file
- * @returns null if the file resembles none of `FORMS`
  */
 export function describeUnsupportedForm(all: string): string | null {
   const text = all.slice(0, MAX_SEARCHED_LENGTH);

@@ -12,7 +12,7 @@ import { readOperations } from '../history-file.ts';
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** The time between steps of a random history: 0.25 s, which no time format has to round. */
+/** The time between steps of a random history. Every time format can hold 0.25 s exactly. */
 const STEP_NS = 250_000_000n;
 const START_NS = 1_790_000_000_000_000_000n;
 

@@ -157,9 +157,7 @@ export class EventTimes {
     });
   }
 
-  /**
-   * Sets the unit and ends the detection. Pass null for nanoseconds since the start of the test.
-   */
+  /** Sets the final unit. A null unit means that times are nanoseconds since the test began. */
   #settle(unit: TimeUnit | null): void {
     this.isKnown = true;
     if (this.#first === undefined) return;

@@ -12,7 +12,7 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Matches a number in a table cell. It may have leading zeros, as in `007`. */
 const CELL_NUMBER = /^-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** The length from which `JSON.parse` may round a number that has no exponent. */
+/** `JSON.parse` never rounds a number that is shorter than this and has no exponent. */
 const MIN_INEXACT_LENGTH = 16;
 /** JavaScript prints a number with at most this many significant digits. */
 const MAX_DIGITS = 17;

@@ -9,7 +9,7 @@ export type TimeUnit = 'ns' | 'us' | 'ms' | 's' | 'iso' | 'elapsed';
 /** A time as written in a file. A string is a date, or a number too long for JavaScript. */
 export type RawTime = number | string;
 
-/** How many of each unit make a second, as a power of ten: 3 for `ms`, because 1 s is 10^3 ms. */
+/** Each unit as decimal places of a second: `ms` has 3, because 1 ms is 0.001 s. */
 const DIGITS = { elapsed: 0, s: 0, ms: 3, us: 6, ns: 9, iso: 0 } as const;
 /** The plausible range of seconds since 1970: the years 2014 to 2039. */
 const [EARLIEST, LATEST] = [1.4e9, 2.2e9];
@@ -87,8 +87,8 @@ function matchDate(date: string): readonly (string | undefined)[] {
 }
 
 /**
- * Returns a time as a number, or null if the value is not a time. Only dates are converted: they
- * become nanoseconds since 1970.
+ * Returns a time as a number, or null if the value is not a time. A date becomes nanoseconds since
+ * 1970. A number keeps its unit.
  */
 export function toTime(value: unknown): number | null {
   if (typeof value === 'number') return value >= 0 ? value : null;

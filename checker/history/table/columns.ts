@@ -13,7 +13,7 @@ export const IN_OUTPUT: unique symbol = Symbol('the output without its answers')
  * object per event. The arrays may be longer than the number of operations.
  */
 export interface Columns {
-  /** The `index` of the invocation. */
+  /** Each operation's id: normally the `index` field of its `invoke` event. */
   readonly ids: Float64Array;
   /**
    * Each operation's process number. A negative number stands for a named process: -1 is
@@ -23,15 +23,18 @@ export interface Columns {
   /** The times of calls and returns in nanoseconds, or event indices if there are no times. */
   readonly callsAt: Float64Array;
   readonly returnsAt: Float64Array;
-  /** The invocation's position in the history, from 0. */
+  /** The position of each `invoke` event among all events of the history, from 0. */
   readonly eventPositions: Int32Array;
-  /** Indices into `Names.fs`. */
+  /** Each operation's name, such as `read`, stored as an index into `Names.fs`. */
   readonly fs: Int32Array;
-  /** Indices into `Names.keys`. */
+  /** Each operation's key, stored as an index into `Names.keys`. */
   readonly keys: Int32Array;
-  /** Indices into `OUTCOMES`. */
+  /** Each operation's outcome, stored as an index into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
-  /** The value of each `invoke`. Get it with `readInput`, because an entry may be a placeholder. */
+  /**
+   * Each operation's argument. Use `readInput` to get it: a transaction's argument may have to be
+   * rebuilt from its output.
+   */
   readonly inputs: (Json | undefined | typeof IN_OUTPUT)[];
   readonly outputs: (Json | undefined)[];
   /** Each operation's error, if it has one. May be shorter than the other columns. */

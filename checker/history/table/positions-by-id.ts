@@ -1,7 +1,7 @@
 import type { Operation } from '../operation.ts';
 import type { Rows } from './rows.ts';
 
-/** How many array slots `indexById` may use per operation. If it needs more, it uses a `Map`. */
+/** The maximum number of array slots per operation. Ids that need more go into a `Map`. */
 const MAX_ENTRIES_PER_OPERATION = 4;
 
 /** Returns a function that finds the position of an operation by its id, or -1 if there is none. */

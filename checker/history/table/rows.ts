@@ -5,7 +5,8 @@ import { outcomeNumber } from './outcomes.ts';
  * A table of operations, sorted by call time. It is stored as columns, because creating a million
  * objects would take longer than checking them.
  *
- * A position is an index into the table, from 0. Ignore column entries from `length` on.
+ * A position is an index into the table, from 0. A column may have unused entries at its end, so
+ * read only the first `length` entries.
  */
 export interface Rows extends Iterable<Operation> {
   readonly length: number;
@@ -14,7 +15,7 @@ export interface Rows extends Iterable<Operation> {
   readonly ids: Float64Array;
   readonly callsAt: Float64Array;
   readonly returnsAt: Float64Array;
-  /** Indices into `OUTCOMES`. */
+  /** Each operation's outcome, stored as an index into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
   /**
    * Returns a view of one operation. Do not copy it with object spread: its fields may be getters.

@@ -60,8 +60,8 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Whether the operation is a transaction whose input is just its output without the read results.
-   * Such an input is not stored.
+   * Whether the operation is a transaction whose input is not stored. Such an input is rebuilt from
+   * the output, by setting each read's result to null.
    */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
@@ -74,9 +74,10 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Returns a table in which each operation is rewritten by a model's `interpret` function.
+   * Applies a model's `interpret` function to each operation, and returns the resulting table.
    *
-   * @param onlyErrors whether to rewrite only operations that failed, or that answered `false` or 0
+   * @param onlyErrors if true, an operation is rewritten only if it failed, or if its answer is
+   *   `false` or 0
    */
   interpret(interpret: (operation: Operation) => Meaning, onlyErrors = false): OperationTable {
     const { outcomes, outputs } = this.#columns;
@@ -107,8 +108,8 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Returns a copy of the table in which row `i` has the id `ids[i]`. Line numbers follow the new
-   * ids: id 0 is on line 1.
+   * Returns a copy of the table in which row `i` has the id `ids[i]`. In the copy, an operation's
+   * line number is its id plus 1.
    */
   withIds(ids: readonly number[]): OperationTable {
     const columns = {

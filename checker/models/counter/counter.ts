@@ -76,8 +76,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // The first read may or may not have seen this concurrent add, so keep both sums. If the
-    // history has only one read, either sum explains it, so one is enough.
+    // This add overlaps the first read, so keep each sum with and without it. If there is no other
+    // read, one start value is enough.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }
@@ -103,8 +103,8 @@ function validateCounterOperation(operation: Operation): string | null {
     return describeWrongType('the value of an add', 'a whole number of 2^32 at most', input);
   }
   const different = rejectDifferentAnswer(operation);
-  // If the add returned a different number, that is probably the counter's value. The checker
-  // cannot use it: some stores return the old value, others the new one.
+  // If an add answers with a number other than its amount, that is probably the counter's value.
+  // The checker cannot use it: some stores return the old value, others the new one.
   const isSum = different !== null && Number.isSafeInteger(output);
   return isSum ? `${different}, such as the sum, and read the counter instead` : different;
 }
@@ -119,10 +119,10 @@ function dropLateCrashedAdds(operations: readonly Operation[]): readonly Operati
 }
 
 /**
- * A second implementation of the counter, to verify orders. It uses BigInt, so no sum is rounded.
+ * Replays the operations in the given order, with BigInt so that no sum is rounded. Returns the
+ * first read whose answer is wrong, or null if all are right.
  *
  * @param initial the value before the first operation
- * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifyCounterOrder(order: Iterable<Operation>, initial: unknown = 0): Operation | null {
   let sum = BigInt(Number(initial));

@@ -8,7 +8,7 @@ interface EdnMap {
  * The tokens that matter inside a map: strings (possibly unclosed), comments, characters, brackets.
  */
 const INSIDE = /"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|\\.|[()[\]{}]/gs;
-/** Matches every token between maps, so that unexpected tokens can be refused. */
+/** The tokens outside a map. Any text counts as a token here, so that stray text is noticed. */
 const BETWEEN = /#?"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|#_|#?[([{]|[)\]}]|(?:\\.|[^\s,()[\]{}"\\;])+/gs;
 
 /**
@@ -19,7 +19,7 @@ export class EdnMapSplitter {
   #list: { readonly line: number; readonly end: string } | null = null;
   #depth = 0;
   #inString = false;
-  /** How many of the next forms to skip. In EDN, each `#_` comments out one form. */
+  /** The number of upcoming forms that are commented out. Each `#_` comments out one form. */
   #discards = 0;
   #mapLine = 0;
   #mapText = '';

@@ -30,8 +30,8 @@ export function isJepsenOperation(text: string): boolean {
 }
 
 /**
- * Reads the operations from a Jepsen log, or from a `history.txt`, which has the same lines without
- * date and thread.
+ * Reads the operations in a Jepsen log or a `history.txt`. Both have the same lines, but the log
+ * puts a date and a thread name in front.
  */
 export class JepsenLogRecords implements RecordReader {
   readonly expected =

@@ -195,10 +195,10 @@ class Parser {
   }
 
   /**
-   * Handles a token that is not valid EDN. In a field that the checker does not compare, such as
-   * `:exception`, the token is kept as a string.
+   * Returns an invalid EDN token as a string. Such tokens are allowed only in fields that the
+   * checker does not compare, such as `:exception`.
    *
-   * @throws SyntaxError anywhere else
+   * @throws SyntaxError if the token is in a field that the checker compares, such as `:value`
    */
   #unreadable(token: string): string {
     if (this.#kinds === null) return token;

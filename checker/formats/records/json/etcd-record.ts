@@ -28,7 +28,7 @@ interface EtcdRecord {
 /** A range of keys. If `End` is empty, the range is just the key `Start`. */
 type Range = { readonly Start: string; readonly End?: string };
 type Result = { readonly KVs?: readonly { Key: string; Value?: Value }[] | null };
-/** For a long value, etcd records only the hash. */
+/** The value of a key. If the value is long, the file has only its hash. */
 type Value = { readonly Value?: string; readonly Hash?: number };
 type Steps = readonly Step[] | null;
 
@@ -43,7 +43,7 @@ interface Step {
 /** A read or write of one key, without its client and times. */
 type Access = Pick<TimedOperation, 'f' | 'key' | 'input' | 'output'>;
 
-/** The request types that name no key, and so are skipped. */
+/** The request types to skip, because they have no key. */
 const WITHOUT_KEYS = ['leaseGrant', 'leaseRevoke', 'compact', 'defragment'];
 
 export function isEtcdRecord(object: object): object is EtcdRecord {
@@ -73,7 +73,7 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
     return { ...access, ...times, process: at === 0 ? ClientId : `${ClientId}.${at}` };
   });
   const leased = steps.flatMap(([{ Put }]) => ((Put?.LeaseID ?? 0) === 0 || !Put ? [] : [Put.Key]));
-  // A leased key may be deleted at any later time. Model that as a crashed write of null.
+  // A lease can expire at any time and delete its key, so add a crashed write of null.
   const expiry = {
     f: 'write',
     input: null,
@@ -84,8 +84,8 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
 }
 
 /**
- * Returns the steps that a request executed, with their results. If a transaction's answer was
- * lost, either branch may have run, so this returns the steps of both.
+ * Returns the steps that etcd may have executed for a request, each with its result. For a
+ * transaction without an answer, these are the steps of both branches.
  */
 function listExecutedSteps(
   { Input, Output }: EtcdRecord,

@@ -7,7 +7,7 @@ interface JsonObject {
 
 /** Matches strings and brackets. Single quotes are for objects printed by Python or JavaScript. */
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|[{}[\]]/g;
-/** Matches the name before the list of events in a file like `{"events":[…]}`. */
+/** Matches the name of the property that holds the events, such as `"events":`. */
 const LIST_NAME = /"(?:events|operations|history)"\s*:\s*$/;
 const MAX_NAME_LENGTH = 40;
 const MAX_SHOWN_LENGTH = 40;
@@ -21,8 +21,8 @@ export class JsonObjects {
   /** How many brackets are open. */
   #depth = 0;
   /**
-   * How many brackets surround each event: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`. Null
-   * while skipping the properties that follow the `events` list.
+   * The number of brackets around each event: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`.
+   * It is null in the part of a wrapper object that comes after the events.
    */
   #outside: number | null = 0;
   #listLine = 0;

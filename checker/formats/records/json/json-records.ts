@@ -5,9 +5,7 @@ import { type FileRecord, type RecordReader, reportCutLine, type Truncation } fr
 import { convertEtcdRecord, isEtcdRecord } from './etcd-record.ts';
 import { JsonObjects } from './json-objects.ts';
 
-/**
- * Matches `NaN` or `Infinity` in an error message of `JSON.parse`. Python writes both into JSON.
- */
+/** Matches `NaN` or `Infinity` as a value. Python writes them, but they are not valid JSON. */
 const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 
 /** Reads JSON Lines, and JSON objects in any other layout. */

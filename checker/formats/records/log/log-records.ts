@@ -16,7 +16,7 @@ export const MAX_PREAMBLE_LINES = 100;
 const MAX_WRAPPER_DEPTH = 5;
 /** Matches a line that starts with a JSON object, or with a list of objects. */
 const JSON_BEGINNING = /^\s*(?:\{\s*(?:["}]|$)|\[\s*(?:[[{"\]]|$))/;
-/** Matches the end of a line whose object continues on the next line. */
+/** Matches a line that ends in `{`, `[` or a comma, and so continues on the next line. */
 const OPEN_END = /[{[,]\s*$/;
 /** Matches ANSI color codes. */
 const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
@@ -28,7 +28,7 @@ const COLORS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
  */
 export class LogRecords implements RecordReader {
   #table: Table | null = null;
-  /** How many more lines to test for a table header. */
+  /** The number of lines left in which a table header may still appear. */
   #headerLines = MAX_PREAMBLE_LINES;
   readonly #objects: JsonObjects = new JsonObjects();
   #cut: Truncation | null = null;
@@ -148,8 +148,8 @@ export class LogRecords implements RecordReader {
 }
 
 /**
- * Stores the rest of a log line in the object's `@text` field. Words there, such as `failed`, may
- * be the only sign of the operation's outcome.
+ * Saves the text around a logged object in its `@text` field. That text may be the only sign of the
+ * outcome, as in `failed {"f":"write"}`.
  */
 function keepText(object: object | null, around: string): void {
   const isMore = /[a-z]{2}/i.test(around) || (around.includes(':') && !findDate(around));
@@ -162,7 +162,7 @@ function find(text: string, from: number): ObjectInText | null {
   return { ...found, object: flattenEnum(found.object, text) };
 }
 
-/** Finds the objects in lists under a wrapper: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
+/** Returns the records inside a wrapper object: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
 export function findListedObjects(object: object, depth = 0): object[] {
   const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
   if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;

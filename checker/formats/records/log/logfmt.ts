@@ -39,7 +39,7 @@ export function parseLogfmt(text: string, cells: CellParser): Pairs | null {
   return { properties: { ...properties }, from, stray };
 }
 
-/** Parses the text between quotes: `[1,2]` becomes a list, and a non-list stays a string. */
+/** Parses a quoted value as a list if it is one, such as `[1,2]`. Other text stays a string. */
 function parseQuotedList(text: string, name: string, cells: CellParser): unknown {
   const value = text.startsWith('[') ? cells.read(text, name) : text;
   return Array.isArray(value) ? value : text;

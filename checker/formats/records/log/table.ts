@@ -6,8 +6,8 @@ import type { CellParser } from './cell.ts';
 const DELIMITERS = [',', ';', '\t'];
 const MIN_COLUMNS = 3;
 /**
- * The most characters in a multi-line row. Without a limit, a missing closing quote would turn the
- * rest of the file into one row.
+ * The maximum length of a multi-line row, in characters. Without a limit, a missing closing quote
+ * would turn the rest of the file into one row.
  */
 const MAX_ROW_LENGTH = 100_000;
 /** Matches a plausible column name, such as `Start (ms)`. */
