@@ -81,9 +81,8 @@ export function interpretFailure(operation: Operation): Finding | null {
 }
 
 /**
- * Returns what the error of a failed operation reveals about the object, or null if it reveals
- * nothing. `precondition-failed` gives null, because Maelstrom servers may send it without
- * comparing any value.
+ * Returns what the error of a failed operation reveals about the object, or null. The error
+ * `precondition-failed` reveals nothing: a Maelstrom server may send it without comparing values.
  */
 export function findingInFailure(error: string): Finding | null {
   return headOfError(error) === 'precondition-failed' ? null : findingIn(error);

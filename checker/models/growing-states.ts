@@ -2,7 +2,7 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** True if the operation reveals or overwrites the object's whole value. */
+/** True if the whole value is known after the operation, as after a successful read or write. */
 export function fixesValue({ f, outcome }: Operation): boolean {
   return outcome === 'ok' && f !== 'append' && f !== 'add';
 }

@@ -44,9 +44,9 @@ export interface ModelHints<S = Json> {
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
 
   /**
-   * Creates synthetic operations that put the object into a given state, or test that it is in that
-   * state. The streaming check uses them to verify the orders between two cuts. Only built-in
-   * models have this hint.
+   * Creates synthetic operations that set or test the object's state. The streaming check needs
+   * them to replay an order that starts in the middle of the history. Only built-in models have
+   * this hint.
    */
   readonly states?: StateOperations;
 
@@ -93,8 +93,8 @@ export interface ModelHints<S = Json> {
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * Returns functions that give the value that an operation reads and the value that it writes.
-   * Returns null if the object is not used as a plain register, for example if it has appends.
+   * Describes the operations as reads and writes of a single value. Returns null if that is
+   * impossible, for example because one of them is an append.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -140,13 +140,13 @@ export interface Growth<S = Json> {
   replaces(operation: Operation): boolean;
   /** Returns the new state, for an operation that `replaces` the state. */
   becomes(operation: Operation): S;
-  /** True if `state` is a prefix of the result of `seen`, which is a read. */
+  /** True if the read `seen` returned a value that starts with `state`. */
   leadsTo(state: S, seen: Operation): boolean;
   /**
-   * True if `state` is still a prefix of a read's result once `operation` has appended to it. For
-   * example, if the read returned "abc", then appending "b" to "a" gives true.
+   * True if `operation` appends the part that comes next in a read's result. For example, if the
+   * state is "a" and the read returned "abc", then `append("b")` does.
    *
-   * @param seen the read. You can assume that `state` is a prefix of its result
+   * @param seen the read; its result is known to start with `state`
    */
   staysOn(state: S, operation: Operation, seen: Operation): boolean;
   /**
@@ -157,13 +157,13 @@ export interface Growth<S = Json> {
 }
 
 /**
- * Functions that give the value that a register operation reads and the value that it writes. For
- * example, a successful `cas(1, 2)` reads 1 and writes 2.
+ * Says which value a register operation reads, and which it writes. For example, a successful
+ * `cas(1, 2)` reads 1 and writes 2.
  */
 export interface Holding {
   /**
-   * The value that the operation must find. Undefined if no single value is required, as for a
-   * write, or for a cas that failed its comparison.
+   * The value that the register must hold just before the operation: 1 for `cas(1, 2)`. Undefined
+   * for a write, and for a cas whose comparison failed.
    */
   asksFor(operation: Operation): Json | undefined;
   /** The value that the operation sets; undefined if it does not change the state. */
@@ -178,13 +178,13 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The return time of the latest answer that the rewrite relies on. */
+  /** The latest return time of any operation whose answer was used for the rewrite. */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
   /**
-   * Returns `ids`, plus the ids of the operations that their rewrite relies on. For example, the
-   * rewrite of `append(2)` relies on the read that returned `[1, 2]`.
+   * Returns `ids`, plus the id of every operation that was needed to rewrite them. For example,
+   * `append(2)` becomes `cas([1], [2])` only because a read returned `[1, 2]`.
    */
   withSources(ids: readonly number[]): readonly number[];
 }
@@ -194,7 +194,7 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The return time of the latest answer that made the search skip an order. */
+  /** The latest return time of any operation that made the look-ahead refuse a step. */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;

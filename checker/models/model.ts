@@ -3,7 +3,7 @@ import type { JsonKey } from '../history/json.ts';
 import type { ClockKind, Meaning, Operation } from '../history/operation.ts';
 import type { ModelHints } from './hints.ts';
 
-/** What `step` returns if the operation is impossible in this state with this answer. */
+/** What `step` returns if the operation cannot give its recorded answer in the given state. */
 export const REFUSED: unique symbol = Symbol('refused');
 
 /** The argument of `Model.explain`: an object's history that is not linearizable. */
@@ -13,7 +13,7 @@ export interface Violation {
   readonly clock: ClockKind;
   /** The operation with the earliest answer that no order can explain. */
   readonly violatingOperation: Operation;
-  /** The object's initial value. Absent if it is `null`, or if the model has no initial value. */
+  /** The object's initial value. Omitted if it is null, or the model takes no initial value. */
   readonly initialValue?: Json;
 }
 
@@ -32,8 +32,9 @@ export interface Model<S = Json> extends ModelHints<S> {
   readonly name: string;
 
   /**
-   * Returns the state of a new object. `value` is the initial value that was passed to
-   * `withInitialValue`, if any. A custom model does not need it.
+   * Returns the state of a new object. A custom model can ignore the parameter.
+   *
+   * @param value the initial value that was passed to `withInitialValue`, if any
    */
   init(value?: Json): S;
 

@@ -94,7 +94,7 @@ export function rejectDifferentAnswer(
   return `expected the ok of ${f} to carry what its invoke carried, ${sent}, got ${got}; ${adviseOnAnswer(output)}`;
 }
 
-/** Returns the advice that ends the error message when a model rejects `answer`. */
+/** Returns advice on how to fix an unexpected `answer`, for the end of an error message. */
 export function adviseOnAnswer(answer: Json): string {
   return answer === false ? 'write fail if it did not happen' : 'leave out other answers';
 }

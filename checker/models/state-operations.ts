@@ -2,9 +2,8 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Creates synthetic operations that put an object into a state, or test that it is in that state.
- * An order leads from state `a` to state `b` if this sequence is valid: `reach(a)`, the order,
- * `confirm(b)`.
+ * Creates synthetic operations that set or test an object's state. To verify that an order changes
+ * state `a` into state `b`, replay it between `reach(a)` and `confirm(b)`.
  */
 export interface StateOperations {
   /** Returns operations that take a newly created object to `state`. */

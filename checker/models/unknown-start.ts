@@ -69,7 +69,8 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // A failed cas needs any value other than the one it expected. `[input]` is always such a value.
+  // For a failed cas, assume an initial value that differs from the expected one. The cas's own
+  // input, wrapped in a list, always differs.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

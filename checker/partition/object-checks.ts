@@ -35,7 +35,7 @@ export class ObjectChecks {
     this.#rounds = new RoundRobin(partitions, { nowMs, endMs: startMs + timeLimitMs, atViolation });
   }
 
-  /** The objects that one time slice did not decide. They can be handed to worker threads. */
+  /** The objects still undecided after their first time slice. Worker threads can take them. */
   get hard(): readonly Partition[] {
     return this.#rounds.hard;
   }

@@ -88,7 +88,7 @@ function findLinearization({ subject, phase }: Partition): readonly number[] | n
   throw new Error(`internal error: ${what} that have the order ${phase.search.order.join(', ')}`);
 }
 
-/** Returns the number of answers that the search's best partial order explains. */
+/** Returns how far the search got: the most answers that any order has explained. */
 function countOrdered(phase: Phase): number {
   return hasSearch(phase) ? phase.search.furthest.event : 0;
 }

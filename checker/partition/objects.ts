@@ -25,8 +25,8 @@ interface Classification {
   /** For each operation, the index of its key in `keys`. Null if there is only one key. */
   readonly objects: Int32Array | null;
   /**
-   * One flag per operation: 1 if a linearization may need it, and 0 if it failed or is an
-   * unanswered read. Null stands for all ones.
+   * One flag per operation: 0 for a failed operation or an unanswered read, which no linearization
+   * needs, and 1 for all others. Null if every flag would be 1.
    */
   readonly isCandidate: Uint8Array | null;
   /** All operations, as the model interprets them: a `not-found` may become a read of null. */
@@ -43,7 +43,7 @@ export function splitIntoObjects(history: Paired, model: Model): ObjectRows[] {
   return model.expand === undefined ? objects : objects.map((one) => expandAll(one, model));
 }
 
-/** Replaces operations by their sub-operations. Returns `object` itself if there are none. */
+/** Splits each compound operation, such as a drain. If there is none, returns the same object. */
 function expandAll(object: ObjectRows, model: Model): ObjectRows {
   const expand = (operation: Operation) => model.expand?.(operation) ?? null;
   let isSame = true;

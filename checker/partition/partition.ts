@@ -20,8 +20,8 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
- * The minimum number of steps per time slice for a search that confirms an engine's violation. Most
- * such searches then finish in one slice, so the machine's speed does not affect the report.
+ * When a search confirms an engine's violation, each time slice has at least this many steps. One
+ * slice is then usually enough, so the report does not depend on the machine's speed.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -62,7 +62,7 @@ interface Verifying {
   readonly kind: 'verifying';
   readonly search: Search;
   readonly violation: EngineViolation;
-  /** The operations that the engine blamed, and that the search checks. */
+  /** The operations that contradict each other, according to the engine. */
   readonly culprits: readonly Operation[];
 }
 
@@ -154,8 +154,8 @@ export class Partition {
   }
 
   /**
-   * Replaces the search's proof of a violation with the shortcut's smaller proof, provided that a
-   * second search confirms the smaller one.
+   * Switches to the shortcut's proof of the violation, because it has fewer operations. A new
+   * search must confirm that proof first.
    */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;

@@ -6,7 +6,7 @@ import { areSteps, TXN } from '../history/steps.ts';
 export interface Method {
   /** How many arguments after the key are recorded as the input. Later arguments are ignored. */
   readonly values: number;
-  /** The meaning of the return value: none, the value that was read, or whether a cas succeeded. */
+  /** What the method returns: nothing of interest, a value to record, or whether a cas swapped. */
   readonly returns: 'nothing' | 'value' | 'swapped';
   /** True if the method is read-only, so that a failed call certainly had no effect. */
   readonly isPure: boolean;
@@ -35,10 +35,7 @@ export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Metho
   ['transact', transact],
 ]);
 
-/**
- * How to record a method of a custom model. Its meaning is unknown, so all its arguments and its
- * result are recorded.
- */
+/** The recording rule for methods of a custom model: record all arguments and the result. */
 export const ownMethod: Method = {
   values: Number.POSITIVE_INFINITY,
   returns: 'value',

@@ -3,7 +3,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** The maximum number of partial sums to track when testing if adds can reach a read's result. */
+/** The maximum number of sums of adds to track. Beyond that, the look-ahead allows the step. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
@@ -34,9 +34,9 @@ class CounterOutlook implements Outlook {
   readonly #reads: readonly number[];
   readonly #rankByIndex = new Map<number, number>();
   readonly #isLinearized: boolean[];
-  /** An index into `#reads`. All reads at lower indexes are already linearized. */
+  /** Where to start looking in `#reads` for the next read. All before it are linearized. */
   #firstRead = 0;
-  /** An index into `#operations`. All nonzero adds at lower indexes are already linearized. */
+  /** Where to start looking in `#operations` for adds that are not yet linearized. */
   #firstAdd = 0;
 
   constructor(operations: readonly Operation[], amounts: readonly number[], sign: 1 | -1) {
@@ -70,8 +70,8 @@ class CounterOutlook implements Outlook {
   }
 
   /**
-   * True if some of the remaining adds may sum to `missing` before the given read returns. Also
-   * true if there are too many combinations to try.
+   * True if the counter can still change by exactly `missing` before the read returns, using adds
+   * that are not yet linearized. Also true if there are too many combinations to try.
    *
    * @param without the index of an add to leave out
    */
@@ -92,7 +92,7 @@ class CounterOutlook implements Outlook {
     return false;
   }
 
-  /** True if the operation has nothing left to add to the counter. */
+  /** True if the operation is already linearized, is a read, or adds 0. */
   #isSpent(index: number): boolean {
     return this.#isLinearized[index] === true || this.#amounts[index] === 0;
   }

@@ -56,8 +56,8 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * An item that a drain took before it found the queue empty. `cover` then starts at this item's
-   * enqueue. Null if `cover` spans the whole dequeue.
+   * An item that the same drain removed earlier, or null. The drain cannot have found the queue
+   * empty before this item was enqueued, so `cover` leaves out that time.
    */
   readonly after: Item | null;
 }

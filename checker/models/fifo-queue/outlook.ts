@@ -10,20 +10,20 @@ const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 /** Statistics on the enqueues and dequeues of one value. */
 interface QueueValue {
   /**
-   * The dequeues that returned this value, as indexes into the sorted return times in `Deadlines`.
-   * The first of these dequeues needs one enqueue of the value, the second needs two, and so on.
+   * One index into `Deadlines` for each dequeue that returned this value, earliest first. The nth
+   * enqueue of the value meets the nth of these deadlines.
    */
   readonly deadlines: number[];
   /** The number of enqueues of this value in the order built so far. */
   enqueued: number;
   /**
-   * The number of dequeues that returned this value and began no later than the earliest unmet
-   * deadline.
+   * How many answered dequeues can remove this value in time: they were called at or before the
+   * earliest unmet deadline.
    */
   takers: number;
   /**
-   * The number of copies of this value that crashed dequeues may take: its enqueues in the whole
-   * history, minus the dequeues that returned it.
+   * The copies of this value that are left for crashed dequeues: the number of enqueues minus the
+   * number of answered dequeues, over the whole history.
    */
   spare: number;
   /** How many copies of this value were taken by crashed dequeues in the order built so far. */
@@ -56,17 +56,17 @@ class QueueOutlook implements Outlook {
   readonly #operations: readonly Operation[];
   readonly #valueByIndex: readonly (QueueValue | null)[];
   readonly #deadlines: Deadlines;
-  /** Maps the index of an answered dequeue to the index of its return time in `#deadlines`. */
+  /** For each answered dequeue, where to find its deadline in `#deadlines`. */
   readonly #deadlineByIndex = new Map<number, number>();
   /** The indexes of all dequeues except those that found the queue empty, in call order. */
   readonly #takers: readonly number[];
-  /** The number of dequeues in `#takers` that began no later than the earliest unmet deadline. */
+  /** How many of `#takers` were called at or before the earliest unmet deadline. */
   #called = 0;
-  /** The number of crashed dequeues that began no later than the earliest unmet deadline. */
+  /** How many crashed dequeues were called at or before the earliest unmet deadline. */
   #crashed = 0;
   /**
-   * The number of items enqueued so far that no answered dequeue can remove before the earliest
-   * unmet deadline passes. Each of them needs a crashed dequeue.
+   * How many enqueued items need a crashed dequeue to remove them, because no answered dequeue can
+   * do so by the earliest unmet deadline.
    */
   #needCrashed = 0;
   /** The values enqueued so far, in order. The first `#dequeued` of them have left the queue. */
@@ -116,7 +116,7 @@ class QueueOutlook implements Outlook {
     return this.#needCrashed < this.#crashed || this.#refuse(first);
   }
 
-  /** True if the answered dequeues can spare a copy of `value` for a crashed dequeue to take. */
+  /** True if a crashed dequeue may take `value`: enough copies remain for the answered dequeues. */
   #mayLose(value: QueueValue | undefined): boolean {
     return value === undefined || value.lost < value.spare || this.#refuse(value.lastAt);
   }

@@ -6,8 +6,8 @@ import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
- * The name of a synthetic operation that replaces an append whose value nobody observed. It sets
- * the state to `[]`, which stands for any list that is never read.
+ * The `f` that `rewriteAppendsAsCas` gives to an append whose value nobody observed. Such an
+ * operation writes the placeholder `[]`, because nobody reads the real list.
  */
 export const UNREAD_APPEND = 'append unread';
 
@@ -48,8 +48,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // If the list contradicts another answer, return `[last, last]`. No operation writes that
-    // value, so the rewritten history still has the violation.
+    // If this list contradicts another answer, keep the violation: turn the list into a value that
+    // no operation writes, `[last, last]`.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -84,8 +84,8 @@ function collectStates(
 }
 
 /**
- * Returns `ids`, plus the ids of the operations that their rewrite relies on. For example, a read
- * of `[5]` relies on `append(5)`, and on the first read or cas that observed 5.
+ * Returns `ids`, plus the id of every operation that was needed to rewrite them. For example, a
+ * read of `[5]` needs `append(5)` and the first read or cas that observed 5.
  */
 function withSources(
   ids: readonly number[],
@@ -156,11 +156,11 @@ function findObservedAppends(
 }
 
 /**
- * True if the operation reads or compares with a list that the rewrite to a register cannot
- * represent. There are two such cases:
+ * True if the operation makes the rewrite to a register impossible. That happens if its result, or
+ * the expected value of a cas, is one of these lists:
  *
- * - The list is empty.
- * - The list contains an appended value that no successful read or cas observed.
+ * - the empty list
+ * - a list with an appended value that no successful read or cas observed
  */
 function mayCompare(
   operation: Operation,
@@ -180,9 +180,8 @@ function getObservedValue(operation: Operation): Json | undefined {
 }
 
 /**
- * Returns an `[element, predecessor]` pair for each appended element of `list`. For example, three
- * appends that built `[1, 2, 3]` give `[1, null]`, `[2, [1]]` and `[3, [2]]`. The first predecessor
- * is the whole value that the appends started from, here null.
+ * Returns the appends that built `list`, as `[value, state before]` pairs. For example, `[1, 2, 3]`
+ * gives `[1, null]`, `[2, [1]]` and `[3, [2]]`, where `[2]` is short for the list that ends in 2.
  */
 function listAppends(
   list: Json | undefined,
@@ -198,8 +197,8 @@ function listAppends(
 }
 
 /**
- * True if a write of `value` matters even if nobody reads it, because an append may extend it. `[]`
- * is excluded: in a rewritten history it stands for a list that is never read.
+ * True if an append can extend `value`, so that writing it matters even if nobody reads it. False
+ * for `[]`, which is only the placeholder that an `UNREAD_APPEND` writes.
  */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);
@@ -214,7 +213,7 @@ export function dropUnobservedKvWrites(operations: readonly Operation[]): readon
   return dropUnobservedWrites(operations, hasUnread ? isNeeded : undefined);
 }
 
-/** Functions that give the value that a get, put, cas or delete reads, and the value it writes. */
+/** Says which value a get, put, cas or delete reads, and which it writes. */
 export const listHolding: Holding = { ...registerHolding, isNeeded };
 
 /** True if any of the operations is an append that did not fail. */

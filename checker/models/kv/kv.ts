@@ -64,7 +64,7 @@ export const kv: Model<Json> = {
   growth: {
     replaces: ({ f }) => f !== 'append' && f !== 'get',
     becomes: (operation) => registerHolding.sets(operation) ?? null,
-    // Only a get rules out states here. A failed cas does not say which value it found.
+    // Only gets are compared with the state. A failed cas does not say which value it found.
     leadsTo: (state, { f, output = null }) =>
       f !== 'get' || sameJson(state, output) || (isList(output) && beginsWith(output, state ?? [])),
     staysOn: (state, { input = null }, { f, output = null }) => {

@@ -31,7 +31,7 @@ export type ListConflict =
 /** The reads require an order that contradicts real time. */
 export interface Inversion {
   readonly kind: 'inverted';
-  /** The operation that the reads order first, although it was called after `second` returned. */
+  /** The operation that must have taken effect first, yet was called after `second` returned. */
   readonly first: Operation;
   readonly second: Operation;
   /** The read that shows the order of the two appends. Null if `first` or `second` is a read. */

@@ -54,7 +54,7 @@ export function createOperationBy(holder: Json, f: string): Operation {
 }
 
 /**
- * Drops each crashed acquire that no release by the same process can follow. Such an acquire could
+ * Drops a crashed acquire if its process never releases the lock afterwards. Such an acquire could
  * only block others, so no valid order needs it.
  *
  * A history with a refused operation is returned unchanged: a crashed acquire may explain the

@@ -110,8 +110,8 @@ class TextSplitter {
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
     /**
-     * Maps the offset at which a put or appended string ends in `text` to the offset at which it
-     * starts. The entry is `'several'` if the text up to that end can be split in several ways.
+     * The parts of `text` found so far, as a map from end offset to start offset. A part is the
+     * argument of a put or append. `'several'` means that more than one split ends there.
      */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {

@@ -19,7 +19,7 @@ export function comparedValue({ f, input }: Operation): Json | undefined {
   return f === 'cas' && isList(input) ? (input[0] ?? null) : undefined;
 }
 
-/** Functions that give the value that a register operation reads, and the value it writes. */
+/** Says which value a register operation reads, and which it writes. */
 export const registerHolding: Holding = {
   asksFor: (operation) => {
     const { f, output, outcome } = operation;

@@ -73,7 +73,7 @@ function stepRegister(
 
 function validateRegisterOperation(operation: Operation, known: readonly string[]): string | null {
   const { f, input, output, outcome } = operation;
-  // A fast path, because this is called for every operation of a history.
+  // This runs for every operation, and comparing names is faster than searching `known`.
   const isKnown = f === 'read' || f === 'write' || (f === 'cas' && known.length > 2);
   if (!isKnown) return rejectUnknownOperation(operation, known);
   if (f === 'read') {

@@ -34,8 +34,8 @@ interface CrashedWrites {
 }
 
 /**
- * Returns the crashed writes that can be dropped if nobody observed them, grouped by the value that
- * they write. A write that may have made a cas fail is never among them.
+ * Groups the crashed writes by the value that they write. It leaves out writes that must be kept in
+ * any case, such as one that may have made a cas fail.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],

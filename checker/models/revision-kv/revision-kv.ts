@@ -28,8 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get does not count as read-only. After a crashed put the revision is unknown, and the next
-  // get stores the revision that it saw in the state.
+  // A get is not pure, because it can change the model's state: after a crashed put, it replaces
+  // the unknown revision with the one that it saw.
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,

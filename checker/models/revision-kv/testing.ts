@@ -47,8 +47,8 @@ function spec(state: string, { f, input, ...request }: Request): Answer {
   if (isTried && typeof request.output !== 'number') {
     return changeTo({ value: written, min: next, max: null });
   }
-  // The put's new revision. When checking a history, use the recorded revision if it is high
-  // enough. When generating one, skip a revision, as if another key had changed.
+  // The put's new revision. A check uses the recorded one, which must be at least `next`. A
+  // generated history skips one revision, as if another key had changed.
   const got = isTried ? Math.max(next, Number(request.output)) : next + 1;
   return answer(JSON.stringify({ value: written, min: got, max: got }), got);
 }

@@ -11,7 +11,7 @@ import {
 } from '../wording.ts';
 
 const NOUN = 'the set';
-/** A read that returned more values than this is summarized instead of listed. */
+/** The maximum number of elements to show in an explanation. A longer result is summarized. */
 const MAX_SHOWN_ELEMENTS = 4;
 
 /** The reason why a set history is not linearizable, as found by the set engine. */
@@ -48,7 +48,10 @@ export interface IncomparableReads {
   readonly onlyInOther: Json;
 }
 
-/** The reads put `first` before `second`, but `first` was called after `second` returned. */
+/**
+ * The reads show that `first` took effect before `second`. But `first` was called after `second`
+ * returned.
+ */
 export interface WrongOrder {
   readonly kind: 'wrong order';
   readonly first: Operation;
@@ -56,8 +59,8 @@ export interface WrongOrder {
   readonly firstAdd: Operation;
   readonly secondAdd: Operation;
   /**
-   * A read that saw `firstAdd` but not `secondAdd`, which proves their order. Null if both are the
-   * same add.
+   * The read that proves the order of the two adds: it saw `firstAdd` but not `secondAdd`. Null if
+   * the conflict involves only one add.
    */
   readonly between: Operation | null;
 }

@@ -142,8 +142,8 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifySetOrder(order: Iterable<Operation>): Operation | null {
-  // The set's elements. Each read stamps its number on the elements that it returned, so finding
-  // the current stamp on an element means that the read returned it twice.
+  // Maps each element of the set to the value of `reads` when it was last added or read. This
+  // detects a read that returns an element twice.
   const elements = new Map<string | number, number>();
   let reads = 0;
   for (const operation of order) {
