@@ -30,16 +30,16 @@ interface ViolationContext {
   /** True until `timeLimitMs` is reached. */
   readonly hasTime: () => boolean;
   /**
-   * True while the time budget for confirming and minimizing lasts. `canContinue(0.5)` allows only
-   * the first half of that budget.
+   * True if there is still time to confirm and minimize the violation. `share` is the fraction of
+   * the time budget that may be used, such as 0.5.
    */
   readonly canContinue: (share: number) => boolean;
 }
 
 /**
- * Double-checks and explains a violation that a streaming engine found. The result has a
- * counterexample only if the object's whole history is still in memory. Without one, the operations
- * since the last cut (checkpoint) are rechecked from each possible start state.
+ * Confirms and explains a violation that a streaming engine found. If the object's whole history is
+ * still in memory, it looks for a counterexample. Otherwise it rechecks the operations since the
+ * last cut, from each possible start state.
  *
  * @throws Error if the operations are linearizable after all, which is a bug in this checker
  */

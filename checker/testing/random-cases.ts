@@ -9,7 +9,7 @@ if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30)
   throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
 }
 
-/** The share of its cases that a long test runs: all with new seeds, half with the fixed ones. */
+/** The fraction of cases that a long run tries: half by default, all if a seed offset is set. */
 const LONG_SHARE = SEED_OFFSET > 0 ? 1 : 0.5;
 
 /** The random cases that a `*.random.test.ts` file tries. */
@@ -24,9 +24,10 @@ export interface RandomCases {
 }
 
 /**
- * Returns the first seed and the number of cases for a random test. `npm run test:long` tries up to
- * `longRuns` cases, and a normal run a tenth of `longRuns`. Because `runs` varies, a test should
- * assert a share of it, never a fixed count.
+ * Returns the first seed and the number of cases for a random test. The number varies, so a test
+ * should assert percentages, never fixed counts.
+ *
+ * @param longRuns the maximum number of cases in `npm run test:long`. A normal run tries a tenth.
  */
 export function randomCases(longRuns: number, firstSeed: number): RandomCases {
   const runs = Math.ceil(IS_LONG ? longRuns * LONG_SHARE : longRuns / 10);

@@ -2,7 +2,7 @@ import type { Anomaly, Dependency } from './result.ts';
 
 /** A dependency between two transactions, which are given by their rows in the operation table. */
 export interface Edge extends Omit<Dependency, 'reason'> {
-  /** The key's number, or -1 for a real-time or process edge. */
+  /** The key's index in `Transactions.keys`; -1 for a real-time or process edge. */
   readonly key: number;
   /** True if this edge comes from a write order that the search chose, rather than from a read. */
   readonly isInferred?: boolean;
@@ -20,8 +20,8 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * The rest of the proof, if the search tried several orders of the writes: the edges of the
-   * cycles that ruled them out. Empty if no search was needed.
+   * The edges of all cycles in the proof. The search may try several orders of the writes, and each
+   * fails with its own cycle. Empty if no search was needed.
    */
   readonly support: readonly Edge[];
 }

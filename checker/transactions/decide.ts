@@ -28,8 +28,8 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * How often to try the fast path, which assumes that writers commit in real-time order. After a
- * cycle, the next try exempts the transactions on that cycle from the assumption.
+ * The maximum number of optimistic attempts, which assume that writers commit in real-time order.
+ * If an attempt finds a cycle, the next one drops that assumption for the transactions involved.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -67,8 +67,8 @@ export function decide(
 interface Attempt {
   readonly consistency: Consistency;
   /**
-   * The transactions that are assumed to commit in real-time order, as a 0 or 1 for each row. The
-   * assumption speeds up the search. Null if none is made.
+   * For each row, 1 if the transaction is assumed to commit in real-time order, which speeds up the
+   * search. Null to assume nothing.
    */
   readonly timed: Uint8Array | null;
   readonly hasTime: () => boolean;
@@ -135,8 +135,8 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // Collect the keys whose writes the search must put in order. For lists, only snapshot
-    // isolation requires this, because it forbids concurrent appends to one key.
+    // Collect the keys whose writes the search must order. A list needs the search only under
+    // snapshot isolation, which forbids concurrent appends to one key.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }

@@ -24,7 +24,7 @@ export class Explainer {
   readonly #consistency: Consistency;
   readonly #keys = new Map<number, Writes>();
 
-  /** @param witnesses for each crashed transaction whose write was read, one of the readers */
+  /** @param witnesses maps a crashed transaction to a transaction that read its write */
   constructor(
     history: Transactions,
     witnesses: ReadonlyMap<number, number>,
@@ -137,8 +137,8 @@ export class Explainer {
   }
 
   /**
-   * True if the edge is a ww edge and no read saw the append of `to`. Such an append must come
-   * after all appends that were read.
+   * True for a ww edge that leads to an append that nobody read. Such an append must come after all
+   * appends that were read.
    */
   #isUnread({ kind, key, to, isInferred }: Edge): boolean {
     if (kind !== 'ww' || isInferred) return false;
@@ -156,8 +156,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // The proof also needs the writers of `version` and of its predecessors. Each of them read the
-    // value that it overwrote, which shows the order of the versions.
+    // Add the writers of this version and of the earlier ones. They prove the order of the
+    // versions, because each writer read the value that it overwrote.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
@@ -175,10 +175,7 @@ export class Explainer {
   }
 }
 
-/**
- * Returns the row of a reader that proves a ww edge on a list. Its read shows that the append of
- * `from` came first.
- */
+/** Returns the row of a transaction whose read shows which of two appends came first. */
 function findReader(writes: Writes, { from, to }: Edge): number {
   return (
     [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??

@@ -127,8 +127,9 @@ class Database {
   }
 
   /**
-   * Whether a transaction's read of `key` may return the value `read`.
+   * True if the result of a read matches what its transaction can see.
    *
+   * @param read the value that the read returned
    * @param hidden the index in `#values` of the first write after the transaction's snapshot
    * @param own the index in `#values` at which the transaction's own writes start
    */
@@ -165,8 +166,8 @@ class Database {
   }
 
   /**
-   * True unless index `at` of `#values` splits the appends of one transaction. A list read must see
-   * all appends of a transaction, or none.
+   * True if index `at` of `#values` is a boundary between transactions. A list read must end at
+   * one, because it sees all appends of a transaction or none.
    */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];

@@ -83,8 +83,8 @@ export class Transactions {
   }
 
   /**
-   * True if the `key` field of events can be ignored, because it only repeats a key from the steps.
-   * In `jepsen.independent` histories it matters: each `key` has its own set of objects.
+   * True if an event's `key` field is only a label that repeats a key from its steps. False for
+   * `jepsen.independent` histories, where each `key` names a separate set of objects.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {

@@ -26,7 +26,7 @@ interface VitestTask {
 
 /** The share of a test's timeout that is reserved for the code that runs after the check. */
 const RESERVED_SHARE = 0.1;
-/** A check gets at least this share of the test's timeout. */
+/** The minimum share of a test's timeout that a check gets. */
 const MIN_SHARE = 0.25;
 
 /**

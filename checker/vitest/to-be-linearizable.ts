@@ -68,12 +68,9 @@ type Matcher<R> = (model?: string | Model, options?: CheckOptions) => R;
 declare global {
   namespace Chai {
     interface Assertion {
-      /**
-       * Checks that an order of the operations explains every answer. Default model:
-       * `cas-register`.
-       */
+      /** Asserts that the history is linearizable. Default model: `cas-register`. */
       toBeLinearizable: Matcher<void>;
-      /** Checks that an order of the transactions explains every read. */
+      /** Asserts that some serial order of the transactions explains every read. */
       toBeSerializable: (options?: TransactionOptions) => void;
     }
   }

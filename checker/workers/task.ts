@@ -12,8 +12,9 @@ export interface Task {
   };
   readonly clock: ClockKind;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
-  /** The time limit of the whole check. `elapsedMs` of it were used before this task began. */
+  /** The time limit of the whole check. */
   readonly timeLimitMs: number;
+  /** How long the check had been running when this task was created. */
   readonly elapsedMs: number;
   readonly memoryLimitBytes: number;
   readonly minimizingMs: number;

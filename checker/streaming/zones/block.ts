@@ -9,20 +9,20 @@ export interface Value {
   readonly key: JsonKey;
   /** The write or cas that wrote the value; null for the initial value. */
   readonly writer: Operation | null;
-  /** The value that `writer` expects: 1 for cas(1, 2). Undefined unless `writer` is a cas. */
+  /** The value that the writer replaces: 1 for cas(1, 2). Undefined for a plain write. */
   readonly replacedKey: JsonKey | undefined;
-  /** The cas chain that contains this value. Null until `writer` is known to have taken effect. */
+  /** The block that contains this value. Null until the write is known to have taken effect. */
   block: Block | null;
   /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
   /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** The value that this one replaced through a cas. After cas(1, 2), `previous` of 2 is 1. */
+  /** The neighboring values in the block: cas(1, 2) links 1 to 2. */
   previous: Value | null;
   next: Value | null;
   /**
-   * The deadline for reading this value: a read that is called later is stale, because a cas has
-   * overwritten the value. Infinity until such a cas is known.
+   * The time by which a cas has certainly overwritten this value; Infinity if not known yet. A read
+   * that is called later must not return this value.
    */
   closedAt: number;
 }
@@ -40,8 +40,8 @@ export interface Block {
   /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * The deadline for calling an operation of this block. By this time, an operation of a later
-   * block has returned. Infinity until a later block is known.
+   * The time by which the register has certainly moved on to a later block; Infinity if not known
+   * yet. An operation that is called later cannot belong to this block.
    */
   closedAt: number;
 }
@@ -66,7 +66,7 @@ export function makeValue(
   };
 }
 
-/** Starts a new block with the value `first`, which the register is known to have held. */
+/** Creates a block with a single value. The register must be known to have held that value. */
 export function makeBlock(first: Value): Block {
   const lastCallAt = first.writer?.callAt ?? Number.NEGATIVE_INFINITY;
   const firstReturnAt = first.writer === null ? lastCallAt : Number.POSITIVE_INFINITY;
@@ -75,7 +75,7 @@ export function makeBlock(first: Value): Block {
   return block;
 }
 
-/** Returns the value's writer and then its reads, without those that are already linearized. */
+/** Returns the operations on this value that are not linearized yet: the write, then the reads. */
 export function listUnsettledOperations({
   writer,
   isWriterSettled,

@@ -34,8 +34,9 @@ export class Blocks {
   }
 
   /**
-   * Records the return of an operation that read or wrote the value `key`.
+   * Records that a read, a write or a successful cas has returned.
    *
+   * @param key the value that the operation read or wrote
    * @returns false on a violation, such as a read of a value that nobody wrote
    */
   passReturn(operation: Operation, key: JsonKey, isRead: boolean): boolean {
@@ -57,8 +58,10 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas is sure to be linearizable. That is the case if, at some moment during the
-   * cas, the register cannot have held the expected value `key`.
+   * True if a failed cas is sure to be linearizable: it was called before the write of its expected
+   * value, or it returned after that value was overwritten.
+   *
+   * @param key the value that the cas expected
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -121,8 +124,8 @@ export class Blocks {
   }
 
   /**
-   * Returns the block of a value, after adding the value and its predecessors to it. For example,
-   * if cas(1, 2) wrote the value, the block must also contain 1.
+   * Adds a value to its block, and returns the block. If cas(1, 2) wrote the value, then 1 is added
+   * first, and so on back to the start of the chain.
    *
    * @returns null on a violation, such as two cas operations that both replaced 1
    */
@@ -137,7 +140,7 @@ export class Blocks {
       last = replaced;
     }
     const block = last.block ?? makeBlock(last);
-    // Two cas operations cannot both replace the value `last`.
+    // Two cas operations cannot both replace the same value.
     if (last.next !== null && chain.length > 0) return null;
     for (let next = chain.pop(); next !== undefined; next = chain.pop()) {
       next.block = block;
@@ -151,8 +154,7 @@ export class Blocks {
 }
 
 /**
- * The blocks (cas chains) that still have to be put in order. A block is added as soon as one of
- * its operations returns.
+ * The blocks that are not linearized yet. A block is added when one of its operations returns.
  *
  * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
  * also precede X, the history is not linearizable (Gibbons and Korach 1997).

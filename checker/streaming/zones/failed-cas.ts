@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 
 /** A point in a register's linearization, and the value that the register holds there. */
 export interface Position {
-  /** An index into the unverified part of the linearization. */
+  /** The number of linearized operations between the last cut and this point. */
   readonly at: number;
   readonly held: Json;
 }
@@ -13,8 +13,8 @@ interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * How far the linearization had been built when this cas returned. Operations beyond that point
-   * may need reordering to explain why it failed. Null if the cas is sure to be linearizable.
+   * Where the linearization ended when this cas returned. The next cut must stop there, because the
+   * cas may need a different order of what follows. Null if the cas fits into any order.
    */
   readonly uncertainFrom: Position | null;
 }
@@ -47,8 +47,8 @@ export class FailedCas {
   }
 
   /**
-   * Passes to `append` each failed cas that can be linearized now. A cas qualifies if its expected
-   * value differs from `held`, and all operations that precede it are linearized.
+   * Appends the failed cas operations that can be linearized now. A failed cas(1, 2) is ready when
+   * all earlier operations are linearized and the register holds a value other than 1.
    *
    * @param held the register's current value
    * @param oldestReturn returns the earliest return time of the operations not yet linearized
@@ -66,8 +66,8 @@ export class FailedCas {
   }
 
   /**
-   * True if the operation must wait for a failed cas that precedes it in real time. Only a cas that
-   * may turn out not to be linearizable makes operations wait.
+   * True if a failed cas must be linearized before this operation, because the cas returned before
+   * the operation was called. Ignores a cas that fits into any order.
    */
   mustPrecede({ callAt }: Operation): boolean {
     for (const [{ returnAt }, { uncertainFrom }] of this.#waiting) {

@@ -8,8 +8,8 @@ import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /**
- * The maximum number of operations that may wait for a failed cas to be linearized. If more are
- * waiting, the `Frontier` engine takes over.
+ * The maximum number of operations that a failed cas may hold up. Beyond that, the `Frontier`
+ * engine takes over.
  */
 const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
@@ -27,9 +27,9 @@ export class OrderBuilder {
   readonly #model: Model;
   readonly #cutEvery: number;
   #start: SegmentStart;
-  /** The linearization that was built since the last cut (checkpoint). */
+  /** The part of the linearization that is not verified yet. */
   #order: Operation[] = [];
-  /** The operations that no cut (checkpoint) has verified yet, sorted by call time. */
+  /** The operations that are not verified yet, sorted by call time. */
   readonly #window = new Set<Operation>();
   /** The operations that have returned but are not linearized yet, sorted by return time. */
   readonly #returned = new Set<Operation>();
@@ -55,7 +55,7 @@ export class OrderBuilder {
     return this.#window.size;
   }
 
-  /** True while some failed cas may still turn out not to be linearizable. */
+  /** True if a failed cas is waiting to be linearized and might not fit anywhere. */
   get hasUncertainCas(): boolean {
     return this.#failedCas.uncertainFrom !== null;
   }
@@ -77,7 +77,7 @@ export class OrderBuilder {
    * Records that a failed cas has returned.
    *
    * @param value the value that the cas expected
-   * @param hasRoom true if the cas is sure to be linearizable, however the others are ordered
+   * @param hasRoom true if the cas fits into any order of the other operations
    */
   addFailedCas(operation: Operation, value: Json, hasRoom: boolean): void {
     this.#returned.add(operation);
@@ -86,7 +86,8 @@ export class OrderBuilder {
   }
 
   /**
-   * Appends operations to the linearization, once no future operation can precede them.
+   * Appends settled operations to the linearization. Settled means that no future operation can
+   * precede them.
    *
    * @returns false if this engine must give up, because it cannot linearize a failed cas
    */
@@ -103,7 +104,7 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // `cut` scans all of `#window`, so wait until it can discard at least half of the operations.
+    // A cut scans the whole window, so it pays off only when half of the window is linearized.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;

@@ -62,7 +62,7 @@ export class ZonesStream implements StreamEngine {
     return [this.#order.start];
   }
 
-  /** True while some failed cas may still turn out not to be linearizable. */
+  /** True if a failed cas is waiting to be linearized and might not fit anywhere. */
   get hasUncertainCas(): boolean {
     return this.#order.hasUncertainCas;
   }

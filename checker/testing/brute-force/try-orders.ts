@@ -25,7 +25,7 @@ export function tryOrders(
     (mask, one, i) => (one.outcome === 'info' || !mustHappen(one) ? mask : mask | (1 << i)),
     0,
   );
-  // `a` precedes `b` in real time, or as an earlier sub-operation of the same operation.
+  // Operations are ordered by real time. Sub-operations of one operation also keep their order.
   const isBefore = (a: Operation, b: Operation) =>
     a.returnAt < b.callAt ||
     (a.partOf !== undefined && a.partOf.id === b.partOf?.id && a.partOf.index < b.partOf.index);

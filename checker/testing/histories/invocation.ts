@@ -5,8 +5,9 @@ import type { Chance } from './chance.ts';
 export interface OperationStyle {
   /** Whether every written value is new. */
   readonly unique: boolean;
-  /** For sets: whether to generate reads of the whole set, and whether to generate removes. */
+  /** For sets: whether to generate reads of the whole set. */
   readonly reads: boolean;
+  /** Whether to generate operations that remove an element or delete a key. */
   readonly removes: boolean;
   /** The amount that each `add` adds to a counter; null for random amounts. */
   readonly delta: number | null;

@@ -13,8 +13,9 @@ export interface RunPlan {
   readonly clients: number;
   /** The number of objects, with the keys `k0`, `k1` and so on. Default: one, without a key. */
   readonly keys?: number;
-  /** The percentage of operations that crash, and the percentage of answers that are wrong. */
+  /** The percentage of operations that crash. */
   readonly crashes: number;
+  /** The percentage of answers that are wrong. */
   readonly wrongAnswers: number;
   /** The percentage of events that have the same time as the previous event. */
   readonly equalTimes: number;

@@ -109,7 +109,7 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
  */
 const ORDERED = ['fifo-queue', 'list-append'];
 
-/** Draws the parameters of a history that spans several checkpoints of a streaming check. */
+/** Draws the parameters of a history that is long enough for several streaming cuts. */
 export function longPlan(model: string): (chance: Chance) => RunPlan {
   return (chance) => {
     const plan = { ...smallPlan(model, chance), wrongAnswers: chance.pick([0, 0, 2]) };

@@ -68,8 +68,8 @@ function addVersionEdges(
  * Adds edges between consecutive transactions of each process.
  *
  * @param byCall the rows of the committed transactions, sorted by call time
- * @param hasRealTime whether the graph also gets real-time edges. They make a process edge
- *   redundant, unless the return and the next call have the same timestamp.
+ * @param hasRealTime whether the graph also gets real-time edges. If so, a process edge is needed
+ *   only where a return and the process's next call have the same timestamp.
  */
 export function addProcessEdges(
   graph: Graph,

@@ -36,7 +36,7 @@ export class Graph {
   readonly #firstEdges: Int32Array;
   #edges: Int32Array;
 
-  /** @param junctions how many helper nodes `addJunction` may add later */
+  /** @param junctions the maximum number of junction nodes that will be added */
   constructor(rows: number, hasSnapshotNodes: boolean, junctions: number) {
     this.#rows = rows;
     this.#snapshotOffset = hasSnapshotNodes ? rows : 0;
@@ -98,7 +98,7 @@ export class Graph {
   /**
    * Converts a cycle of graph edges to dependencies between transactions. Omits helper edges.
    *
-   * @param firstInferred edges from this index on come from the write-order search, not from reads
+   * @param firstInferred the index of the first edge that the search for a write order added
    */
   describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);

@@ -24,9 +24,9 @@ export class Paths {
   /** The total number of edges followed by all searches. */
   visitedEdges = 0;
   readonly #graph: Graph;
-  /** For each node, the number of the last search that visited it; 0 if none has. */
+  /** For each node, the id of the latest search that visited it; 0 if none has. Ids start at 1. */
   readonly #searches: Int32Array;
-  /** For each node, the first edge of the shortest path from there to the destination of `find`. */
+  /** For each visited node, the edge to follow to reach the target by a shortest path. */
   readonly #edges: Int32Array;
   readonly #targets: Int32Array;
   #search = 0;
@@ -38,14 +38,14 @@ export class Paths {
     this.#targets = new Int32Array(graph.nodeCount);
   }
 
-  /** True if the latest `find(from, to)` found a path from `node` to `to`. */
+  /** True if the latest search found a path from this node to the target. */
   hasReached(node: number): boolean {
     return this.#searches[node] === this.#search;
   }
 
   /**
-   * Returns the edges of a shortest non-empty path from `from` to `to`. Returns null if every path
-   * is longer than `maxLength`, or has a node that `isAllowed` rejects.
+   * Returns the edges of a shortest non-empty path between two nodes, or null if there is none. The
+   * path may use only allowed nodes, and its length is at most `maxLength`.
    */
   find(
     from: number,
@@ -132,8 +132,7 @@ function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
 /**
  * Finds strongly connected components with Tarjan's algorithm, without recursion.
  *
- * @param roots the start nodes, in the preferred order. The returned `order` differs from it only
- *   where edges require that.
+ * @param roots the nodes to start from. The result keeps their order as far as the edges allow.
  */
 export function findComponents(graph: Graph, roots: Int32Array): Components {
   const column = () => new Int32Array(graph.nodeCount);

@@ -7,7 +7,7 @@ import type { NodeOrder } from './node-order.ts';
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
-  /** Why this choice was forced: the cycle that the opposite order gives. Null for a guess. */
+  /** The cycle that ruled out the opposite order. Null if this choice is only a guess. */
   readonly reason: Conflict | null;
 }
 
@@ -15,8 +15,8 @@ interface Choice {
 interface Conflict {
   readonly edges: readonly Edge[];
   /**
-   * The cycles that justify edges of this one. When one order of two chains gives a cycle, the
-   * search adds edges for the opposite order.
+   * The cycles found earlier that this cycle depends on. Each of them forced a choice, and that
+   * choice added an edge to this cycle.
    */
   readonly reasons: readonly Conflict[];
   /** The indices in `#choices` of the guesses that this cycle depends on. */
@@ -52,8 +52,8 @@ export class WriteOrders {
    * @returns a cycle if there is no such order, or `'late'` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // Guess only after ordering all chains that can go only one way. Otherwise the search could
-    // backtrack on unrelated keys for a long time before it finds a simple violation.
+    // Make all forced choices before the first guess. Otherwise the search could backtrack on
+    // unrelated keys for a long time before it finds a simple violation.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -70,7 +70,7 @@ export class WriteOrders {
   }
 
   /**
-   * Orders two chains of versions if only one of their two orders is free of cycles.
+   * Tries two chains in both orders. If exactly one order avoids a cycle, it keeps that order.
    *
    * @returns a cycle if neither order works, otherwise null
    */
@@ -174,8 +174,8 @@ export class WriteOrders {
   }
 
   /**
-   * Builds the violation to report when two chains give a cycle in either order. It shows the cycle
-   * of the order that was tried first, which is easier to follow.
+   * Builds the violation for two chains that cause a cycle in both orders. It reports the first of
+   * the two cycles, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

@@ -6,7 +6,7 @@ import type { Version, Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
-/** Formats a list for an explanation. A long list is cut to the few elements before index `end`. */
+/** Formats a list for an explanation. A long list shows only a few elements, up to index `end`. */
 export function formatList(list: readonly Json[], end: number = list.length): string {
   const start = Math.max(0, end - MAX_SHOWN_ELEMENTS);
   const shown = list.slice(start, start + MAX_SHOWN_ELEMENTS).map(valueText);
@@ -21,8 +21,8 @@ export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
   /**
-   * The version for each length of the list. If one transaction appends two elements to the empty
-   * list, entries 1 and 2 are both its version.
+   * For each element of the longest read, the version that appended it. Elements are counted from
+   * 1; entry 0 is the initial, empty version.
    */
   readonly #owners: Version[];
 
@@ -108,8 +108,8 @@ export class ListReads {
   }
 
   /**
-   * Builds the finding for a wrong read of a list. If the list has an element that is duplicated or
-   * was never committed, the finding reports that element instead.
+   * Reports a wrong read of a list. A duplicate or uncommitted element in the list takes priority
+   * over the anomaly that the caller names.
    */
   #wrong(
     name: WrongRead['name'],

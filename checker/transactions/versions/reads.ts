@@ -80,7 +80,7 @@ function findRegisterVersion(
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key without writes could be a list as well as a register, so a read may return `[]`.
+  // A key that is never written may really be a list, so a read may return `[]`.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&
@@ -115,7 +115,7 @@ function findRegisterVersion(
  * Orders versions by read-modify-write: a transaction that reads version A and writes version B
  * puts B directly after A.
  *
- * @returns the cycle of a lost update if two transactions updated the same version, otherwise null
+ * @returns a cycle if two transactions updated the same version (a lost update), otherwise null
  */
 function addUpdates(writes: Writes): Cycle | null {
   const { key, initial, versions } = writes;

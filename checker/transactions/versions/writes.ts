@@ -16,8 +16,8 @@ export class Version {
   /** The rows of the transactions whose read returned this version. */
   readonly readers: number[] = [];
   /**
-   * The row of one transaction that saw this version; -1 if none did. A list read sees every
-   * version whose elements it contains.
+   * The row of a transaction that read this version's values; -1 if none did. For a list, reading
+   * [1, 2] also counts for the earlier version [1].
    */
   seenBy = -1;
   /** The adjacent versions, if reads reveal them. */
@@ -34,7 +34,7 @@ export class Version {
     next.previous = this;
   }
 
-  /** Returns this version, its `next`, the `next` of that, and so on. */
+  /** Returns this version and all versions that are linked after it, in order. */
   chain(): Version[] {
     const chain: Version[] = [this];
     for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
@@ -48,7 +48,7 @@ export class Writes {
   readonly key: number;
   readonly isList: boolean;
   readonly initial: Version;
-  /** One version per writing transaction, even a failed one, sorted by the transaction's row. */
+  /** The versions, sorted by row: one for each transaction that writes the key, failed or not. */
   readonly versions: Version[] = [];
   /** A value that was written to this key more than once; undefined if all values are unique. */
   repeated: Json | undefined = undefined;
@@ -86,9 +86,7 @@ export class Writes {
     return version?.row === row ? version : undefined;
   }
 
-  /**
-   * Returns the version that introduced `value`; undefined if no write did, or only a failed one.
-   */
+  /** Returns the version in which this value was written, or undefined. Ignores failed writes. */
   findWriter(value: Json): Version | undefined {
     const version = this.#writers.get(jsonKey(value));
     return version === undefined || this.#hasFailed(version) ? undefined : version;
@@ -125,8 +123,8 @@ export class Writes {
   }
 
   /**
-   * Maps `value` to its version, for `findWriter`. A duplicate is stored in `repeated` instead.
-   * Writes of failed transactions do not count as duplicates.
+   * Records the version in which a value was written. A second write of the same value only sets
+   * `repeated`. Failed writes never count as repeats.
    */
   #add(value: Json, version: Version): void {
     const isTaken =
