@@ -18,7 +18,7 @@ export interface Counterexample {
    * first read or copied. Until then, the counterexample keeps the object's operations in memory.
    */
   readonly explanation: string;
-  /** A linearization, as operation ids, of the history before `violatingOperation` returns. */
+  /** An order of operation ids that explains the history until `violatingOperation` returns. */
   readonly linearizedPrefix: readonly number[];
   /** The operation whose return ends the shortest non-linearizable prefix of the history. */
   readonly violatingOperation: number;
@@ -33,8 +33,8 @@ export interface Counterexample {
    */
   readonly culprits: readonly number[];
   /**
-   * True if no culprit can be spared: the violation at `violatingOperation` disappears if you
-   * remove a read, or all operations on one value. False if minimizing ran out of time.
+   * True if every culprit is necessary: removing any read, or all operations on one value, makes
+   * this violation disappear. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
@@ -56,8 +56,8 @@ export interface PartitionResult {
   /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
   /**
-   * How many answers the checker had explained when it stopped. If a fast engine found a violation,
-   * only the operations that it reported are counted.
+   * How many answers the checker had explained when it stopped. A fast engine reports a violation
+   * as a subset of the operations; in that case only the subset is counted.
    */
   readonly explained: number;
   /** The number of operations with an answer. */

@@ -4,8 +4,8 @@ import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /**
- * The minimum number of operations for calling the model's `simplify`, which rarely pays off for
- * short histories. The minimum does not apply if the caller sets `hardAfter`.
+ * A history with fewer operations than this is not simplified, because that rarely pays off. The
+ * limit does not apply if the caller sets `hardAfter`.
  */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 

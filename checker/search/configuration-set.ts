@@ -112,7 +112,10 @@ export class ConfigurationSet {
     return true;
   }
 
-  /** True if the row at offset `at` uses a subset of the crashed operations that `mask` uses. */
+  /**
+   * True if every crashed operation that is linearized in the stored row is also linearized in
+   * `mask`.
+   */
   #dominates(at: number, mask: ArrayLike<number>): boolean {
     for (let i = this.#keyWords; i < this.#width; i++) {
       if (((this.#rows[at + i] ?? 0) & ~(mask[i - 2] ?? 0)) !== 0) return false;

@@ -81,8 +81,9 @@ export class Configuration {
   }
 
   /**
-   * True if any operation in the group `Timeline.crashed[number]` has been called by now. The
-   * groups are sorted by their first calls.
+   * True if at least one crashed operation of a group has been called by now.
+   *
+   * @param number the index of the group in `Timeline.crashed`; the earliest group comes first
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;

@@ -34,9 +34,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations that an operation of this kind may need in `state`.
-   * Operation A needs a crashed operation C if the model refuses A without C, or if swapping C and
-   * A changes the resulting state.
+   * Returns the classes of crashed operations that are worth trying right before an operation of
+   * this kind. For example, a read of 3 needs a crashed write(3) if `state` is 1.
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -65,8 +64,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations that are known to give different results in different
-   * states, such as appends. It first tests every class in the states `before` and `after`.
+   * Returns the classes of crashed operations whose result depends on the state, such as appends.
+   * They are found by testing each class in the two given states, and in those of earlier calls.
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -75,8 +74,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Tests each class of crashed operations in `state`. Adds a class to `#dependent` if its result
-   * differs from its result in another state.
+   * Applies each class of crashed operations to `state`. A class is added to `#dependent` as soon
+   * as it has produced two different results.
    */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;

@@ -6,7 +6,7 @@ import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 export class FurthestOrder {
   /** How far this order got: the number of returns that it explains. */
   event = 0;
-  /** The index of this order's initial state among those that the search tries. */
+  /** Which initial state this order begins in, as an index into the search's list of them. */
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
@@ -43,7 +43,7 @@ export class FurthestOrder {
     this.#shared = trail.length;
   }
 
-  /** Must be called when the search backtracks, with the new length of its undo log. */
+  /** Records that the search has shortened its undo log to `length`. Call it on every backtrack. */
   undoTo(length: number): void {
     this.#shared = Math.min(this.#shared, length);
   }

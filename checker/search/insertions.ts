@@ -9,11 +9,11 @@ const STEPS_PER_PAUSE = 500;
  * Enumerates the crashed operations worth trying in a configuration.
  *
  * A crashed operation never returns, so it can be postponed until an answered operation needs it.
- * An operation A needs a crashed operation C if the model refuses A without C, or if swapping C and
- * A changes the resulting state.
+ * For example, a read of 3 needs a crashed write(3) if the register holds 1. An operation also
+ * needs a crashed one if the resulting state depends on their order, as with two appends.
  *
  * Each result is an "insertion": a chain of crashed operations, followed by an answered operation
- * that needs all of them. A read-only operation at the end is omitted, because the search
+ * that needs all of them. If that operation is read-only, it is omitted, because the search
  * linearizes it automatically.
  */
 export class Insertions {
@@ -49,12 +49,13 @@ export class Insertions {
   }
 
   /**
-   * Returns the next sequence to try, as indexes into `Timeline.operations`: crashed operations,
-   * then the answered operation that needs them. A read at the end is left out. The search must be
-   * in the configuration that was passed to the constructor.
+   * Returns the next operations to try: a chain of crashed operations, then the answered operation
+   * that needs them. A read-only operation is left out. The search must be in the configuration
+   * that was passed to the constructor.
    *
    * @param several true to allow several crashed operations in a row; must not change between calls
-   * @returns null if the search should check its budget and call again; undefined at the end
+   * @returns indexes into `Timeline.operations`; undefined if nothing is left to try; null if the
+   *   search should check its budget and call again
    */
   next(several: boolean): readonly number[] | null | undefined {
     this.#all ??= this.#insertions(several);
@@ -88,7 +89,11 @@ export class Insertions {
     }
   }
 
-  /** Yields the sequences worth trying that extend `#chain` by `missing` crashed operations. */
+  /**
+   * Extends the chain of crashed operations in every useful way, and yields the results.
+   *
+   * @param missing how many crashed operations to add
+   */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
     const before = this.#along.at(-2);
     const among = before === undefined ? null : this.#classes.dependentOn(before, this.#last);
@@ -118,7 +123,7 @@ export class Insertions {
     }
   }
 
-  /** Yields `[...#chain, write]` for each pending write that needs every operation in `#chain`. */
+  /** Yields the chain plus one pending write, for each write that needs the whole chain. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -144,8 +149,8 @@ export class Insertions {
   }
 
   /**
-   * True if the operation at `position` needs every crashed operation in `#chain` to reach the
-   * state `end`. A crashed operation is needed unless it can be dropped or postponed.
+   * True if the operation at `position` needs the whole chain of crashed operations. False if one
+   * of them can be dropped or postponed, and the final state is still `end`.
    */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, index) => {

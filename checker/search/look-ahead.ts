@@ -15,11 +15,11 @@ export class LookAhead {
   readonly #states: States;
   readonly #isPure: readonly boolean[];
   readonly #replaces: readonly boolean[];
-  /** Entry i is the number of overwrites, such as puts, among the first i operations called. */
+  /** Entry i counts the overwrites (such as puts) before index i in `Timeline.operations`. */
   readonly #replacingBefore: Int32Array;
-  /** The latest return time of any answer that was used to rule out an order. */
+  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** The cache of `canReach`: for each state, the last `answer` for which it returned true. */
+  /** Remembers, for each state, the last read whose result began with that state. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
@@ -54,7 +54,11 @@ export class LookAhead {
     return NONE;
   }
 
-  /** True if the result of the read at position `answer` begins with `state`. */
+  /**
+   * True if `state` is a prefix of a read's result.
+   *
+   * @param answer the read's index in `Timeline.operations`; NONE accepts every state
+   */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
     const read = this.#operation(answer);

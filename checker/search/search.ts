@@ -25,14 +25,14 @@ export interface SearchOptions {
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** The latest return time of any answer that the model's `simplify` relied on. */
+  /** How far the model looked ahead to simplify the operations: the latest return time it used. */
   readonly knownAt?: number;
 }
 
 /** A configuration that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** The length that the undo log had before the step into this configuration. */
+  /** The length of the undo log at the previous configuration. Backtracking returns to it. */
   readonly trail: number;
 }
 
@@ -92,7 +92,7 @@ export class Search {
   readonly #stack: Frame[] = [];
   #entry: Entry | null;
   readonly #starts: readonly number[];
-  /** The index in `#starts` of the current order's initial state. */
+  /** Which initial state the search is trying now, as an index into `#starts`. */
   #start = 0;
   #spent = 0;
   /**
@@ -176,8 +176,8 @@ export class Search {
   }
 
   /**
-   * True if the answer of `violatingOperation` may in fact be correct. The search looks ahead, so
-   * it can get stuck before it reaches the wrong answer.
+   * True if the search may have got stuck before it reached the wrong answer, because it looks
+   * ahead. In that case, `violatingOperation` may name an operation whose answer is correct.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -320,7 +320,7 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // If pruning has proven a violation, stop early: searching on only improves the explanation.
+      // Stop early if pruning has proven a violation. More steps only improve the explanation.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

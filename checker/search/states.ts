@@ -6,8 +6,8 @@ import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
 /**
- * The maximum number of distinct operations for which every state transition is cached. With more,
- * the search caches only recent transitions.
+ * The search caches all state transitions if there are at most this many kinds of operations.
+ * Otherwise it caches only recent ones.
  */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
@@ -21,7 +21,7 @@ const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
 
-/** Gives each state a number, and caches the model's transitions between states. */
+/** Gives each state an id, and caches the model's transitions between states. */
 export class States {
   readonly #model: Model;
   readonly #kinds: Kinds;
@@ -31,7 +31,7 @@ export class States {
   readonly #rowLength: number;
   readonly #recent: RecentSteps | null;
 
-  /** The model's initial state gets number 0. */
+  /** The model's initial state gets the id 0. */
   constructor(model: Model, kinds: Kinds, memory: Memory) {
     this.#model = model;
     this.#kinds = kinds;
@@ -47,7 +47,7 @@ export class States {
     return this.#numbers.isFull;
   }
 
-  /** Returns the number of a state, or -1 if there is no memory to store it. */
+  /** Returns the state's id, or -1 if there is no memory to store the state. */
   intern(state: Json): number {
     return this.#numbers.intern(state);
   }
@@ -57,8 +57,8 @@ export class States {
   }
 
   /**
-   * The number of the state after an operation of this kind. It is -1 if the model refuses the
-   * operation, or if there is no memory for the state.
+   * Applies an operation of this kind to a state, and returns the id of the new state. Returns -1
+   * if the model refuses the operation, or if memory has run out.
    */
   after(state: number, kind: number): number {
     if (this.#recent !== null) return this.#recent.after(state, kind, this.#compute);
@@ -121,7 +121,7 @@ class RecentSteps {
   }
 }
 
-/** Gives each state a number, starting at 0. Equal states get the same number. */
+/** Gives each state an id, starting at 0. Equal states get the same id. */
 export class StateNumbers {
   readonly #model: Model;
   readonly #memory: Memory;
@@ -149,7 +149,7 @@ export class StateNumbers {
     return this.#states[number] as Json;
   }
 
-  /** Returns the state's number, or -1 if the state is new and there is no memory to store it. */
+  /** Returns the state's id, or -1 if the state is new and there is no memory to store it. */
   intern(state: Json): number {
     const key = this.#model.keyOf(state);
     const known = this.#numbers.get(key);

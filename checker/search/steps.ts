@@ -69,7 +69,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
-  /** The latest return time of any answer that was used to rule out an order. */
+  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;

@@ -6,10 +6,7 @@ import { Kinds } from './operation-kinds.ts';
 /** No slot, no class, or no operation. */
 export const NONE = -1;
 
-/**
- * The average number of moves per operation at which `orderByReturn` gives up its insertion sort
- * and uses the built-in sort.
- */
+/** The budget of the insertion sort, per operation. If it runs out, the built-in sort is used. */
 const MAX_MOVES_PER_OPERATION = 64;
 
 /**
@@ -49,9 +46,9 @@ export interface Timeline {
   readonly classOf: readonly number[];
   /** The order in which sub-operations must take effect; null if there are no sub-operations. */
   readonly sequences: Sequences | null;
-  /** The number of 32-bit words in `Configuration.mask` for operations that did not crash. */
+  /** How many 32-bit words of a mask hold the slots, which are the bits of pending operations. */
   readonly slotWords: number;
-  /** The number of 32-bit words at the end of `Configuration.mask` for crashed operations. */
+  /** How many 32-bit words of a mask hold the bits of crashed operations. These words come last. */
   readonly crashedWords: number;
 }
 

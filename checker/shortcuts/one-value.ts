@@ -7,13 +7,11 @@ import type { Search } from '../search/search.ts';
 import { searchPart } from './search-part.ts';
 import { WholeReads } from './whole-reads.ts';
 
-/**
- * The steps per operation that each element's search gets in addition to its part of `maxSteps`.
- */
+/** Each element's search gets a share of the step budget, plus this many steps per operation. */
 const STEPS_PER_OPERATION = 10;
 /**
- * The number of elements in read results that `decideByValue` accepts per step of its budget. It
- * skips histories with more.
+ * This many elements in read results count as one step. The shortcut is skipped if the reads are
+ * too large for its step budget.
  */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 

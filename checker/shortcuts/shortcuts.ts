@@ -17,7 +17,7 @@ const STEPS_PER_CONFIGURATION = 10;
  * short: this many steps take about a second with a slow model.
  */
 const MAX_STEPS = 200_000;
-/** If an object has at most this many operations, its violation is minimized without shortcuts. */
+/** A violation among at most this many operations is quick to minimize, so it needs no shortcut. */
 const MAX_OPERATIONS_TO_MINIMIZE = 100;
 
 /** The result of a shortcut that decided an object. */
@@ -37,8 +37,8 @@ export type Shortcut =
  */
 export class Shortcuts {
   /**
-   * The value of `Search.entered` at which the shortcuts are tried next. It counts configurations
-   * instead of time, so every machine gets the same result.
+   * The next attempt is due when the search has entered this many configurations. Unlike a timer,
+   * this gives the same result on every machine.
    */
   nextAttemptAt: number = FIRST_ATTEMPT_AT;
   readonly #operations: readonly Operation[];
@@ -107,8 +107,8 @@ export class Shortcuts {
   }
 
   /**
-   * Returns the window with the original culprits in place of those that `simplify` rewrote. Adds
-   * the operations that the rewrite relied on, such as the read that shows where an append landed.
+   * Translates a window's simplified culprits back into the original operations. This can add
+   * culprits, such as the read that shows where an append landed.
    */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));

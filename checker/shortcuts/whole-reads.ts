@@ -13,7 +13,7 @@ interface Sightings {
   readonly indices: number[];
 }
 
-/** The maximum number of reads to keep among those that overlap one add or remove. */
+/** An add or remove may overlap many reads. At most this many of them are kept. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
@@ -44,8 +44,8 @@ export class WholeReads {
   /**
    * Returns the reads, reduced to the element `key`: for element 1, a read of [1, 2] becomes [1].
    *
-   * @param own the operations on that element. Pass them to get fewer reads: only those during or
-   *   right after these operations, and those in which the element appears or disappears.
+   * @param own the operations on that element. If given, a read is kept only if it runs during or
+   *   right after one of them, or if it shows the element appear or disappear.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

@@ -16,29 +16,23 @@ export interface RefutedWindow {
    * marked as crashed (`info`).
    */
   readonly operations: readonly Operation[];
-  /**
-   * The model for explaining the violation. Its initial state is the start state from which the
-   * most answers can be explained.
-   */
+  /** The model for the explanation. It starts in the state that explains the most answers. */
   readonly model: Model;
   /** Whether every culprit is necessary. */
   readonly minimal: boolean;
   /**
-   * True if `operations` were rewritten by the model's `simplify`; `culprits` never are. A
-   * rewritten window proves a violation only for the object's real initial state.
+   * True if the model has simplified `operations`. The window then proves a violation only if the
+   * object starts in its real initial state. `culprits` always holds original operations.
    */
   readonly isSimplified?: boolean;
 }
 
 const SIZES = [1, 2, 4, 8, 16, 32];
-/** The window sizes that `refuteAfter` tries. It scans many windows, so they must be small. */
+/** The window sizes for scanning a history. They are small because a scan tries many windows. */
 const SHORT_SIZES = [2, 4];
-/**
- * The step limit of each quick search in `refuteAfter` and `#findModelBeforeLast`. Most of these
- * searches need far fewer steps.
- */
+/** The step limit for a quick search of one window. Most such searches need far fewer steps. */
 const STEPS_FOR_SHORT = 1_000;
-/** The length of a list or string that costs one step when it is tried as a start state. */
+/** Long start states cost more to try: this many list elements or characters count as one step. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
@@ -51,10 +45,10 @@ export class Windows {
   readonly #operations: readonly Operation[];
   readonly #picker: WindowPicker;
   #states: readonly Json[] | null;
-  /** The largest step budget that `findReachableStates` has been given so far. */
+  /** The step budget of the last attempt to list all states. A retry needs a larger budget. */
   #lookedFor = 0;
   #stepsLeft = 0;
-  /** All return times, sorted. `refuteAfter` has examined the first `#lookedAt` of them. */
+  /** All return times, in ascending order. `#lookedAt` is the index of the next one to scan. */
   #answers: readonly number[] | null = null;
   #lookedAt = 0;
 
@@ -89,10 +83,8 @@ export class Windows {
   }
 
   /**
-   * Looks for a violation in short windows of operations. Each return after `moment` is tried as
-   * the end of a window. If the steps run out, the next call continues the scan.
-   *
-   * @param moment the history before this time is known to be linearizable
+   * Looks for a violation in every short window that ends after the time `moment`. If the steps run
+   * out, the next call continues the scan.
    */
   refuteAfter(moment: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
@@ -148,8 +140,10 @@ export class Windows {
   }
 
   /**
-   * Returns a copy of the model with a start state from which only the last answer is wrong. This
-   * makes the explanation blame that answer. Returns null if no such state is found.
+   * Looks for a start state that explains every answer but the last, so that the explanation blames
+   * the last one.
+   *
+   * @returns a copy of the model that starts in that state, or null if none is found
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
     const last = operations.reduce((one, other) =>
@@ -164,11 +158,10 @@ export class Windows {
   }
 
   /**
-   * Tries to prove that the operations have no linearization from any start state. Returns null if
-   * they have one, or if the steps run out.
+   * Tries to prove that the operations have no linearization from any start state.
    *
-   * @returns the model for explaining the violation, set to the start state from which the search
-   *   got furthest
+   * @returns a copy of the model that starts in the state that explains the most answers. Null if a
+   *   linearization exists, or if the steps run out.
    */
   #refute(operations: readonly Operation[], maxSteps = Number.POSITIVE_INFINITY): Model | null {
     if (this.#states !== null) {
@@ -184,7 +177,7 @@ export class Windows {
   }
 
   #startModelAt(state: Json): Model {
-    // Omit the verifier `firstWrong`: it ignores `init`, so it would not start at `state`.
+    // Drop the model's own order check, `firstWrong`: it would ignore the new initial state.
     const { firstWrong: _, ...model } = this.#model;
     return { ...model, init: () => state, isInitialUnknown: false };
   }

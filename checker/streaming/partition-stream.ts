@@ -64,7 +64,7 @@ export class PartitionStream {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Expand only once: the engine must get the same objects for the call and for the return.
+      // Cache the sub-operations: the engine must get the same instances at call and at return.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -126,8 +126,9 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // `zones` has not decided whether an earlier cas mismatch was possible, so that cas may be the
-    // first wrong answer. Find out by replaying the unverified events with `Frontier`.
+    // An earlier cas reported a mismatch, and the `zones` engine could not tell if that was right.
+    // It may be the first wrong answer, so check the unverified events again with the general
+    // engine.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -176,8 +177,8 @@ export class PartitionStream {
 interface Continuation {
   readonly frontier: Frontier;
   /**
-   * The correction to add to `PartitionStream.explained`. It is -2 if the frontier explains two
-   * answers fewer than `zones` did, and 0 if it explains them all.
+   * The change in the number of explained answers: 0 or negative. It is negative if the frontier
+   * stopped before it had replayed all events.
    */
   readonly explained: number;
   /** Why the replay stopped early, and at which operation. Null if it replayed all events. */

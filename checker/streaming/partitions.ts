@@ -14,7 +14,7 @@ export class Partitions {
   hasGivenUp = false;
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, PartitionStream>();
-  /** The objects that are delaying a return, in case a call with the same time still arrives. */
+  /** The objects whose queues hold back a return, because a call with the same time may follow. */
   readonly #withReturns = new Set<PartitionStream>();
   readonly #kept: KeptOperations<PartitionStream>;
   #time = Number.NEGATIVE_INFINITY;

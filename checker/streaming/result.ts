@@ -18,8 +18,8 @@ export interface StreamViolation {
    */
   readonly violatingOperation: number;
   /**
-   * The counterexample that `check` would give if the history ended when `violatingOperation`
-   * returned. Null if time ran out, or if the object's history did not fit in `keptOperations`.
+   * The counterexample that `check` gives for the history up to this violation. Null if time ran
+   * out, or if the object's operations were dropped to stay within `keptOperations`.
    */
   readonly counterexample: Counterexample | null;
   /**

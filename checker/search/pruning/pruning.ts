@@ -28,7 +28,7 @@ export class Pruning {
     this.#states = states;
   }
 
-  /** The latest return time of any answer that was used to rule out an order. */
+  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -58,8 +58,8 @@ export class Pruning {
   }
 
   /**
-   * True if the remaining operations may still have a linearization after the operation at
-   * `position` changes `state` to `next`.
+   * True if a step is worth taking; false if it is known to be a dead end. In this step, the
+   * operation at `position` changes `state` to `next`.
    */
   allows(state: number, next: number, position: number): boolean {
     if (next !== state && this.#requiredValues?.canReplace(state, position) === false) return false;
@@ -67,8 +67,8 @@ export class Pruning {
   }
 
   /**
-   * Linearizes the pending writes whose values nobody reads, so that the write at `position`
-   * overwrites them at once. Does nothing if that operation is not a write.
+   * Linearizes the pending writes whose values nobody reads. The write at `position` comes next and
+   * overwrites them, so they do no harm. Does nothing if that operation is not a write.
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);

@@ -16,33 +16,33 @@ import { NONE, type Timeline } from '../timeline.ts';
  *   because that cas may have seen the value.
  */
 export class RequiredValues {
-  /** The latest return time of any answer that was used to rule out an order. */
+  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
   /**
-   * The value that each kind of operation must find, such as a in cas(a, b). Values are stored as
-   * their ids from `#numbers`; NONE means no value.
+   * For each kind of operation, the id of the value that it requires, or NONE.
+   * For example, cas(1, 2) requires the value 1.
    */
   readonly #required: readonly number[];
   /**
-   * The value that each kind of operation writes, such as b in cas(a, b). Values are stored as
-   * their ids from `#numbers`; NONE means no value.
+   * For each kind of operation, the id of the value that it writes, or NONE.
+   * For example, cas(1, 2) writes the value 2.
    */
   readonly #set: readonly number[];
   /** For each kind of operation, true if it completed with `ok` and so must be linearized. */
   readonly #hasAnswer: readonly boolean[];
   readonly #mayInsert: boolean;
   /**
-   * For each kind of operation, true if others can depend on its value without reading it. For
-   * example, an append depends on the list that it extends.
+   * For each kind of operation, true if the value that it writes matters even if nobody reads it.
+   * For example, an append may extend a list that was written.
    */
   readonly #isNeeded: readonly boolean[];
-  /** For each value, the number of `ok` operations that must find it and are not linearized yet. */
+  /** For each value, how many remaining `ok` operations require it, such as reads that saw it. */
   readonly #readers: number[];
-  /** For each value, the number of crashed operations that expect it and are not linearized yet. */
+  /** For each value, how many remaining crashed operations require it in order to take effect. */
   readonly #possibleReaders: number[];
   /** How many remaining operations can set each value. */
   readonly #setters: number[];
@@ -105,8 +105,8 @@ export class RequiredValues {
   }
 
   /**
-   * Linearizes the pending writes whose values nobody reads, so that the write at `position`
-   * overwrites them at once. Does nothing if that operation is not a write.
+   * Linearizes the pending writes whose values nobody reads. The write at `position` comes next and
+   * overwrites them, so they do no harm. Does nothing if that operation is not a write.
    *
    * @param next the state after the operation at `position`
    */
@@ -131,7 +131,7 @@ export class RequiredValues {
     return this.#required[kind] === NONE && this.#set[kind] !== NONE;
   }
 
-  /** Whether the operation writes a value that no remaining operation requires. */
+  /** True if the operation is an unread write: no remaining operation requires its value. */
   #canInsert(position: number): boolean {
     const kind = this.#kindOf[position] as number;
     if (!this.#isWrite(position) || this.#isNeeded[kind] === true) return false;

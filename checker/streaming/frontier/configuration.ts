@@ -12,7 +12,7 @@ export interface Step {
  * only one of them is kept.
  */
 export interface Configuration {
-  /** The object's state, as the number that `LiveStates` gave it. */
+  /** The id of the object's state in `LiveStates`. */
   state: number;
   /**
    * The pending operations that have taken effect, as a bit set. `PendingOperations` assigns bits.
@@ -22,9 +22,7 @@ export interface Configuration {
   readonly used: number;
   /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
   steps: Step | null;
-  /**
-   * This configuration's ancestor at the last cut (checkpoint), as an index into `Frontier.starts`.
-   */
+  /** Where this configuration's order began at the last cut, as an index into `Frontier.starts`. */
   from: number;
 }
 

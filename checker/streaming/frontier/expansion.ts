@@ -151,7 +151,7 @@ export class Expansion {
     this.#todo[one.used]?.push(one);
   }
 
-  /** Adds the configuration to the results, with the returning operation's bit freed for reuse. */
+  /** Adds the configuration to the results, and frees the returning operation's bit in its mask. */
   #passReturn(one: Configuration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);

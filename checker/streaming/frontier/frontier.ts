@@ -9,8 +9,8 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * The maximum number of configurations at which a cut (checkpoint) happens on schedule. With more,
- * the cut is postponed, because it has to verify one order per configuration.
+ * A cut (checkpoint) is postponed while there are more configurations than this, because it has to
+ * verify one order for each.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
 /** A cut (checkpoint) is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */

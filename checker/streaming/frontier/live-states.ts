@@ -7,12 +7,12 @@ import { StateNumbers } from '../../search/states.ts';
 /** Unused states are discarded only when the total number of states exceeds this. */
 const MAX_STATES_BEFORE_CLEANUP = 256;
 
-/** Gives each state a number, and can forget the states that no configuration uses any more. */
+/** Gives each state an id, and can forget the states that no configuration uses any more. */
 export class LiveStates {
   readonly #model: Model;
   readonly #numbers: StateNumbers;
 
-  /** @param first the initial state, which gets number 0 */
+  /** @param first the initial state, which gets the id 0 */
   constructor(model: Model, memory: Memory, first: Json) {
     this.#model = model;
     this.#numbers = new StateNumbers(model, memory);
@@ -33,8 +33,8 @@ export class LiveStates {
   }
 
   /**
-   * Applies the operation to a state, and returns the number of the resulting state. Returns -1 if
-   * the model refuses the operation, or if memory has run out.
+   * Applies the operation to a state, and returns the id of the new state. Returns -1 if the model
+   * refuses the operation, or if memory has run out.
    */
   after(state: number, operation: Operation): number {
     const before = this.at(state);
@@ -44,9 +44,9 @@ export class LiveStates {
   }
 
   /**
-   * Discards all states except those in `live`. Does nothing while only few states are unused.
+   * Discards all states except those in `live`. Does nothing if that would free little memory.
    *
-   * @returns a map from old to new state numbers, or null if nothing was discarded
+   * @returns a map from old to new state ids, or null if nothing was discarded
    */
   forgetUnused(live: Iterable<number>, liveCount: number): Map<number, number> | null {
     if (this.size <= MAX_STATES_BEFORE_CLEANUP || this.size <= liveCount * 4) return null;

@@ -52,15 +52,15 @@ export function findSegmentProblem(
 
 /**
  * Returns the functions that express a state as operations, such as write(3) for a register that
- * holds 3. Only built-in models qualify: a custom model may copy `states` from a different model.
+ * holds 3. Returns null for a custom model, which may have copied them from an unrelated model.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
 /**
- * Returns a copy of the model that accepts an order only if it leads from the state `from` to the
- * state `to`. Only the verifier `firstWrong` is replaced.
+ * Returns a copy of the model for verifying one segment. The copy's `firstWrong` check accepts an
+ * order only if it starts in the state `from` and ends in the state `to`.
  */
 function anchorModel(
   model: Model,
