@@ -3,11 +3,11 @@
 package rpc
 
 import (
-	"bytes"
-	"encoding/gob"
 	"encoding/json"
+	"fmt"
 	"io"
 	"log"
+	"math/rand/v2"
 	"reflect"
 	"strings"
 	"sync"
@@ -21,14 +21,6 @@ type message struct {
 	Body json.RawMessage `json:"body"`
 }
 
-// call is the body of a call and of its reply.
-type call struct {
-	Type   string `json:"type"`
-	ID     int
-	Method string `json:",omitempty"`
-	Data   []byte // arguments or reply: gob, which becomes base64 in JSON
-}
-
 // ClientEnd calls the methods of one other server.
 type ClientEnd struct {
 	server string
@@ -40,16 +32,25 @@ type wire struct {
 	mu      sync.Mutex
 	me      string
 	out     io.Writer
-	lastID  int
-	replies map[int]chan []byte
+	lastID  int64
+	replies map[int64]chan body
+}
+
+// newWire begins with a random id. Otherwise, a late reply to a call from before a restart would
+// answer a new call. The ids stay below 2^53, so they are exact in every reader of JSON.
+func newWire(me string, out io.Writer) *wire {
+	return &wire{me: me, out: out, lastID: rand.Int64N(1e14), replies: map[int64]chan body{}}
 }
 
 // callTimeout is how long a Call waits until it considers the request or its reply lost.
 const callTimeout = time.Second
 
 // Call calls a method such as "Raft.RequestVote" on the other server. It returns false if no reply came.
+//
+//	{"type":"RequestVote","msg_id":7,"Term":2,"CandidateId":1,"LastLogIndex":0,"LastLogTerm":0}
+//	{"type":"RequestVoteReply","in_reply_to":7,"Term":2,"VoteGranted":true}
 func (e *ClientEnd) Call(method string, args any, reply any) bool {
-	received := make(chan []byte, 1)
+	received := make(chan body, 1)
 	e.mu.Lock()
 	e.lastID++
 	id := e.lastID
@@ -61,76 +62,54 @@ func (e *ClientEnd) Call(method string, args any, reply any) bool {
 		e.mu.Unlock()
 	}()
 
-	e.send(e.server, call{Type: "call", ID: id, Method: method, Data: encode(reflect.ValueOf(args))})
+	name := method[strings.LastIndex(method, ".")+1:]
+	e.send(e.server, encodeBody(name, "msg_id", id, reflect.ValueOf(args)))
+	timeout := time.NewTimer(callTimeout)
+	defer timeout.Stop()
 	select {
-	case data := <-received:
-		decode(data, reflect.ValueOf(reply))
+	case b := <-received:
+		b.decode(reflect.ValueOf(reply))
 		return true
-	case <-time.After(callTimeout):
+	case <-timeout.C:
 		return false
 	}
 }
 
 // onReply wakes the Call that waits for this reply.
-func (w *wire) onReply(c call) {
+func (w *wire) onReply(b body) {
+	var id int64
+	unmarshal(b["in_reply_to"], &id)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if received := w.replies[c.ID]; received != nil {
-		received <- c.Data
-		delete(w.replies, c.ID)
+	if received := w.replies[id]; received != nil {
+		received <- b
+		delete(w.replies, id)
 	}
 }
 
 // onCall finds the method, calls it, and sends the reply.
-func (w *wire) onCall(from string, c call, raft any) {
-	_, name, _ := strings.Cut(c.Method, ".")
+func (w *wire) onCall(from string, b body, raft any) {
+	var name string
+	var id int64
+	unmarshal(b["type"], &name)
+	unmarshal(b["msg_id"], &id)
 	method := reflect.ValueOf(raft).MethodByName(name)
 	if !method.IsValid() {
-		log.Fatalf("%s called %s, but there is no such method", from, c.Method)
+		log.Fatalf("%s called %s, but there is no such method", from, name)
 	}
 	args := reflect.New(method.Type().In(0))
 	reply := reflect.New(method.Type().In(1).Elem())
-	decode(c.Data, args)
+	b.decode(args)
 	method.Call([]reflect.Value{args.Elem(), reply})
-	w.send(from, call{Type: "reply", ID: c.ID, Data: encode(reply)})
+	w.send(from, encodeBody(name+"Reply", "in_reply_to", id, reply))
 }
 
-func (w *wire) send(dest string, body any) {
-	line := marshal(message{Src: w.me, Dest: dest, Body: marshal(body)})
+// send writes a message. Its body must be JSON without line breaks.
+func (w *wire) send(dest string, body []byte) {
+	line := fmt.Appendf(nil, `{"src":%q,"dest":%q,"body":%s}`+"\n", w.me, dest, body)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if _, err := w.out.Write(append(line, '\n')); err != nil {
+	if _, err := w.out.Write(line); err != nil {
 		log.Fatal(err)
-	}
-}
-
-func encode(value reflect.Value) []byte {
-	var data bytes.Buffer
-	if err := gob.NewEncoder(&data).EncodeValue(value); err != nil {
-		log.Fatal(err)
-	}
-	return data.Bytes()
-}
-
-func decode(data []byte, value reflect.Value) {
-	if err := gob.NewDecoder(bytes.NewReader(data)).DecodeValue(value); err != nil {
-		log.Fatal(err)
-	}
-}
-
-func marshal(value any) []byte {
-	text, err := json.Marshal(value)
-	if err != nil {
-		log.Fatal(err)
-	}
-	return text
-}
-
-// unmarshal keeps all digits of numbers.
-func unmarshal(text []byte, value any) {
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.UseNumber()
-	if err := decoder.Decode(value); err != nil {
-		log.Fatalf("%v: %s", err, text)
 	}
 }

@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"bytes"
 	"encoding/gob"
 	"log"
 	"os"
@@ -40,7 +41,24 @@ func OpenPersister(path string) *Persister {
 func (p *Persister) Save(raftstate []byte, snapshot []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.saved.RaftState, p.saved.Snapshot = raftstate, snapshot
+	p.save(raftstate, snapshot)
+}
+
+// SaveStateAndSnapshot is the name of Save in the labs before 2023.
+func (p *Persister) SaveStateAndSnapshot(raftstate []byte, snapshot []byte) {
+	p.Save(raftstate, snapshot)
+}
+
+// SaveRaftState keeps the snapshot. The labs before 2023 use it.
+func (p *Persister) SaveRaftState(raftstate []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.save(raftstate, p.saved.Snapshot)
+}
+
+func (p *Persister) save(raftstate []byte, snapshot []byte) {
+	// The caller may reuse its slices, as with the persister of the course.
+	p.saved.RaftState, p.saved.Snapshot = bytes.Clone(raftstate), bytes.Clone(snapshot)
 	if err := p.write(); err != nil {
 		log.Fatal(err)
 	}

@@ -30,6 +30,8 @@ type ApplyMsg struct {
 	CommandValid bool
 	Command      any
 	CommandIndex int
+
+	SnapshotValid bool
 }
 
 type AppendArgs struct {
@@ -50,7 +52,7 @@ func Make(peers []*ClientEnd, me int, persister *Persister, applyCh chan ApplyMs
 	old := rf.state
 	go func() {
 		for i, command := range old.Log {
-			applyCh <- ApplyMsg{true, command, old.First + i}
+			applyCh <- ApplyMsg{true, command, old.First + i, false}
 		}
 	}()
 	return rf
@@ -86,7 +88,7 @@ func (rf *fakeRaft) Append(args *AppendArgs, reply *AppendReply) {
 	rf.state.Log = append(rf.state.Log, args.Command)
 	rf.save(rf.persister.ReadSnapshot())
 	rf.mu.Unlock()
-	rf.applyCh <- ApplyMsg{true, args.Command, args.Index}
+	rf.applyCh <- ApplyMsg{true, args.Command, args.Index, false}
 	reply.Success = true
 }
 
@@ -167,15 +169,47 @@ func TestServe(t *testing.T) {
 }
 
 func TestCallWithoutReply(t *testing.T) {
-	end := &ClientEnd{server: "n2", wire: &wire{out: io.Discard, replies: map[int]chan []byte{}}}
+	end := &ClientEnd{server: "n2", wire: newWire("n1", io.Discard)}
 	if end.Call("Raft.Append", &AppendArgs{}, &AppendReply{}) {
 		t.Error("Call returned true")
 	}
 }
 
+func TestIDsDifferAfterRestart(t *testing.T) {
+	if newWire("n1", io.Discard).lastID == newWire("n1", io.Discard).lastID {
+		t.Error("both starts begin with the same id")
+	}
+}
+
+func TestStoreSkipsCommandsOfRaft(t *testing.T) {
+	s := &store{raft: &fakeRaft{}, values: map[string]json.RawMessage{}}
+	for i, command := range []any{nil, 0, "no-op", struct{}{}} {
+		s.apply(ApplyMsg{CommandValid: true, Command: command, CommandIndex: i})
+	}
+	if len(s.values) > 0 {
+		t.Errorf("the store has %s", s.values)
+	}
+}
+
+// refusingRaft is from 2021, and finds every snapshot too old.
+type refusingRaft struct{ fakeRaft }
+
+func (*refusingRaft) CondInstallSnapshot(int, int, []byte) bool { return false }
+
+func TestStoreAsksBeforeItInstalls(t *testing.T) {
+	for raft, want := range map[Raft]int{&fakeRaft{}: 1, &refusingRaft{}: 0} {
+		s := &store{raft: raft, values: map[string]json.RawMessage{}}
+		s.install(1, 50, []byte(`{"x":1}`))
+		if len(s.values) != want {
+			t.Errorf("%T: the store has %s", raft, s.values)
+		}
+	}
+}
+
 func TestPersister(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "n1.state")
-	OpenPersister(path).Save([]byte("state"), []byte("snapshot"))
+	OpenPersister(path).Save([]byte("old"), []byte("snapshot"))
+	OpenPersister(path).SaveRaftState([]byte("state"))
 	// What a crash leaves of a Save must not matter.
 	if err := os.WriteFile(path+".new", []byte("half"), 0o644); err != nil {
 		t.Fatal(err)

@@ -6,10 +6,11 @@ import (
 	"log"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
-// Raft has the methods of your Raft that the store calls. If there is also Snapshot(index int, snapshot []byte), it is called,
-// too.
+// Raft has the methods of your Raft that the store calls. It also calls Snapshot and CondInstallSnapshot, if your
+// Raft has them.
 type Raft interface {
 	Start(command any) (index int, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
@@ -17,7 +18,9 @@ type Raft interface {
 
 // Serve runs a node: a key-value store on your Raft. Pass the function Make of your lab.
 func Serve[R Raft, ApplyMsg any](makeRaft func([]*ClientEnd, int, *Persister, chan ApplyMsg) R) {
-	serve(os.Stdin, os.Stdout, os.Getenv("SPLITBRAIN_DATA"), makeRaft)
+	out := os.Stdout
+	os.Stdout = os.Stderr // what your Raft prints goes to its log, not between the messages
+	serve(os.Stdin, out, os.Getenv("SPLITBRAIN_DATA"), makeRaft)
 }
 
 func serve[R Raft, ApplyMsg any](
@@ -35,7 +38,7 @@ func serve[R Raft, ApplyMsg any](
 	}
 	unmarshal(first.Body, &init)
 
-	w := &wire{me: init.NodeID, out: out, replies: map[int]chan []byte{}}
+	w := newWire(init.NodeID, out)
 	var peers []*ClientEnd
 	me := 0
 	for i, id := range init.NodeIDs {
@@ -54,7 +57,7 @@ func serve[R Raft, ApplyMsg any](
 			s.apply(m)
 		}
 	}()
-	w.send(first.Src, answer{Type: "init_ok", InReplyTo: init.MsgID})
+	w.send(first.Src, marshal(answer{Type: "init_ok", InReplyTo: init.MsgID}))
 
 	for {
 		var m message
@@ -63,15 +66,16 @@ func serve[R Raft, ApplyMsg any](
 		} else if err != nil {
 			log.Fatal("standard input: ", err)
 		}
-		var c call
-		unmarshal(m.Body, &c)
-		switch c.Type {
-		case "call":
-			go w.onCall(m.Src, c, raft)
-		case "reply":
-			w.onReply(c)
-		default:
+		if !slices.Contains(init.NodeIDs, m.Src) {
 			go s.onRequest(m)
+			continue
+		}
+		var b body
+		unmarshal(m.Body, &b)
+		if b["in_reply_to"] != nil {
+			w.onReply(b)
+		} else {
+			go w.onCall(m.Src, b, raft)
 		}
 	}
 }

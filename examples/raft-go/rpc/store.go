@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"reflect"
+	"strings"
 	"sync"
 )
 
@@ -37,7 +38,7 @@ func (s *store) onRequest(m message) {
 	unmarshal(m.Body, &r)
 	if r.Type == "leads" { // splitbrain asks this to aim faults at the leader
 		_, isLeader := s.raft.GetState()
-		s.send(m.Src, answer{Type: "leads_ok", InReplyTo: r.MsgID, Value: isLeader})
+		s.send(m.Src, marshal(answer{Type: "leads_ok", InReplyTo: r.MsgID, Value: isLeader}))
 		return
 	}
 
@@ -45,21 +46,35 @@ func (s *store) onRequest(m message) {
 	s.waiting.Store(command, true)
 	if _, _, isLeader := s.raft.Start(command); !isLeader {
 		s.waiting.Delete(command)
-		s.send(m.Src, answer{Type: "error", InReplyTo: r.MsgID, Code: 11, Text: "this node is not the leader"})
+		s.send(m.Src, marshal(answer{Type: "error", InReplyTo: r.MsgID, Code: 11, Text: "this node is not the leader"}))
 	}
 }
 
 // apply handles a message from applyCh. Its type is your lab's ApplyMsg, so its fields are found by name.
 func (s *store) apply(applyMsg any) {
 	if field[bool](applyMsg, "SnapshotValid") {
-		s.restore(field[[]byte](applyMsg, "Snapshot"))
+		s.install(field[int](applyMsg, "SnapshotTerm"), field[int](applyMsg, "SnapshotIndex"), field[[]byte](applyMsg, "Snapshot"))
 	}
-	if field[bool](applyMsg, "CommandValid") {
-		s.execute(field[string](applyMsg, "Command"))
-		index := field[int](applyMsg, "CommandIndex")
-		if raft, ok := s.raft.(interface{ Snapshot(int, []byte) }); ok && index%snapshotInterval == 0 {
-			raft.Snapshot(index, marshal(s.values))
-		}
+	if !field[bool](applyMsg, "CommandValid") {
+		return
+	}
+	// Any other command is your Raft's own, such as the no-op of a new leader.
+	if command := field[string](applyMsg, "Command"); strings.HasPrefix(command, `{"src":`) {
+		s.execute(command)
+	}
+	// Before 2021, each student invented a way to deliver snapshots. We take none that we could not install.
+	canInstall := reflect.ValueOf(applyMsg).FieldByName("SnapshotValid").IsValid()
+	index := field[int](applyMsg, "CommandIndex")
+	if raft, ok := s.raft.(interface{ Snapshot(int, []byte) }); ok && canInstall && index > 0 && index%snapshotInterval == 0 {
+		raft.Snapshot(index, marshal(s.values))
+	}
+}
+
+// install switches to a snapshot from the leader. In the labs of 2021 and 2022, Raft has to agree first.
+func (s *store) install(term, index int, snapshot []byte) {
+	raft, mustAsk := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
+	if !mustAsk || raft.CondInstallSnapshot(term, index, snapshot) {
+		s.restore(snapshot)
 	}
 }
 
@@ -93,7 +108,7 @@ func (s *store) execute(command string) {
 	}
 
 	if _, isWaiting := s.waiting.LoadAndDelete(command); isWaiting {
-		s.send(m.Src, result)
+		s.send(m.Src, marshal(result))
 	}
 }
 
