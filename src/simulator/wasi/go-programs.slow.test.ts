@@ -3,10 +3,10 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
+import type { WasmMachineOptions } from '../thread/sim-machine.ts';
 import { readProgram } from './read-program.ts';
 import { buildGo, skipsGo, temporaryFolder } from './testing/go-programs.ts';
 import { type TestMachine, testMachine } from './testing/test-machine.ts';
-import type { WasmMachineOptions } from './wasm-machine.ts';
 
 describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () => {
   const { folder, remove } = temporaryFolder();

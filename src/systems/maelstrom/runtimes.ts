@@ -6,9 +6,9 @@ import { NS_PER_MS } from '../../base/time.ts';
 import { ProcessGuard } from '../../processes/process-guard.ts';
 import { ProcessMachine } from '../../processes/process-machine.ts';
 import { RealTime } from '../../processes/real-time.ts';
+import { WasmMachine } from '../../simulator/thread/sim-machine.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { readProgram } from '../../simulator/wasi/read-program.ts';
-import { WasmMachine } from '../../simulator/wasi/wasm-machine.ts';
 import type { ProgramRuntime } from './program-cluster.ts';
 import { isWebAssembly, type ProgramDefinition, splitWords } from './program-definition.ts';
 

@@ -1,4 +1,4 @@
-import { ERRNO } from '../errno.ts';
+import { ERRNO } from '../../disk/errno.ts';
 import type { Host, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';
 

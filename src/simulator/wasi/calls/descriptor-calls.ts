@@ -1,7 +1,7 @@
 import { NS_PER_MS } from '../../../base/time.ts';
-import { type DiskAnswer, diskCall } from '../disk/disk-call.ts';
-import { FILE_TYPE } from '../disk/names.ts';
-import { ERRNO } from '../errno.ts';
+import { type DiskAnswer, diskCall } from '../../disk/disk-call.ts';
+import { ERRNO } from '../../disk/errno.ts';
+import { FILE_TYPE } from '../../disk/names.ts';
 import type { Host, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';
 

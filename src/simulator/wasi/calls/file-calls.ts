@@ -1,5 +1,5 @@
-import { diskCall, END, MAX_TRANSFER } from '../disk/disk-call.ts';
-import { ERRNO } from '../errno.ts';
+import { diskCall, END, MAX_TRANSFER } from '../../disk/disk-call.ts';
+import { ERRNO } from '../../disk/errno.ts';
 import type { Host, Range, WasiCalls } from './host.ts';
 import {
   APPEND,

@@ -1,5 +1,5 @@
-import { diskCall, MAX_TRANSFER, OPEN } from '../disk/disk-call.ts';
-import { ERRNO } from '../errno.ts';
+import { diskCall, MAX_TRANSFER, OPEN } from '../../disk/disk-call.ts';
+import { ERRNO } from '../../disk/errno.ts';
 import { setTime, writeStat } from './descriptor-calls.ts';
 import type { Host, WasiCalls } from './host.ts';
 import type { OpenFile, OpenFiles } from './open-files.ts';

@@ -1,5 +1,5 @@
-import type { ProgramDisk } from '../disk/disk-call.ts';
-import type { ProgramClock } from './program-clock.ts';
+import type { ProgramDisk } from '../../disk/disk-call.ts';
+import type { ProgramClock } from '../../thread/program-clock.ts';
 
 /** An import of a program. It returns an error number. Integers of 64 bits are BigInts. */
 // biome-ignore lint/suspicious/noExplicitAny: their parameters differ

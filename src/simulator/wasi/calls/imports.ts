@@ -1,5 +1,5 @@
-import { ERRNO } from '../errno.ts';
-import type { ProgramStart } from '../thread/messages.ts';
+import { ERRNO } from '../../disk/errno.ts';
+import type { ProgramStart } from '../../thread/messages.ts';
 import { clockCalls, pollCalls } from './clock-calls.ts';
 import { descriptorCalls } from './descriptor-calls.ts';
 import { fileCalls } from './file-calls.ts';

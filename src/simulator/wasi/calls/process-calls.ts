@@ -1,6 +1,6 @@
 import { hashOf } from '../../../base/random.ts';
-import { ERRNO } from '../errno.ts';
-import type { ProgramStart } from '../thread/messages.ts';
+import { ERRNO } from '../../disk/errno.ts';
+import type { ProgramStart } from '../../thread/messages.ts';
 import type { Host, WasiCalls } from './host.ts';
 
 /** Ends a program from within a call. */

@@ -1,11 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
-import { answerCall } from '../disk/operations.ts';
-import { Volume } from '../disk/volume.ts';
-import { ERRNO } from '../errno.ts';
-import { InputBuffer } from '../thread/input-buffer.ts';
+import { ERRNO } from '../../disk/errno.ts';
+import { answerCall } from '../../disk/operations.ts';
+import { Volume } from '../../disk/volume.ts';
+import { InputBuffer } from '../../thread/input-buffer.ts';
+import { ProgramClock } from '../../thread/program-clock.ts';
 import { type Host, ProgramMemory, type WasiCalls } from './host.ts';
 import { wasiCalls } from './imports.ts';
-import { ProgramClock } from './program-clock.ts';
 
 const START = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 1_000_000 };
 const MS = 1e6;

@@ -1,9 +1,9 @@
 import { Random } from '../../../base/random.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import { describeExit } from '../../machine.ts';
+import { WasmMachine, type WasmMachineOptions } from '../../thread/sim-machine.ts';
 import { Timeline } from '../../timeline.ts';
 import { compileProgram } from '../read-program.ts';
-import { WasmMachine, type WasmMachineOptions } from '../wasm-machine.ts';
 
 /** A machine with its own time, and everything that it reports. */
 export interface TestMachine {

@@ -1,4 +1,4 @@
-import type { Random } from '../../../base/random.ts';
+import type { Random } from '../../base/random.ts';
 import { type Change, drawTornLength, SECTOR_BYTES, Unsynced } from './data-loss.ts';
 
 interface Write extends Change {

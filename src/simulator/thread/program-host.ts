@@ -1,6 +1,5 @@
-import { type Host, ProgramMemory } from '../calls/host.ts';
-import { ProgramClock } from '../calls/program-clock.ts';
 import type { DiskAnswer, ProgramDisk } from '../disk/disk-call.ts';
+import { type Host, ProgramMemory } from '../wasi/calls/host.ts';
 import { InputBuffer } from './input-buffer.ts';
 import {
   type Order,
@@ -11,6 +10,7 @@ import {
   writeRequest,
 } from './messages.ts';
 import { OutputWriter } from './output-records.ts';
+import { ProgramClock } from './program-clock.ts';
 import { type SharedMemory, SIMULATOR, TURN } from './shared-memory.ts';
 
 const BUSY_NS = 10e9;

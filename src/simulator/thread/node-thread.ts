@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { packageFolder } from '../../../base/package-folder.ts';
+import { packageFolder } from '../../base/package-folder.ts';
+import type { ThreadData } from '../wasi/worker.ts';
 import {
   type Clocks,
   type Order,
@@ -13,7 +14,6 @@ import {
 } from './messages.ts';
 import { type Output, readOutput } from './output-records.ts';
 import { NODE, newSharedMemory, type SharedMemory, THREAD_ID, TURN } from './shared-memory.ts';
-import type { ThreadData } from './worker.ts';
 
 /** Recursion in WebAssembly uses this stack. Go and others expect that it is large. */
 const STACK_MB = 64;

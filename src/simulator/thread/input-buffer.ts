@@ -1,4 +1,4 @@
-import type { Input } from '../calls/host.ts';
+import type { Input } from '../wasi/calls/host.ts';
 
 /** Standard input that has arrived, in parts of any size. */
 export class InputBuffer implements Input {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Random } from '../../../base/random.ts';
+import { Random } from '../../base/random.ts';
 import { END } from './disk-call.ts';
 import { ROOT, TestDisk } from './testing.ts';
 import { Volume } from './volume.ts';

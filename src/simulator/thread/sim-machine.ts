@@ -1,12 +1,12 @@
 import type { Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import type { Random } from '../../base/random.ts';
+import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { Machine, MachineEvents } from '../machine.ts';
 import { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
-import { SimProgramDisk } from './disk/sim-program-disk.ts';
+import { NodeThread } from './node-thread.ts';
 import { ProgramRun } from './program-run.ts';
-import { NodeThread } from './thread/node-thread.ts';
 
 export interface WasmMachineOptions {
   /** From `readProgram`. Machines can share it. */

@@ -1,5 +1,5 @@
-import { NS_PER_MS } from '../../../base/time.ts';
-import type { Clocks } from '../thread/messages.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { Clocks } from './messages.ts';
 
 /**
  * How far a program's time may run ahead of the simulator's. Then it lets others have their turn.

@@ -1,4 +1,4 @@
-import type { Errno } from '../errno.ts';
+import type { Errno } from './errno.ts';
 
 export const DISK_OPERATIONS = [
   'open',

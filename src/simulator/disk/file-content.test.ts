@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Random } from '../../../base/random.ts';
+import { Random } from '../../base/random.ts';
 import { FileContent } from './file-content.ts';
 
 function write(file: FileContent, from: number, text: string): void {

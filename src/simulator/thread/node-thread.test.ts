@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { compileProgram } from '../read-program.ts';
-import { assemble, sleep } from '../testing/assemble.ts';
+import { compileProgram } from '../wasi/read-program.ts';
+import { assemble, sleep } from '../wasi/testing/assemble.ts';
 import type { Order } from './messages.ts';
 import { NodeThread } from './node-thread.ts';
 

@@ -1,6 +1,6 @@
-import type { Random } from '../../../base/random.ts';
-import { ERRNO, WasiError } from '../errno.ts';
+import type { Random } from '../../base/random.ts';
 import { type Change, Unsynced } from './data-loss.ts';
+import { ERRNO, WasiError } from './errno.ts';
 import type { FileContent } from './file-content.ts';
 
 interface Node {

@@ -1,6 +1,6 @@
-import type { ProgramExit } from '../../machine.ts';
 import { DISK_OPERATIONS, type DiskAnswer, type DiskCall } from '../disk/disk-call.ts';
-import type { Errno } from '../errno.ts';
+import type { Errno } from '../disk/errno.ts';
+import type { ProgramExit } from '../machine.ts';
 import type { SharedMemory } from './shared-memory.ts';
 
 /** The clocks of a node at a moment. */

@@ -1,12 +1,12 @@
 import { readlinkSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
-import { messageOf } from '../../../base/errors.ts';
-import { exitWithCode, type ProgramExit } from '../../machine.ts';
-import { wasiCalls } from '../calls/imports.ts';
-import { Exit } from '../calls/process-calls.ts';
-import type { ProgramStart, Request } from './messages.ts';
-import { ProgramHost, Stopped, waitForTurn } from './program-host.ts';
-import { type SharedMemory, THREAD_ID } from './shared-memory.ts';
+import { messageOf } from '../../base/errors.ts';
+import { exitWithCode, type ProgramExit } from '../machine.ts';
+import type { ProgramStart, Request } from '../thread/messages.ts';
+import { ProgramHost, Stopped, waitForTurn } from '../thread/program-host.ts';
+import { type SharedMemory, THREAD_ID } from '../thread/shared-memory.ts';
+import { wasiCalls } from './calls/imports.ts';
+import { Exit } from './calls/process-calls.ts';
 
 /**
  * What the thread of a node gets when it starts. It runs all programs of that node, one after the

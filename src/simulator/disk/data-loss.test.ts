@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Random } from '../../../base/random.ts';
-import { SimClock } from '../../sim-clock.ts';
-import { Timeline } from '../../timeline.ts';
+import { Random } from '../../base/random.ts';
+import { SimClock } from '../sim-clock.ts';
+import { Timeline } from '../timeline.ts';
 import {
   type DiskAnswer,
   type DiskCall,

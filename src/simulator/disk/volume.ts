@@ -1,6 +1,6 @@
-import type { Random } from '../../../base/random.ts';
-import { ERRNO, WasiError } from '../errno.ts';
+import type { Random } from '../../base/random.ts';
 import type { DiskCall } from './disk-call.ts';
+import { ERRNO, WasiError } from './errno.ts';
 import { FileContent } from './file-content.ts';
 import { type Entry, type File, type Folder, isFolder, Names, type ResolvedPath } from './names.ts';
 

@@ -1,4 +1,4 @@
-import type { Random } from '../../../base/random.ts';
+import type { Random } from '../../base/random.ts';
 
 /** A change that a power cut may undo. */
 export interface Change {

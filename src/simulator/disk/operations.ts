@@ -1,4 +1,3 @@
-import { ERRNO, type Errno, WasiError } from '../errno.ts';
 import {
   type DiskAnswer,
   type DiskCall,
@@ -7,6 +6,7 @@ import {
   NO_BYTES,
   OPEN,
 } from './disk-call.ts';
+import { ERRNO, type Errno, WasiError } from './errno.ts';
 import {
   type Entry,
   type File,

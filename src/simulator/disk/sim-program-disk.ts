@@ -1,13 +1,13 @@
-import type { Timer } from '../../../base/clock.ts';
-import type { DiskProblem } from '../../../base/disk-problem.ts';
-import type { Random } from '../../../base/random.ts';
-import { NS_PER_MS } from '../../../base/time.ts';
-import type { SimClock } from '../../sim-clock.ts';
-import { SLOW_SYNC_PERCENT, SLOW_SYNC_US, SYNC_US, WRITE_US } from '../../sim-disk.ts';
-import type { Timeline } from '../../timeline.ts';
-import { ERRNO } from '../errno.ts';
+import type { Timer } from '../../base/clock.ts';
+import type { DiskProblem } from '../../base/disk-problem.ts';
+import type { Random } from '../../base/random.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import type { SimClock } from '../sim-clock.ts';
+import { SLOW_SYNC_PERCENT, SLOW_SYNC_US, SYNC_US, WRITE_US } from '../sim-disk.ts';
+import type { Timeline } from '../timeline.ts';
 import { drawTornLength, PAGE_BYTES } from './data-loss.ts';
 import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, END } from './disk-call.ts';
+import { ERRNO } from './errno.ts';
 import { answerCall, failure } from './operations.ts';
 import { Volume } from './volume.ts';
 

@@ -1,12 +1,12 @@
 import type { Timer } from '../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
+import type { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { MachineEvents, ProgramExit } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
-import type { SimProgramDisk } from './disk/sim-program-disk.ts';
-import { InputBuffer } from './thread/input-buffer.ts';
-import type { Clocks, Order, ProgramStart, Request } from './thread/messages.ts';
-import type { Failure, NodeThread } from './thread/node-thread.ts';
+import { InputBuffer } from './input-buffer.ts';
+import type { Clocks, Order, ProgramStart, Request } from './messages.ts';
+import type { Failure, NodeThread } from './node-thread.ts';
 
 /** The parts of a machine that a program runs on. */
 export interface Parts {
