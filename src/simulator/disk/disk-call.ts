@@ -35,14 +35,26 @@ export interface DiskCall {
   readonly toNode: number;
   /** What to write, or the new path. */
   readonly bytes: Uint8Array;
-  /** In bytes, or `END`. For `set time` in ms. */
+  /** In bytes, `END` or `CURRENT`. For `set time` in ms. */
   readonly position: number;
   /** In bytes. For `open` a sum of `OPEN`. */
   readonly length: number;
+  /**
+   * A number for one open file whose position the disk keeps. Calls that overlap then continue where
+   * the last one ended, as they do in a kernel.
+   */
+  readonly cursor: number;
 }
 
 /** The position at which a file ends, whatever its size is by then. */
 export const END = -1;
+/** The position of the call's `cursor`. */
+export const CURRENT = -2;
+
+/** The folder in which all paths begin. It is always open. */
+export const ROOT_NODE = 1;
+/** Where programs find that folder. */
+export const DATA_FOLDER = '/data';
 
 export interface DiskAnswer {
   readonly errno: Errno;
@@ -65,7 +77,15 @@ export interface ProgramDisk {
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-const NOTHING = { node: 0, toNode: 0, path: NO_BYTES, bytes: NO_BYTES, position: 0, length: 0 };
+const NOTHING = {
+  node: 0,
+  toNode: 0,
+  path: NO_BYTES,
+  bytes: NO_BYTES,
+  position: 0,
+  length: 0,
+  cursor: 0,
+};
 
 export function diskCall(operation: DiskOperation, args: Partial<DiskCall>): DiskCall {
   return { ...NOTHING, ...args, operation };

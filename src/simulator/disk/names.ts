@@ -127,3 +127,15 @@ export function listFolder(folder: Folder): Uint8Array {
   }
   return bytes;
 }
+
+/** The entries in what `listFolder` returns, without `.` and `..`. */
+export function parseListing(bytes: Buffer): { name: string; isFolder: boolean }[] {
+  const entries = [];
+  for (let at = 0; at < bytes.length; ) {
+    const next = at + HEADER_BYTES + bytes.readUInt32LE(at + 16);
+    const name = bytes.toString('utf8', at + HEADER_BYTES, next);
+    entries.push({ name, isFolder: bytes[at + 20] === FILE_TYPE.folder });
+    at = next;
+  }
+  return entries.slice(2);
+}

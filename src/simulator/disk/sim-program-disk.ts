@@ -6,7 +6,14 @@ import type { SimClock } from '../sim-clock.ts';
 import { SLOW_SYNC_PERCENT, SLOW_SYNC_US, SYNC_US, WRITE_US } from '../sim-disk.ts';
 import type { Timeline } from '../timeline.ts';
 import { drawTornLength, PAGE_BYTES } from './data-loss.ts';
-import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, END } from './disk-call.ts';
+import {
+  CURRENT,
+  type DiskAnswer,
+  type DiskCall,
+  type DiskOperation,
+  diskCall,
+  END,
+} from './disk-call.ts';
 import { ERRNO } from './errno.ts';
 import { answerCall, failure } from './operations.ts';
 import { Volume } from './volume.ts';
@@ -26,14 +33,16 @@ interface Pending {
 
 /**
  * The disk of a node that runs a program: its content, how long calls take, and what is wrong with
- * it. The program waits for each call, so there is at most one at a time.
+ * it. Calls that overlap complete in any order, as in a pool of threads.
  */
 export class SimProgramDisk {
   readonly #volume = new Volume();
   readonly #timeline: Timeline;
   readonly #clock: SimClock;
   readonly #random: Random;
-  #pending: Pending | null = null;
+  readonly #pending = new Set<Pending>();
+  /** The position of each cursor that has moved. */
+  readonly #cursors = new Map<number, number>();
   #problem: DiskProblem = {};
   /** Whether the first write to the full disk has used what space was left. */
   #isFilled = false;
@@ -58,28 +67,32 @@ export class SimProgramDisk {
     this.#problem = problem;
     this.#isFilled = false;
     const { latencyMs = 0, isStalled = false } = problem;
-    if (this.#pending?.timer !== null || isStalled) return;
-    this.#begin(this.#pending, latencyMs * NS_PER_MS);
+    if (isStalled) return;
+    for (const pending of this.#pending) {
+      if (pending.timer === null) this.#begin(pending, latencyMs * NS_PER_MS);
+    }
   }
 
   /** @param inNs when the program makes the call, from now */
   call(call: DiskCall, inNs: number, done: (answer: DiskAnswer) => void): void {
-    this.#pending = { call, done, timer: null };
+    const pending = { call, done, timer: null };
+    this.#pending.add(pending);
     const { isStalled = false, latencyMs = 0 } = REMEMBERED.has(call.operation)
       ? {}
       : this.#problem;
     if (isStalled || latencyMs > 0) this.#affectedCalls += 1;
-    if (!isStalled) this.#begin(this.#pending, inNs + latencyMs * NS_PER_MS);
+    if (!isStalled) this.#begin(pending, inNs + latencyMs * NS_PER_MS);
   }
 
   /**
-   * The program died. A write in progress is done up to the end of a page, whole, or not at all.
+   * The program died. The oldest write in progress is done up to the end of a page, whole, or not
+   * at all. Later ones have not begun.
    */
   kill(): void {
-    const call = this.#pending?.call;
-    this.#pending?.timer?.cancel();
-    this.#pending = null;
-    if (call !== undefined && isWrite(call) && !this.#problem.isFull) {
+    const call = [...this.#pending].find(({ call }) => isWrite(call))?.call;
+    for (const { timer } of this.#pending) timer?.cancel();
+    this.#pending.clear();
+    if (call !== undefined && !this.#problem.isFull) {
       const written = drawTornLength(
         this.#findStart(call),
         call.bytes.length,
@@ -88,6 +101,7 @@ export class SimProgramDisk {
       );
       this.#answer({ ...call, operation: 'write', bytes: call.bytes.subarray(0, written) });
     }
+    this.#cursors.clear();
     this.#volume.closeAll();
   }
 
@@ -100,7 +114,7 @@ export class SimProgramDisk {
   #begin(pending: Pending, inNs: number): void {
     const { call, done } = pending;
     pending.timer = this.#timeline.after(inNs + this.#durationUs(call) * 1e3, () => {
-      this.#pending = null;
+      this.#pending.delete(pending);
       done(this.#run(call));
     });
   }
@@ -114,8 +128,7 @@ export class SimProgramDisk {
   #run(call: DiskCall): DiskAnswer {
     const { isFull = false, failsNextSync = false } = this.#problem;
     if (isFull && this.#needsSpace(call)) return this.#writeToFullDisk(call);
-    const isSync = SYNCING.has(call.operation) && !this.#stat(call).isFolder;
-    if (!failsNextSync || !isSync) return this.#answer(call);
+    if (!failsNextSync || !this.#syncsFile(call)) return this.#answer(call);
     if (isWrite(call)) this.#answer({ ...call, operation: 'write' });
     this.#affectedCalls += 1;
     this.#problem = { ...this.#problem, failsNextSync: false };
@@ -123,11 +136,18 @@ export class SimProgramDisk {
     return failure(ERRNO.io);
   }
 
+  /** The program may have closed the file while the call was on its way. */
+  #syncsFile(call: DiskCall): boolean {
+    if (!SYNCING.has(call.operation)) return false;
+    const { errno, isFolder } = this.#stat(call);
+    return errno === ERRNO.success && !isFolder;
+  }
+
   /** A file that does not grow has its space already. */
   #needsSpace(call: DiskCall): boolean {
     if (call.operation === 'resize') return call.length > this.#stat(call).size;
     if (!isWrite(call) || call.bytes.length === 0) return false;
-    return call.position === END || call.position + call.bytes.length > this.#stat(call).size;
+    return this.#findStart(call) + call.bytes.length > this.#stat(call).size;
   }
 
   /** The first write may use the last space, and be done partly. */
@@ -143,6 +163,7 @@ export class SimProgramDisk {
   }
 
   #findStart(call: DiskCall): number {
+    if (call.position === CURRENT) return this.#cursors.get(call.cursor) ?? 0;
     return call.position === END ? this.#stat(call).size : call.position;
   }
 
@@ -151,7 +172,12 @@ export class SimProgramDisk {
   }
 
   #answer(call: DiskCall): DiskAnswer {
-    return answerCall(this.#volume, call, this.#clock.wallMs());
+    if (call.cursor === 0) return answerCall(this.#volume, call, this.#clock.wallMs());
+    const position = this.#findStart(call);
+    const answer = answerCall(this.#volume, { ...call, position }, this.#clock.wallMs());
+    if (call.operation === 'close') this.#cursors.delete(call.cursor);
+    else this.#cursors.set(call.cursor, position + answer.length + answer.bytes.length);
+    return answer;
   }
 }
 

@@ -1,7 +1,5 @@
-import type { Input } from '../wasi/calls/host.ts';
-
 /** Standard input that has arrived, in parts of any size. */
-export class InputBuffer implements Input {
+export class InputBuffer {
   #parts: Uint8Array[] = [];
   #length = 0;
 
@@ -15,6 +13,7 @@ export class InputBuffer implements Input {
     this.#length += bytes.length;
   }
 
+  /** Fills `target` as far as possible, and returns how much that was. */
   read(target: Uint8Array): number {
     let done = 0;
     let used = 0;

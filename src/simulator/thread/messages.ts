@@ -21,10 +21,18 @@ export interface ProgramStart {
   readonly seed: number;
 }
 
+/** The answer to a disk call, with the ticket of its request. */
+export interface Completion extends DiskAnswer {
+  readonly ticket: number;
+}
+
+/** The ticket of a disk call for which the program waits. */
+export const BLOCKING = 0;
+
 /** An order from the simulator to a node's thread. */
 export type Order =
   | { readonly kind: 'start'; readonly program: ProgramStart }
-  | { readonly kind: 'continue'; readonly answer: DiskAnswer | null }
+  | { readonly kind: 'continue'; readonly answer: Completion | null }
   | { readonly kind: 'stop' };
 
 /** Why the thread of a node gives the turn back. */
@@ -33,12 +41,14 @@ export type Request =
       readonly kind: 'wait';
       /** On the node's monotonic clock, or Infinity. */
       readonly deadlineNs: number;
+      /** Also when a disk call completes in the background. */
       readonly wakesOnInput: boolean;
     }
-  | { readonly kind: 'disk'; readonly call: DiskCall }
+  /** Unless it is `BLOCKING`, the program continues at once, and a later wait gets the answer. */
+  | { readonly kind: 'disk'; readonly call: DiskCall; readonly ticket: number }
   /** Makes room for more output. The program continues at once. */
   | { readonly kind: 'flush' }
-  /** `how` continues a sentence about the node. */
+  /** The next order is `stop`. */
   | { readonly kind: 'ended'; readonly exit: ProgramExit }
   /** The program was stopped, as ordered. */
   | { readonly kind: 'stopped' };
@@ -54,6 +64,7 @@ const WALL_MINUS_MONOTONIC = 5;
 const DEADLINE = 3;
 const WAKES_ON_INPUT = 4;
 const TEXT_BYTES = 6;
+const TICKET = 15;
 
 const ORDERS = { start: 0, continue: 1, 'continue with an answer': 2, stop: 3 } as const;
 const REQUESTS = { wait: 0, disk: 1, flush: 2, ended: 3, stopped: 4 } as const;
@@ -74,6 +85,7 @@ export function writeOrder(
   if (order.kind === 'start') writeText(memory, JSON.stringify(order.program));
   if (order.kind !== 'continue' || order.answer === null) return;
   numbers[KIND] = ORDERS['continue with an answer'];
+  numbers[TICKET] = order.answer.ticket;
   writeAnswer(memory, order.answer);
 }
 
@@ -113,8 +125,10 @@ export function writeRequest(
   if (request.kind === 'wait') {
     numbers[DEADLINE] = request.deadlineNs;
     numbers[WAKES_ON_INPUT] = request.wakesOnInput ? 1 : 0;
-  } else if (request.kind === 'disk') writeCall(memory, request.call);
-  else if (request.kind === 'ended') writeText(memory, JSON.stringify(request.exit));
+  } else if (request.kind === 'disk') {
+    numbers[TICKET] = request.ticket;
+    writeCall(memory, request.call);
+  } else if (request.kind === 'ended') writeText(memory, JSON.stringify(request.exit));
 }
 
 export function readRequest(memory: SharedMemory): Request {
@@ -127,7 +141,7 @@ export function readRequest(memory: SharedMemory): Request {
         wakesOnInput: numbers[WAKES_ON_INPUT] === 1,
       };
     case REQUESTS.disk:
-      return { kind: 'disk', call: readCall(memory) };
+      return { kind: 'disk', call: readCall(memory), ticket: numbers[TICKET] ?? BLOCKING };
     case REQUESTS.flush:
       return { kind: 'flush' };
     case REQUESTS.ended:
@@ -167,6 +181,7 @@ function writeCall({ numbers, bytes }: SharedMemory, call: DiskCall): void {
   numbers[DISK + 4] = call.length;
   numbers[DISK + 5] = call.path.length;
   numbers[DISK + 6] = call.bytes.length;
+  numbers[DISK + 7] = call.cursor;
   bytes.set(call.path);
   bytes.set(call.bytes, call.path.length);
 }
@@ -180,6 +195,7 @@ function readCall({ numbers, bytes }: SharedMemory): DiskCall {
     toNode: numbers[DISK + 2] ?? 0,
     position: numbers[DISK + 3] ?? 0,
     length: numbers[DISK + 4] ?? 0,
+    cursor: numbers[DISK + 7] ?? 0,
     path: bytes.slice(0, pathBytes),
     bytes: bytes.slice(pathBytes, pathBytes + (numbers[DISK + 6] ?? 0)),
   };
@@ -198,8 +214,9 @@ function writeAnswer({ numbers, bytes }: SharedMemory, answer: DiskAnswer): void
 }
 
 /** Its data is valid until the next message. */
-function readAnswer({ numbers, bytes }: SharedMemory): DiskAnswer {
+function readAnswer({ numbers, bytes }: SharedMemory): Completion {
   return {
+    ticket: numbers[TICKET] ?? BLOCKING,
     errno: (numbers[DISK] ?? 0) as Errno,
     node: numbers[DISK + 1] ?? 0,
     isFolder: numbers[DISK + 2] === 1,

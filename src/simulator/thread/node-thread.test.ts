@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { compileProgram } from '../wasi/read-program.ts';
 import { assemble, sleep } from '../wasi/testing/assemble.ts';
 import type { Order } from './messages.ts';
-import { NodeThread } from './node-thread.ts';
 
 const CLOCKS = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
 const START: Order = { kind: 'start', program: { args: [], env: {}, seed: 1 } };
@@ -12,7 +11,7 @@ const START: Order = { kind: 'start', program: { args: [], env: {}, seed: 1 } };
 test.skipIf(!existsSync('/proc/thread-self'))(
   'the simulator does not wait for a dead thread',
   async () => {
-    const thread = new NodeThread(await compileProgram(assemble(sleep(1e9)), 'test.wasm'));
+    const thread = (await compileProgram(assemble(sleep(1e9)), 'test.wasm')).take();
     expect(thread.run(START, CLOCKS, new Uint8Array(0))).toMatchObject({
       request: { kind: 'wait' },
     });

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { type ResourceLimits, Worker } from 'node:worker_threads';
 import { packageFolder } from '../../base/package-folder.ts';
-import type { ThreadData } from '../wasi/worker.ts';
 import {
   type Clocks,
   type Order,
@@ -13,10 +12,23 @@ import {
   writeOrder,
 } from './messages.ts';
 import { type Output, readOutput } from './output-records.ts';
-import { NODE, newSharedMemory, type SharedMemory, THREAD_ID, TURN } from './shared-memory.ts';
+import {
+  NODE,
+  newSharedMemory,
+  type SharedMemory,
+  THREAD_ID,
+  type ThreadData,
+  TURN,
+} from './shared-memory.ts';
 
-/** Recursion in WebAssembly uses this stack. Go and others expect that it is large. */
-const STACK_MB = 64;
+/** What a thread runs. */
+export interface ThreadCode {
+  /** The name of a file in `dist/bundle/`. */
+  readonly worker: string;
+  /** That file gets it in its `ThreadData`. */
+  readonly program: unknown;
+  readonly resourceLimits: ResourceLimits;
+}
 
 /** What a program did during its turn. */
 export interface Turn {
@@ -35,12 +47,17 @@ export class NodeThread {
   readonly #worker: Worker;
   #ending: Promise<unknown> | null = null;
 
-  constructor(module: WebAssembly.Module) {
-    const file = join(packageFolder(), 'dist/bundle/wasm-worker.js');
+  constructor({ worker, program, resourceLimits }: ThreadCode) {
+    const file = join(packageFolder(), 'dist/bundle', worker);
     if (!existsSync(file)) throw new Error(`${file} is missing: run "npm run build"`);
-    const workerData: ThreadData = { shared: this.#shared, module };
-    const resourceLimits = { stackSizeMb: STACK_MB };
-    this.#worker = new Worker(file, { workerData, resourceLimits, execArgv: [], env: {} });
+    const workerData: ThreadData = { shared: this.#shared, program };
+    // Warnings of Node appear once in a thread, so they would depend on what it ran before.
+    this.#worker = new Worker(file, {
+      workerData,
+      resourceLimits,
+      execArgv: [],
+      env: { NODE_NO_WARNINGS: '1' },
+    });
     this.#worker.unref();
     // `run` notices when the thread dies.
     this.#worker.on('error', () => {});
@@ -58,9 +75,6 @@ export class NodeThread {
    * @param input at most `maxInputBytes`
    */
   run(order: Order, clocks: Clocks, input: Uint8Array): Turn | Failure {
-    // It may still be ending the last program.
-    const earlier = waitForNode(this.#shared);
-    if (earlier !== null) return earlier;
     this.#shared.input.set(input);
     this.#give(order, clocks, input.length);
     const failure = waitForNode(this.#shared);
@@ -74,8 +88,17 @@ export class NodeThread {
     this.#give({ kind: 'stop' }, clocks, 0);
   }
 
-  get isEnded(): boolean {
-    return this.#ending !== null;
+  /**
+   * Waits until the last program has stopped. False if the thread cannot run another one, for example
+   * because that program ignores its end. A busy machine only costs a new thread here.
+   */
+  becomesIdle(): boolean {
+    const { state } = this.#shared;
+    if (this.#ending !== null) return false;
+    while (Atomics.load(state, TURN) === NODE) {
+      if (Atomics.wait(state, TURN, NODE, MAX_STOP_MS) === 'timed-out') return false;
+    }
+    return true;
   }
 
   /** Ends the thread, whatever it does. */
@@ -97,6 +120,8 @@ const CPU_LIMIT_S = 10;
 /** The limit in real time, where a thread's CPU time is unknown. */
 const WALL_LIMIT_S = 60;
 const POLL_MS = 500;
+/** How long a program may take to stop before its thread is replaced. */
+const MAX_STOP_MS = 500;
 
 /** Why a thread does not give the turn back. Messages put the time right after `what`. */
 export interface Failure {

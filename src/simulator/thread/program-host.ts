@@ -1,7 +1,10 @@
-import type { DiskAnswer, ProgramDisk } from '../disk/disk-call.ts';
-import { type Host, ProgramMemory } from '../wasi/calls/host.ts';
+import { readlinkSync } from 'node:fs';
+import type { DiskAnswer, DiskCall, ProgramDisk } from '../disk/disk-call.ts';
+import type { ProgramExit } from '../machine.ts';
 import { InputBuffer } from './input-buffer.ts';
 import {
+  BLOCKING,
+  type Completion,
   type Order,
   type Request,
   readClocks,
@@ -11,11 +14,10 @@ import {
 } from './messages.ts';
 import { OutputWriter } from './output-records.ts';
 import { ProgramClock } from './program-clock.ts';
-import { type SharedMemory, SIMULATOR, TURN } from './shared-memory.ts';
+import { type SharedMemory, SIMULATOR, THREAD_ID, TURN } from './shared-memory.ts';
 
-const BUSY_NS = 10e9;
-const BUSY_HINT =
-  'splitbrain: this program has worked for 10 s of simulated time without waiting for anything. Programs that wait in a loop may never read their input here. In Go, use channels or time.Sleep with at least 1 ms instead of runtime.Gosched.\n';
+/** Programs in JavaScript get a simulated `Atomics.wait`. */
+const { wait: waitForChange } = Atomics;
 
 /** Thrown through a program to end it. */
 export class Stopped extends Error {}
@@ -24,19 +26,19 @@ export class Stopped extends Error {}
  * What one run of a program reaches through its calls. The thread of the node stops while the
  * simulator has the turn.
  */
-export class ProgramHost implements Host {
-  readonly memory: ProgramMemory = new ProgramMemory();
+export class ProgramHost {
   readonly clock: ProgramClock = new ProgramClock();
   readonly input: InputBuffer = new InputBuffer();
   readonly disk: ProgramDisk = {
-    call: (call) => this.#ask({ kind: 'disk', call }) as DiskAnswer,
+    call: (call) => this.#ask({ kind: 'disk', call, ticket: BLOCKING }) as DiskAnswer,
   };
+  /** Disk calls that have completed in the background, oldest first. */
+  readonly completions: Completion[] = [];
   /** What the simulator ordered at the beginning. */
   readonly order: Order;
   readonly #shared: SharedMemory;
   readonly #output: OutputWriter;
   #isStopped = false;
-  #hasHint = false;
 
   constructor(shared: SharedMemory) {
     this.#shared = shared;
@@ -44,21 +46,39 @@ export class ProgramHost implements Host {
     this.order = this.#takeTurn();
   }
 
-  spend(ns: number): void {
-    this.clock.spend(ns);
-    if (!this.clock.isFarAhead) return;
-    if (this.clock.busyNs > BUSY_NS && !this.#hasHint) {
-      this.#hasHint = true;
-      this.write(2, Buffer.from(BUSY_HINT));
-    }
-    this.wait(this.clock.monotonicNs(), false);
+  /** Whether the program has ended or was killed. Its code may still be unwinding. */
+  get isStopped(): boolean {
+    return this.#isStopped;
   }
 
+  /** Lets a call take some time. Others have their turn if the program is far ahead of them. */
+  spend(ns: number): void {
+    this.clock.spend(ns);
+    if (this.clock.isFarAhead) this.wait(this.clock.monotonicNs(), false);
+  }
+
+  /**
+   * Waits until a time on the monotonic clock. It may return earlier: when a clock was set, or with
+   * `wakesOnInput` when input arrives or a disk call completes.
+   */
   wait(deadlineNs: number, wakesOnInput: boolean): void {
-    this.#ask({ kind: 'wait', deadlineNs, wakesOnInput });
+    const answer = this.#ask({ kind: 'wait', deadlineNs, wakesOnInput });
+    if (answer !== null) this.completions.push({ ...answer, bytes: answer.bytes.slice() });
+  }
+
+  /** Starts a disk call in the background. Its answer will be in `completions`. */
+  startDiskCall(call: DiskCall, ticket: number): void {
+    this.#ask({ kind: 'disk', call, ticket });
+  }
+
+  /** Ends the program from within. @throws Stopped always */
+  exit(exit: ProgramExit): never {
+    this.#ask({ kind: 'ended', exit });
+    throw new Stopped();
   }
 
   write(stream: 1 | 2, bytes: Uint8Array): void {
+    if (this.#isStopped) throw new Stopped();
     const { nowNs: atNs } = this.clock;
     for (let done = 0; done < bytes.length; ) {
       const length = this.#output.write({ stream, atNs, bytes: bytes.subarray(done) });
@@ -72,7 +92,7 @@ export class ProgramHost implements Host {
     this.#giveTurn(request);
   }
 
-  #ask(request: Request): DiskAnswer | null {
+  #ask(request: Request): Completion | null {
     // A program may catch what was thrown to stop it, and go on.
     if (this.#isStopped) throw new Stopped();
     this.#giveTurn(request);
@@ -98,8 +118,22 @@ export class ProgramHost implements Host {
   }
 }
 
-/** Returns when the simulator has given an order. */
-export function waitForTurn({ state }: SharedMemory): void {
+/** The first call of a new thread. Returns when the simulator has given an order. */
+export function announceThread(shared: SharedMemory): void {
+  Atomics.store(shared.state, THREAD_ID, findThreadId());
+  waitForTurn(shared);
+}
+
+/** The operating system's id of this thread, for measuring its CPU time. 0 except on Linux. */
+function findThreadId(): number {
+  try {
+    return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
+  } catch {
+    return 0;
+  }
+}
+
+function waitForTurn({ state }: SharedMemory): void {
   // A notification may be an old one, from before the last turn of the simulator.
-  while (Atomics.load(state, TURN) === SIMULATOR) Atomics.wait(state, TURN, SIMULATOR);
+  while (Atomics.load(state, TURN) === SIMULATOR) waitForChange(state, TURN, SIMULATOR);
 }

@@ -1,11 +1,19 @@
 import type { Timer } from '../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
+import type { DiskCall } from '../disk/disk-call.ts';
 import type { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { MachineEvents, ProgramExit } from '../machine.ts';
 import type { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
 import { InputBuffer } from './input-buffer.ts';
-import type { Clocks, Order, ProgramStart, Request } from './messages.ts';
+import {
+  BLOCKING,
+  type Clocks,
+  type Completion,
+  type Order,
+  type ProgramStart,
+  type Request,
+} from './messages.ts';
 import type { Failure, NodeThread } from './node-thread.ts';
 
 /** The parts of a machine that a program runs on. */
@@ -27,6 +35,8 @@ export class ProgramRun {
   readonly #events: MachineEvents;
   readonly #lines: OutputLines;
   readonly #input = new InputBuffer();
+  /** Disk calls that have completed in the background. The program gets one after each wait. */
+  readonly #completions: Completion[] = [];
   /** What will wake the program: the end of its sleep, or input. */
   #alarms: Timer[] = [];
   #wakesOnInput = false;
@@ -91,7 +101,8 @@ export class ProgramRun {
   #continue(order: Order): void {
     this.#cancelAlarms();
     if (this.#isPaused) this.#postponed = order;
-    else this.#work(order);
+    else if (order !== CONTINUE) this.#work(order);
+    else this.#work({ kind: 'continue', answer: this.#completions.shift() ?? null });
   }
 
   /** Lets the program work until it has to wait. */
@@ -114,7 +125,6 @@ export class ProgramRun {
 
   /** Returns the next order if the program continues at once, otherwise null. */
   #handle(request: Request): Order | null {
-    const { timeline, disk } = this.#parts;
     if (this.#lines.isTooLong) {
       this.kill();
       this.#events.ended({ what: 'wrote 64 MB to standard output without a line end' });
@@ -127,17 +137,27 @@ export class ProgramRun {
         this.#sleep(request.deadlineNs, request.wakesOnInput);
         return null;
       case 'disk':
-        disk.call(request.call, this.#reachedNs - timeline.nowNs(), (answer) =>
-          this.#continue({ kind: 'continue', answer }),
-        );
-        return null;
+        this.#callDisk(request.call, request.ticket);
+        return request.ticket === BLOCKING ? null : CONTINUE;
       case 'ended':
         this.#lines.end();
+        if (!this.isOver) this.#parts.thread.stop(this.#clocks());
         this.#end(request.exit);
         return null;
       case 'stopped':
         return null;
     }
+  }
+
+  #callDisk(call: DiskCall, ticket: number): void {
+    const { timeline, disk } = this.#parts;
+    disk.call(call, this.#reachedNs - timeline.nowNs(), (answer) => {
+      // Another call may change the file before the program gets these bytes.
+      const completion = { ...answer, bytes: answer.bytes.slice(), ticket };
+      if (ticket === BLOCKING) return this.#continue({ kind: 'continue', answer: completion });
+      this.#completions.push(completion);
+      if (this.#wakesOnInput) this.#wakeSoon(CONTINUE);
+    });
   }
 
   #sleep(deadlineNs: number, wakesOnInput: boolean): void {
@@ -147,7 +167,8 @@ export class ProgramRun {
       this.#alarms.push(clock.setTimer(delayMs, () => this.#continue(CONTINUE)));
     }
     this.#wakesOnInput = wakesOnInput;
-    if (wakesOnInput && this.#input.length > 0) this.#wakeSoon(CONTINUE);
+    const hasNews = this.#input.length > 0 || this.#completions.length > 0;
+    if (wakesOnInput && hasNews) this.#wakeSoon(CONTINUE);
   }
 
   #fail({ what, circumstance = '', detail }: Failure): void {

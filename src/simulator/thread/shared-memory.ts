@@ -14,6 +14,12 @@ export interface SharedMemory {
   readonly output: Uint8Array;
 }
 
+/** What a thread gets when it starts. It runs this program again and again. */
+export interface ThreadData<Program = unknown> {
+  readonly shared: SharedMemory;
+  readonly program: Program;
+}
+
 /** Whose turn it is. */
 export const TURN = 0;
 export const SIMULATOR = 0;

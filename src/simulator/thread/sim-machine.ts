@@ -1,16 +1,18 @@
 import type { Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import type { Random } from '../../base/random.ts';
+import { DATA_FOLDER } from '../disk/disk-call.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { Machine, MachineEvents } from '../machine.ts';
 import { SimClock } from '../sim-clock.ts';
 import type { Timeline } from '../timeline.ts';
-import { NodeThread } from './node-thread.ts';
+import type { NodeThread } from './node-thread.ts';
 import { ProgramRun } from './program-run.ts';
+import type { ThreadPool } from './thread-pool.ts';
 
-export interface WasmMachineOptions {
-  /** From `readProgram`. Machines can share it. */
-  readonly program: WebAssembly.Module;
+export interface SimMachineOptions {
+  /** Machines can share it. */
+  readonly program: ThreadPool;
   /** What follows the name of the program on its command line. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -20,21 +22,17 @@ export interface WasmMachineOptions {
   readonly events: MachineEvents;
 }
 
-/** Where programs find their disk. */
-const DATA_FOLDER = '/data';
-
-/** A simulated machine that runs a WebAssembly program for WASI preview 1, in virtual time. */
-export class WasmMachine implements Machine {
-  readonly #options: WasmMachineOptions;
+/** A simulated machine that runs a program in WebAssembly or JavaScript, in virtual time. */
+export class SimMachine implements Machine {
+  readonly #options: SimMachineOptions;
   readonly #clock: SimClock;
   readonly #disk: SimProgramDisk;
-  /** The last one runs the program. The others hung. */
-  readonly #threads: NodeThread[] = [];
+  #thread: NodeThread | null = null;
   #run: ProgramRun | null = null;
   #starts = 0;
   #isClosed = false;
 
-  constructor(options: WasmMachineOptions) {
+  constructor(options: SimMachineOptions) {
     this.#options = options;
     this.#clock = new SimClock(options.timeline);
     this.#disk = new SimProgramDisk(options.timeline, this.#clock, options.random.fork('disk'));
@@ -62,7 +60,9 @@ export class WasmMachine implements Machine {
     const { seed } = random.fork(`start ${this.#starts++}`);
     const places = { PWD: DATA_FOLDER, SPLITBRAIN_DATA: DATA_FOLDER };
     const program = { args: ['node', ...args], env: { ...env, ...places }, seed };
-    const parts = { timeline, clock: this.#clock, disk: this.#disk, thread: this.#thread() };
+    this.#releaseThread();
+    this.#thread = this.#options.program.take();
+    const parts = { timeline, clock: this.#clock, disk: this.#disk, thread: this.#thread };
     // The time of the program before may have been ahead.
     const startNs = Math.max(timeline.nowNs(), this.#run?.reachedNs ?? 0);
     this.#run = new ProgramRun(parts, events, program, startNs);
@@ -102,14 +102,11 @@ export class WasmMachine implements Machine {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#run?.kill();
-    await Promise.all(this.#threads.map((thread) => thread.end()));
+    this.#releaseThread();
   }
 
-  #thread(): NodeThread {
-    const last = this.#threads.at(-1);
-    if (last !== undefined && !last.isEnded) return last;
-    const thread = new NodeThread(this.#options.program);
-    this.#threads.push(thread);
-    return thread;
+  #releaseThread(): void {
+    if (this.#thread !== null) this.#options.program.giveBack(this.#thread);
+    this.#thread = null;
   }
 }

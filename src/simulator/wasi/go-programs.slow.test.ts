@@ -3,14 +3,15 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import type { WasmMachineOptions } from '../thread/sim-machine.ts';
+import type { SimMachineOptions } from '../thread/sim-machine.ts';
+import type { ThreadPool } from '../thread/thread-pool.ts';
 import { readProgram } from './read-program.ts';
 import { buildGo, skipsGo, temporaryFolder } from './testing/go-programs.ts';
 import { type TestMachine, testMachine } from './testing/test-machine.ts';
 
 describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () => {
   const { folder, remove } = temporaryFolder();
-  let node: WebAssembly.Module;
+  let node: ThreadPool;
   let opened: TestMachine[] = [];
 
   beforeAll(async () => {
@@ -22,7 +23,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
   });
   afterAll(remove);
 
-  async function start(options: Partial<WasmMachineOptions> = {}): Promise<TestMachine> {
+  async function start(options: Partial<SimMachineOptions> = {}): Promise<TestMachine> {
     const started = await testMachine(node, options);
     opened.push(started);
     started.machine.start();

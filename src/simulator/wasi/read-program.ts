@@ -1,17 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import { messageOf, UsageError } from '../../base/errors.ts';
+import { ThreadPool } from '../thread/thread-pool.ts';
 import { wasiNames } from './calls/imports.ts';
 
 const WASI = 'wasi_snapshot_preview1';
+/** Recursion in WebAssembly uses this stack. Go and others expect that it is large. */
+const STACK_MB = 64;
 const HOW_TO_BUILD =
   'Build it as a program for WASI preview 1, for example with "GOOS=wasip1 GOARCH=wasm go build" or "cargo build --target wasm32-wasip1".';
 
 /**
- * Reads and compiles a program for `WasmMachine`.
+ * Reads and compiles a program for `SimMachine`.
  *
  * @throws UsageError if the file is not such a program
  */
-export async function readProgram(file: string): Promise<WebAssembly.Module> {
+export async function readProgram(file: string): Promise<ThreadPool> {
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UsageError(`Cannot read the program: ${messageOf(error)}`);
   });
@@ -19,7 +22,7 @@ export async function readProgram(file: string): Promise<WebAssembly.Module> {
 }
 
 /** @param file the name of the program in error messages */
-export async function compileProgram(bytes: Uint8Array, file: string): Promise<WebAssembly.Module> {
+export async function compileProgram(bytes: Uint8Array, file: string): Promise<ThreadPool> {
   const magic = Buffer.from(bytes.subarray(0, 8)).toString('latin1');
   if (!magic.startsWith('\0asm'))
     throw new UsageError(`${file} is not WebAssembly. ${HOW_TO_BUILD}`);
@@ -38,7 +41,8 @@ export async function compileProgram(bytes: Uint8Array, file: string): Promise<W
   if (!exports.has('_start') || !exports.has('memory')) {
     throw new UsageError(`${file} is a library: it has no main function to start. ${HOW_TO_BUILD}`);
   }
-  return module;
+  const resourceLimits = { stackSizeMb: STACK_MB };
+  return new ThreadPool({ worker: 'wasm-worker.js', program: module, resourceLimits });
 }
 
 function checkImports(module: WebAssembly.Module, file: string): void {

@@ -21,11 +21,11 @@ const SCRIPT = `
   const { Random } = await load('base/random.js');
   const { Timeline } = await load('simulator/timeline.js');
   const { compileProgram } = await load('simulator/wasi/read-program.js');
-  const { WasmMachine } = await load('simulator/wasi/wasm-machine.js');
+  const { SimMachine } = await load('simulator/thread/sim-machine.js');
   const program = await compileProgram(await readFile(process.env.PROGRAM), 'echo.wasm');
   const timeline = new Timeline();
   const events = { line: (line) => console.log(line), log: () => {}, ended: () => {} };
-  const machines = [1, 2, 3].map((seed) => new WasmMachine({ program, timeline, random: new Random(seed), events }));
+  const machines = [1, 2, 3].map((seed) => new SimMachine({ program, timeline, random: new Random(seed), events }));
   for (const machine of machines) {
     machine.start();
     machine.write('hello');

@@ -1,32 +1,38 @@
-import { readlinkSync } from 'node:fs';
 import { workerData } from 'node:worker_threads';
 import { messageOf } from '../../base/errors.ts';
 import { exitWithCode, type ProgramExit } from '../machine.ts';
 import type { ProgramStart, Request } from '../thread/messages.ts';
-import { ProgramHost, Stopped, waitForTurn } from '../thread/program-host.ts';
-import { type SharedMemory, THREAD_ID } from '../thread/shared-memory.ts';
+import { announceThread, ProgramHost, Stopped } from '../thread/program-host.ts';
+import type { ThreadData } from '../thread/shared-memory.ts';
+import { type Host, ProgramMemory } from './calls/host.ts';
 import { wasiCalls } from './calls/imports.ts';
 import { Exit } from './calls/process-calls.ts';
 
-/**
- * What the thread of a node gets when it starts. It runs all programs of that node, one after the
- * other.
- */
-export interface ThreadData {
-  readonly shared: SharedMemory;
-  readonly module: WebAssembly.Module;
+const BUSY_NS = 10e9;
+const BUSY_HINT =
+  'splitbrain: this program has worked for 10 s of simulated time without waiting for anything. Programs that wait in a loop may never read their input here. In Go, use channels or time.Sleep with at least 1 ms instead of runtime.Gosched.\n';
+
+class WasiHost extends ProgramHost implements Host {
+  readonly memory = new ProgramMemory();
+  #hasHint = false;
+
+  override spend(ns: number): void {
+    super.spend(ns);
+    if (this.#hasHint || this.clock.busyNs <= BUSY_NS) return;
+    this.#hasHint = true;
+    this.write(2, Buffer.from(BUSY_HINT));
+  }
 }
 
-const { shared, module } = workerData as ThreadData;
-Atomics.store(shared.state, THREAD_ID, threadId());
-waitForTurn(shared);
+const { shared, program: module } = workerData as ThreadData<WebAssembly.Module>;
+announceThread(shared);
 for (;;) {
-  const host = new ProgramHost(shared);
+  const host = new WasiHost(shared);
   const { order } = host;
   host.end(order.kind === 'start' ? run(host, order.program) : { kind: 'stopped' });
 }
 
-function run(host: ProgramHost, program: ProgramStart): Request {
+function run(host: WasiHost, program: ProgramStart): Request {
   try {
     const imports = { wasi_snapshot_preview1: wasiCalls(host, program) };
     const { exports } = new WebAssembly.Instance(module, imports);
@@ -51,13 +57,4 @@ function explainTrap(error: unknown): string {
   }
   if (message === 'unreachable') return 'it reached "unreachable", as after a panic or abort()';
   return message;
-}
-
-/** The operating system's id of this thread, for measuring its CPU time. 0 except on Linux. */
-function threadId(): number {
-  try {
-    return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
-  } catch {
-    return 0;
-  }
 }

@@ -9,13 +9,8 @@ import type { Ability, ClusterConfig, Evidence, System } from '../../contract/sy
 import { chooseSettings } from '../compose/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
-import {
-  isWebAssembly,
-  listNodeNames,
-  type ProgramDefinition,
-  programFile,
-} from './program-definition.ts';
-import { type MakeRuntime, prepareRuntime } from './runtimes.ts';
+import { listNodeNames, type ProgramDefinition, programFile } from './program-definition.ts';
+import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
@@ -63,7 +58,7 @@ export async function programSystem(
     makeRuntime,
     isKeyValue ? 'register' : workload,
   );
-  const isSimulated = isWebAssembly(command);
+  const isSimulated = runsInSimulator(definition);
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
     makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities.tellsLeader);
   return {

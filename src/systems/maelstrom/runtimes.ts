@@ -1,12 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { ProcessGuard } from '../../processes/process-guard.ts';
 import { ProcessMachine } from '../../processes/process-machine.ts';
 import { RealTime } from '../../processes/real-time.ts';
-import { WasmMachine } from '../../simulator/thread/sim-machine.ts';
+import { readScript } from '../../simulator/javascript/read-script.ts';
+import { SimMachine } from '../../simulator/thread/sim-machine.ts';
 import { Timeline } from '../../simulator/timeline.ts';
 import { readProgram } from '../../simulator/wasi/read-program.ts';
 import type { ProgramRuntime } from './program-cluster.ts';
@@ -23,30 +24,60 @@ export interface RuntimeOptions {
 
 export type MakeRuntime = (options: RuntimeOptions) => ProgramRuntime;
 
+const SCRIPT = /\.[cm]?[jt]s$/;
+
+/** Whether the nodes of a program run in the simulator, and not as processes. */
+export function runsInSimulator({
+  command,
+  folder,
+}: Pick<ProgramDefinition, 'command' | 'folder'>): boolean {
+  const [file = ''] = splitWords(command);
+  return isWebAssembly(command) || (SCRIPT.test(file) && !canShellRun(file, folder));
+}
+
+/** A shell looks for a name without a slash in PATH only, and a script needs a shebang. */
+function canShellRun(file: string, folder: string): boolean {
+  if (process.platform === 'win32') return false;
+  // Only the shell knows what `~/raft.js` or `$HOME/raft.js` means.
+  if (/^~|[$`*?=]/.test(file) && !existsSync(resolve(folder, file))) return true;
+  const searched = file.includes('/') ? [''] : (process.env.PATH?.split(delimiter) ?? []);
+  return searched.some((entry) => {
+    const path = resolve(folder, entry, file);
+    try {
+      accessSync(path, constants.X_OK);
+      return readFileSync(path, 'latin1').startsWith('#!');
+    } catch {
+      return false;
+    }
+  });
+}
+
 /**
  * Prepares a program for many clusters.
  *
- * @throws UsageError if it is no program for WebAssembly, although its name says so, or if this
- *   system cannot stop it
+ * @throws UsageError if the simulator cannot load it, although its name says so, or if this system
+ *   cannot stop it
  */
 export async function prepareRuntime(definition: ProgramDefinition): Promise<MakeRuntime> {
   const { command, folder } = definition;
-  if (!isWebAssembly(command)) {
+  if (!runsInSimulator(definition)) {
     requireProcessGroups(
       `the node '${command}'`,
-      'compile the node to WebAssembly and name its .wasm file',
+      'name a .js or .ts file, or compile the node to WebAssembly and name its .wasm file',
     );
     return (options) => processes(definition, options);
   }
   const [file = '', ...args] = splitWords(command);
-  const program = await readProgram(resolve(folder, file));
+  const program = isWebAssembly(command)
+    ? await readProgram(resolve(folder, file))
+    : await readScript(file, folder);
   return ({ environment: env, seed }) => {
     const clock = new Timeline(seed);
     return {
       clock,
       timeMs: () => clock.nowNs() / NS_PER_MS,
       makeMachine: (_, random, events) => {
-        return new WasmMachine({ program, args, env, timeline: clock, random, events });
+        return new SimMachine({ program, args, env, timeline: clock, random, events });
       },
       close: () => {},
     };

@@ -1,3 +1,5 @@
+import { DATA_FOLDER, ROOT_NODE } from '../../disk/disk-call.ts';
+
 /** One of the three standard streams. */
 export interface Stream {
   readonly stream: 0 | 1 | 2;
@@ -26,8 +28,6 @@ export const NONBLOCK = 4;
 /** A write is on the disk before it returns: O_DSYNC or O_SYNC. */
 export const SYNCED: number = 2 | 16;
 
-const ROOT_NODE = 1;
-
 export function isStream(file: Descriptor): file is Stream {
   return 'stream' in file;
 }
@@ -38,7 +38,7 @@ export class OpenFiles {
     { stream: 0, flags: 0 },
     { stream: 1, flags: 0 },
     { stream: 2, flags: 0 },
-    mount('/data'),
+    mount(DATA_FOLDER),
     // C, Rust and Python look up relative paths here, Go in the folder that PWD names.
     mount('.'),
   ];

@@ -1,0 +1,142 @@
+import { EventEmitter } from 'node:events';
+import real from 'node:process';
+import { Readable, Writable } from 'node:stream';
+import { inspect } from 'node:util';
+import { DATA_FOLDER } from '../../disk/disk-call.ts';
+import { exitWithCode } from '../../machine.ts';
+import { createProcessClocks } from './clocks.ts';
+import { createRefusal } from './refusals.ts';
+import type { Sandbox } from './sandbox.ts';
+
+const ABORTED_CODE = 134;
+/** Real numbers would differ from run to run. */
+const MEMORY = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
+
+/** The global `process` of a program. */
+export class SimProcess extends EventEmitter {
+  readonly stdout: Writable;
+  readonly stderr: Writable;
+  exitCode: number | string | undefined;
+  readonly #sandbox: Sandbox;
+  #stdin: Readable | undefined;
+  #isExiting = false;
+
+  constructor(sandbox: Sandbox) {
+    super();
+    this.#sandbox = sandbox;
+    this.stdout = createOutput(sandbox, 1);
+    this.stderr = createOutput(sandbox, 2);
+    Object.assign(this, describeProcess(sandbox), createProcessClocks(sandbox));
+  }
+
+  get stdin(): Readable {
+    this.#stdin ??= createInput(this.#sandbox);
+    return this.#stdin;
+  }
+
+  readonly exit = (code: number | string | undefined = this.exitCode): never => {
+    this.exitCode = code;
+    if (!this.#isExiting) {
+      this.#isExiting = true;
+      this.emit('exit', Number(code ?? 0));
+    }
+    return this.#sandbox.host.exit(exitWithCode(Number(this.exitCode ?? 0) & 255));
+  };
+
+  readonly emitWarning = (warning: unknown): void => {
+    this.stderr.write(`Warning: ${warning instanceof Error ? warning.message : warning}\n`);
+  };
+
+  /** Ends the program, unless it handles uncaught exceptions. */
+  onException(error: unknown, origin = 'uncaughtException'): void {
+    try {
+      this.emit('uncaughtExceptionMonitor', error, origin);
+      if (this.emit('uncaughtException', error, origin)) return;
+    } catch (second) {
+      this.#crash('Exception in the handler of uncaughtException', second);
+    }
+    this.#crash(
+      origin === 'uncaughtException' ? 'Uncaught exception' : 'Unhandled rejection',
+      error,
+    );
+  }
+
+  onRejection(reason: unknown, promise: Promise<unknown>): void {
+    if (!this.emit('unhandledRejection', reason, promise)) {
+      this.onException(reason, 'unhandledRejection');
+    }
+  }
+
+  /** Runs no code of the program after it has thrown, except for its handlers of `exit`. */
+  #crash(title: string, error: unknown): never {
+    this.removeAllListeners('uncaughtException').removeAllListeners('uncaughtExceptionMonitor');
+    this.#sandbox.host.write(2, Buffer.from(`${title}: ${describeThrown(error)}\n`));
+    return this.exit(1);
+  }
+}
+
+/** Inspecting a value may run code of the program, which may throw again. */
+function describeThrown(value: unknown): string {
+  try {
+    return inspect(value);
+  } catch {
+    return 'a value that cannot be printed';
+  }
+}
+
+function describeProcess(sandbox: Sandbox): object {
+  const { start, script, host } = sandbox;
+  const refused = ['chdir', 'kill', 'dlopen', 'binding', 'loadEnvFile'];
+  return {
+    ...Object.fromEntries(refused.map((key) => [key, createRefusal(sandbox, `process.${key}`)])),
+    ...{ title: 'node', argv0: 'node', execPath: 'node', platform: 'linux', arch: 'x64' },
+    ...{ version: real.version, versions: { ...real.versions }, release: { name: 'node' } },
+    argv: ['node', script.file, ...start.args.slice(1)],
+    execArgv: [],
+    env: { ...start.env },
+    features: {},
+    // Programs use it to make names unique.
+    pid: 2 + (start.seed % 4_000_000),
+    ppid: 1,
+    nextTick: real.nextTick,
+    cwd: () => DATA_FOLDER,
+    umask: () => 0o022,
+    abort: () => host.exit(exitWithCode(ABORTED_CODE)),
+    memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => 0 }),
+    cpuUsage: () => ({ user: 0, system: 0 }),
+    setSourceMapsEnabled: () => {},
+    [Symbol.toStringTag]: 'process',
+  };
+}
+
+/** Like a pipe on Linux, it takes each write at once. */
+function createOutput({ host, loop }: Sandbox, fd: 1 | 2): Writable {
+  const stream = new Writable({
+    write: (chunk: Buffer, _, done) => {
+      loop.countCall();
+      host.write(fd, chunk);
+      done();
+    },
+  });
+  return Object.assign(stream, { fd });
+}
+
+function createInput({ loop }: Sandbox): Readable {
+  const stream = new Readable({ read: () => {} });
+  let hasRef = true;
+  const setRef = (value: boolean) => () => {
+    hasRef = value;
+    return stream;
+  };
+  loop.reader = {
+    get isReading() {
+      const isWanted = stream.readableFlowing === true || stream.listenerCount('readable') > 0;
+      return isWanted && !stream.destroyed;
+    },
+    get hasRef() {
+      return hasRef;
+    },
+    push: (bytes) => stream.push(bytes),
+  };
+  return Object.assign(stream, { fd: 0, ref: setRef(true), unref: setRef(false) });
+}

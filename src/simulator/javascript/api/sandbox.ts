@@ -1,0 +1,31 @@
+import type { ProgramStart } from '../../thread/messages.ts';
+import type { ProgramHost } from '../../thread/program-host.ts';
+import type { EventLoop } from '../event-loop.ts';
+import type { Script } from '../script.ts';
+import type { SharedObjects } from '../shared-objects.ts';
+
+/** What the simulated parts of Node are made from, for one run of a program. */
+export interface Sandbox {
+  readonly host: ProgramHost;
+  readonly loop: EventLoop;
+  readonly script: Script;
+  readonly start: ProgramStart;
+  readonly objects: SharedObjects;
+  /** Calls `cleanup` after the program has ended. */
+  onEnd(cleanup: () => void): void;
+}
+
+/** A function that a program passes to us. */
+export type Callback = (...args: unknown[]) => unknown;
+
+/** An error with a `code`, like those of Node. */
+export function withCode<E extends Error>(code: string, error: E): E & { code: string } {
+  return Object.assign(error, { code });
+}
+
+/** @throws TypeError as Node does */
+export function requireCallback(value: unknown): Callback {
+  if (typeof value === 'function') return value as Callback;
+  const message = `The "callback" argument must be of type function. Received ${typeof value}`;
+  throw withCode('ERR_INVALID_ARG_TYPE', new TypeError(message));
+}

@@ -1,0 +1,131 @@
+import { constants } from 'node:fs';
+import { withCode } from '../api/sandbox.ts';
+import type { Path, Steps } from './calls.ts';
+import type { Descriptors } from './descriptors.ts';
+import { createStats } from './stats.ts';
+
+/** Functions of `fs` by their names. They take what a program passes, without the callback. */
+export type FsFunctions = Readonly<Record<string, (...args: never[]) => Steps<unknown>>>;
+
+type Position = number | bigint | null | undefined;
+
+interface Range {
+  readonly offset?: number | null | undefined;
+  readonly length?: number | null | undefined;
+  readonly position?: Position;
+}
+
+interface FileOptions {
+  readonly encoding?: BufferEncoding | null;
+  readonly flag?: string | number;
+  readonly flush?: boolean;
+}
+
+type Options = FileOptions | BufferEncoding | null;
+
+/** The functions of `fs` that read and write files. */
+export function createFileFunctions(files: Descriptors): FsFunctions {
+  function* readFile(file: Path | number, options?: Options): Steps<Buffer | string> {
+    const { encoding, flag = 'r' } = parseOptions(options);
+    const bytes = yield* files.withFile(file, flag, readToEnd);
+    return encoding ? bytes.toString(encoding) : bytes;
+  }
+
+  /** Standard input has no end, so a program that waits for it waits forever. */
+  function* readToEnd(fd: number): Steps<Buffer> {
+    const parts: Buffer[] = [];
+    for (let size = fd === 0 ? 0 : (yield* files.stat(fd)).size; ; size = 0) {
+      const part = Buffer.alloc(Math.max(size, 4096));
+      const length = yield* files.read(fd, part, null);
+      if (length === 0) return Buffer.concat(parts);
+      parts.push(part.subarray(0, length));
+    }
+  }
+
+  function* writeFile(file: Path | number, data: unknown, options?: Options): Steps {
+    const { encoding, flag = 'w', flush = false } = parseOptions(options);
+    const bytes = toBytes(data, encoding);
+    yield* files.withFile(file, flag, function* (fd) {
+      for (let done = 0; done < bytes.length; )
+        done += yield* files.write(fd, bytes.subarray(done), null);
+      if (flush) yield* files.sync(fd);
+    });
+  }
+
+  return {
+    readFile,
+    writeFile,
+    appendFile: (file: Path | number, data: unknown, options?: Options) =>
+      writeFile(file, data, { flag: 'a', ...parseOptions(options) }),
+    *copyFile(from: Path, to: Path, mode: number = 0) {
+      const flag = (mode & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx';
+      yield* writeFile(to, yield* readFile(from), { flag });
+    },
+    open: (path: Path, flags?: string | number | null) => files.open(path, flags ?? 'r'),
+    close: (fd: number) => files.close(fd),
+    read: (fd: number, buffer: unknown, ...range: RangeArguments) =>
+      files.read(fd, ...selectRange(buffer, range)),
+    write: (fd: number, data: unknown, ...rest: RangeArguments) => {
+      if (typeof data !== 'string') return files.write(fd, ...selectRange(data, rest));
+      const [position, encoding] = rest as unknown as [Position?, BufferEncoding?];
+      return files.write(fd, toBytes(data, encoding), toPosition(position));
+    },
+    writev: (fd: number, buffers: readonly unknown[], position?: Position) =>
+      files.write(
+        fd,
+        Buffer.concat(buffers.map((buffer) => toBytes(buffer))),
+        toPosition(position),
+      ),
+    fsync: (fd: number) => files.sync(fd),
+    fdatasync: (fd: number) => files.sync(fd),
+    ftruncate: (fd: number, length: number = 0) => files.resize(fd, length),
+    truncate: (path: Path, length: number = 0) =>
+      files.withFile(path, 'r+', (fd) => files.resize(fd, length)),
+    *fstat(fd: number, options?: { bigint?: boolean }) {
+      return createStats(yield* files.stat(fd), options?.bigint);
+    },
+    // The disk has no owners and no permissions.
+    *fchmod(fd: number) {
+      yield* files.stat(fd);
+    },
+  };
+}
+
+type RangeArguments = [(Range | number | null)?, (number | null)?, Position?];
+
+/** The part of a buffer and the position in the file, from arguments or from an object. */
+function selectRange(
+  buffer: unknown,
+  [first, ...rest]: RangeArguments,
+): [Uint8Array, number | null] {
+  const { offset, length, position }: Range =
+    typeof first === 'object' && first !== null
+      ? first
+      : { offset: first, length: rest[0], position: rest[1] };
+  const bytes = toBytes(buffer);
+  const from = offset ?? 0;
+  const to = from + (length ?? bytes.length - from);
+  if (!(from >= 0 && from <= to && to <= bytes.length)) {
+    const message = `The bytes from ${from} to ${to} are out of range in a buffer of ${bytes.length}`;
+    throw withCode('ERR_OUT_OF_RANGE', new RangeError(message));
+  }
+  return [bytes.subarray(from, to), toPosition(position)];
+}
+
+function toPosition(position: Position): number | null {
+  const isNumber = typeof position === 'bigint' || Number.isInteger(position);
+  return isNumber && Number(position) >= 0 ? Number(position) : null;
+}
+
+function parseOptions(options?: Options): FileOptions {
+  return typeof options === 'string' ? { encoding: options } : (options ?? {});
+}
+
+/** Shares the memory of a buffer. */
+function toBytes(data: unknown, encoding?: BufferEncoding | null): Uint8Array {
+  if (typeof data === 'string') return Buffer.from(data, encoding ?? 'utf8');
+  if (ArrayBuffer.isView(data))
+    return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+  const message = `The "data" argument must be of type string or an instance of Buffer, TypedArray, or DataView. Received ${typeof data}`;
+  throw withCode('ERR_INVALID_ARG_TYPE', new TypeError(message));
+}

@@ -1,0 +1,60 @@
+/**
+ * The thread of a node in JavaScript. It runs one program after the other, each with new globals.
+ * Node itself runs their promises and `process.nextTick`, so these behave as in a process.
+ */
+
+import process from 'node:process';
+import { setImmediate } from 'node:timers';
+import vm from 'node:vm';
+import { workerData } from 'node:worker_threads';
+import { DATA_FOLDER } from '../disk/disk-call.ts';
+import { announceThread, ProgramHost } from '../thread/program-host.ts';
+import type { ThreadData } from '../thread/shared-memory.ts';
+import type { Script } from './script.ts';
+import { type Main, ScriptRun } from './script-run.ts';
+import { SharedObjects } from './shared-objects.ts';
+import { BUNDLE_NAME, mapStackTraces } from './stack-traces.ts';
+
+const { shared, program: script } = workerData as ThreadData<Script>;
+let compiled: vm.Script | undefined;
+let host: ProgramHost | null = null;
+let run: ScriptRun | null = null;
+/** After an uncaught exception, Node leaves ticks and promises for its next turn. */
+let hasLeftovers = false;
+
+// `path.resolve` asks the real process.
+process.cwd = () => DATA_FOLDER;
+process.on('uncaughtException', (error) => {
+  hasLeftovers = true;
+  run?.guard(() => run?.process.onException(error));
+});
+process.on('unhandledRejection', (reason, promise) => {
+  run?.guard(() => run?.process.onRejection(reason, promise));
+});
+mapStackTraces(script.map);
+const objects = new SharedObjects();
+announceThread(shared);
+setImmediate(step);
+
+/** Does one thing. Before the next call, Node runs all ticks and promises that it caused. */
+function step(): void {
+  setImmediate(step);
+  if (hasLeftovers) hasLeftovers = false;
+  else if (run !== null && host?.isStopped === false) run.step();
+  else startNext();
+}
+
+function startNext(): void {
+  run?.dispose();
+  run = null;
+  // The simulator replaces a thread that does not answer.
+  if (!objects.restore()) process.exit();
+  host?.end({ kind: 'stopped' });
+  host = new ProgramHost(shared);
+  if (host.order.kind !== 'start') return;
+  run = new ScriptRun(host, script, host.order.program, objects);
+  run.start(() => {
+    compiled ??= new vm.Script(script.code, { filename: BUNDLE_NAME, lineOffset: -1 });
+    return compiled.runInThisContext() as Main;
+  });
+}
