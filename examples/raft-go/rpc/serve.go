@@ -12,7 +12,7 @@ import (
 // Raft has the methods of your Raft that the store calls. It also calls Snapshot and CondInstallSnapshot, if your
 // Raft has them.
 type Raft interface {
-	Start(command any) (index int, term int, isLeader bool)
+	// Start(command) (index, term, isLeader) is called by name, because labs differ in the type of the command.
 	GetState() (term int, isLeader bool)
 }
 

@@ -44,7 +44,8 @@ func (s *store) onRequest(m message) {
 
 	command := string(marshal(m))
 	s.waiting.Store(command, true)
-	if _, _, isLeader := s.raft.Start(command); !isLeader {
+	results := reflect.ValueOf(s.raft).MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(command)})
+	if isLeader := results[2].Bool(); !isLeader {
 		s.waiting.Delete(command)
 		s.send(m.Src, marshal(answer{Type: "error", InReplyTo: r.MsgID, Code: 11, Text: "this node is not the leader"}))
 	}

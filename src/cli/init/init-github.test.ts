@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../base/package-folder.ts';
 import { initGitHub } from './init-github.ts';
+import { prepareLab } from './init-lab.ts';
 import { workflowText } from './workflow-text.ts';
 
 let project: string;
@@ -34,7 +35,12 @@ describe('init --github', () => {
     install('file:splitbrain-0.1.0.tgz');
     write('my store/splitbrain.yaml', '');
     const packageFile = 'splitbrain-0.1.0.tgz';
-    expect(initGitHub(project, 1)).toEqual({ file: WORKFLOW, store: 'my store', packageFile });
+    expect(initGitHub(project, 1)).toEqual({
+      file: WORKFLOW,
+      store: 'my store',
+      packageFile,
+      build: null,
+    });
     const { steps } = parse(workflow()).jobs.night;
     expect(steps.map(({ run }: { run?: string }) => run).filter(Boolean)).toEqual([
       'npm ci',

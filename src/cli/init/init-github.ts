@@ -4,6 +4,7 @@ import { forReader, shellWord } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { DEFINITION_FILE } from '../../systems/definition-file.ts';
+import { findBuild } from './find-build.ts';
 import { workflowText } from './workflow-text.ts';
 
 /** The largest number of jobs that GitHub allows in a matrix. */
@@ -16,6 +17,8 @@ export interface NewWorkflow {
   readonly store: string;
   /** A file that must also be in the repository; null if there is none. */
   readonly packageFile: string | null;
+  /** The command that builds the store before each night; null if there is none. */
+  readonly build: string | null;
 }
 
 /**
@@ -25,12 +28,14 @@ export interface NewWorkflow {
  * @param machines how many machines share the work of a night
  * @param store the folder with its `splitbrain.yaml`, relative to the project; by default the only
  * one there
+ * @param givenBuild the command that builds the store; by default, it is derived from its files
  * @throws UsageError if the file exists, or the workflow would not work
  */
 export function initGitHub(
   project: string,
   machines: number,
   store: string = findStore(project),
+  givenBuild?: string,
 ): NewWorkflow {
   if (!isStore(join(project, store))) {
     const init = forReader.command('init', store);
@@ -49,9 +54,10 @@ export function initGitHub(
   }
   const isBundled = resolve(project, store) === packageFolder();
   const target = isBundled ? [] : ['--system', shellWord(store)];
+  const build = (givenBuild ?? findBuild(project, store, root)) || null;
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, workflowText({ folder, target, machines }));
-  return { file, store, packageFile };
+  writeFileSync(path, workflowText({ folder, target, machines, build }));
+  return { file, store, packageFile, build };
 }
 
 /** The folder of the project's store: the project itself, or a folder directly below. */

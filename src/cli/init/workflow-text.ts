@@ -8,6 +8,8 @@ export interface WorkflowParts {
   readonly target: readonly string[];
   /** How many machines share the work of a night. */
   readonly machines: number;
+  /** The command that builds the store, if it needs one. */
+  readonly build?: string | null;
 }
 
 export const BUDGET = '90m';
@@ -73,19 +75,27 @@ function makeShardedJobs(parts: WorkflowParts): Part {
   };
 }
 
-function prepare({ folder }: WorkflowParts): readonly Part[] {
+function prepare({ folder, build }: WorkflowParts): readonly Part[] {
   const lockFile =
     folder === '' ? {} : { 'cache-dependency-path': inFolder(folder, 'package-lock.json') };
   return [
     { uses: 'actions/checkout@v6' },
     { uses: 'actions/setup-node@v6', with: { 'node-version': 24, cache: 'npm', ...lockFile } },
     { run: 'npm ci' },
+    ...(build ? makeBuildSteps(build) : []),
     {
       name: 'Remember earlier nights',
       uses: 'actions/cache/restore@v5',
       with: { ...memory(folder), 'restore-keys': 'nights-' },
     },
   ];
+}
+
+/** GitHub's machines have Rust and C, but their Go may be too old. */
+function makeBuildSteps(build: string): readonly Part[] {
+  const go = { uses: 'actions/setup-go@v6', with: { 'go-version': 'stable', cache: false } };
+  const needsGo = /\bgo build\b| --lab /.test(build);
+  return [...(needsGo ? [go] : []), { name: 'Build the store', run: build }];
 }
 
 function nightly({ target }: WorkflowParts, words: string): Part {

@@ -10,7 +10,7 @@ import {
 import { programSystem } from './program-system.ts';
 
 export { checkProgram } from './check-program.ts';
-export { initProgram } from './program-definition.ts';
+export { initProgram, readProgramWords } from './program-definition.ts';
 export { readProgramDefinition };
 
 /**
@@ -23,12 +23,13 @@ export async function loadProgram(
   command: string,
   nodes: number = NODE_COUNT,
   workload?: string,
+  latencyMs?: number,
 ): Promise<System> {
   const folder = process.cwd();
   const nodeCount = checkCount('--nodes', nodes, 1, MAX_NODE_COUNT);
   const definition = { command, folder, nodeCount, electionTimeoutMs: ELECTION_TIMEOUT_MS };
   return await programSystem(
-    { ...definition, name: deriveProgramName(command, folder), settings: {} },
+    { ...definition, name: deriveProgramName(command, folder), settings: {}, latencyMs },
     workload,
   );
 }

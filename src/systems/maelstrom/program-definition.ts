@@ -21,6 +21,8 @@ export interface ProgramDefinition {
   readonly nodeCount: number;
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
+  /** How much longer than usual each message between nodes takes. Default: 0 */
+  readonly latencyMs?: number | undefined;
   /** The values that each setting can have; the first is the default. */
   readonly settings: Readonly<Record<string, readonly string[]>>;
   /** What it promises about transactions. */
@@ -28,7 +30,8 @@ export interface ProgramDefinition {
 }
 
 export const NODE_COUNT = 3;
-export const MAX_NODE_COUNT = 9;
+/** A run has at most 100 clients, and needs two for each node to use all nodes. */
+export const MAX_NODE_COUNT = 50;
 export const ELECTION_TIMEOUT_MS = 1000;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
@@ -36,10 +39,11 @@ const EXPECTED = {
   node: 'a command that starts one node, such as ./my-raft, or a .wasm file',
   nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
+  latency: 'the delay of each message between nodes, such as 100ms',
 } as const;
 
 const isNodeCount = (text: string): boolean => {
-  return /^\d$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_NODE_COUNT;
+  return /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_NODE_COUNT;
 };
 
 const { name, ...sharedFields } = SHARED_FIELDS;
@@ -49,6 +53,7 @@ const file = z.strictObject({
   node: textField(EXPECTED.node),
   nodes: textField(EXPECTED.nodes, isNodeCount).default(String(NODE_COUNT)),
   workload: textField(EXPECTED.workload).optional(),
+  latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
   ...sharedFields,
 });
 
@@ -63,14 +68,21 @@ export function readProgramDefinition(
   const yaml = new YamlFile(path);
   const parsed = file.safeParse(yaml.text, { reportInput: true });
   if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
-  const { name, node, nodes, consistency, electionTimeout, settings = {} } = parsed.data;
+  const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = parsed.data;
   const { workload = consistency && 'transactions' } = parsed.data;
   return {
     ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
     folder: resolve(dirname(path)),
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
+    ...(latency !== undefined && { latencyMs: durationMsOf(latency) }),
     ...(workload !== undefined && { workload }),
   };
+}
+
+/** The words of `node` in the `splitbrain.yaml` of a folder. Empty for a store in containers. */
+export function readProgramWords(folder: string): readonly string[] {
+  const content = new YamlFile(join(folder, DEFINITION_FILE)).text;
+  return splitWords(z.object({ node: z.string() }).safeParse(content).data?.node ?? '');
 }
 
 /**
@@ -153,4 +165,9 @@ export function deriveProgramName(command: string, folder: string): string {
  */
 export function listNodeNames(nodeCount: number): readonly string[] {
   return Array.from({ length: nodeCount }, (_, i) => `n${(i + 1) % nodeCount}`);
+}
+
+/** Sorts the names of nodes as Maelstrom lists them: n2 comes before n10. */
+export function sortNodeNames(names: Iterable<string>): readonly string[] {
+  return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 }
