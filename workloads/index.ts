@@ -32,8 +32,14 @@ export type {
 } from './workload.ts';
 export { counter, kv, listAppend, lock, register, set };
 
+const linKv: Workload = {
+  ...register,
+  name: 'lin-kv',
+  describe: "Maelstrom's name for the workload register.",
+};
+
 /** Those of Maelstrom's exercises. Only nodes that speak its protocol support them. */
-const exercises = [echo, uniqueIds, broadcast, gSet, gCounter, pnCounter, txnListAppend];
+const exercises = [echo, uniqueIds, broadcast, gSet, gCounter, pnCounter, linKv, txnListAppend];
 
 /** All workloads. */
 export const workloads: readonly Workload[] = [

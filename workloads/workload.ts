@@ -92,6 +92,8 @@ export interface Guarantee {
    * @param nameOf what users call a node
    */
   check(history: readonly HistoryEvent[], nameOf: (node: number) => string): readonly WrongAnswer[];
+  /** For workloads that spread elements: how long each took to reach all nodes. */
+  measureLatenciesMs?(history: readonly HistoryEvent[]): readonly number[];
 }
 
 /** What clients do, and the model that the history must satisfy. */

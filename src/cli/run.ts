@@ -6,6 +6,7 @@ import { plural } from '../base/plural.ts';
 import { formatSeconds } from '../base/time.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
+import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
 import { type PlannedRun, planRun } from '../run/plan/plan.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { executeRun, type RunOutcome } from '../run/run.ts';
@@ -187,6 +188,10 @@ function printOutcome(
     const skipped = verdict.faults.filter((fault) => fault.state === 'skipped').length;
     if (verdict.stream !== undefined) print(`  live check  ${verdict.stream.detail}`);
     print(`  operations  ${ok} ok, ${fail} fail, ${info} info`);
+    if (verdict.propagation !== undefined) {
+      print(`  messages    ${describeMessages(verdict.propagation)}`);
+      print(`  latency     ${describeLatencies(verdict.propagation)}`);
+    }
     if (verdict.rateShortfall !== null) print(`  rate        ${verdict.rateShortfall}`);
     print(
       `  faults      ${verdict.faults.length - skipped} done, ${effective} had an effect${skipped === 0 ? '' : `, ${skipped} skipped`}`,

@@ -46,8 +46,9 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     }
     const run = readRunFile(folder);
     const { config } = run;
-    const own = args.node === undefined && args.system === undefined ? targetOf(run) : args;
-    if (own !== args) announce(own);
+    const isSame = args.node === undefined && args.system === undefined;
+    const own = isSame ? targetOf(run) : withLatency(args, run);
+    if (isSame) announce(own);
     const chosen = { ...own, workload: config.workload, nodes: undefined };
     const isProgram = own.node !== undefined;
     const { system } = await chooseTarget(
@@ -69,6 +70,12 @@ function announce({ node, system }: TargetArguments): void {
     tellLine(`Starting the store that the run names, with the code in: ${system}`);
 }
 
+/** Another build of the program gets the same network as the run had. */
+function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
+  if (args.node === undefined || run.target === undefined) return args;
+  return { ...args, latency: targetOf(run).latency };
+}
+
 /** The store of a run, as options of a command. */
 function targetOf({ target, config }: RunFile): TargetArguments {
   if (target === undefined && findBundledStore(config) === null) {
@@ -83,6 +90,7 @@ function targetOf({ target, config }: RunFile): TargetArguments {
   return {
     ...(cluster === undefined ? {} : { cluster }),
     node: valuesOf('--node')[0],
+    latency: valuesOf('--latency')[0],
     system: valuesOf('--system')[0],
     ...(valuesOf('--set').length === 0 ? {} : { set: valuesOf('--set') }),
   };

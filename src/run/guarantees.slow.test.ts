@@ -27,6 +27,8 @@ describe('nodes that need not be linearizable (seed 1)', () => {
       ),
     );
     expect(verdict.convergence.detail).toBe('every node answered at the end');
+    const isMeasured = workload === 'g-set';
+    expect((verdict.propagation?.messagesPerOperation ?? 0) > 0).toBe(isMeasured);
     expect(conclude(await readRecords(folder, findBundledStore))).toEqual(verdict);
   });
 

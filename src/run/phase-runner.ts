@@ -17,6 +17,7 @@ import type { RunConfig } from './plan/config.ts';
 import { type PhasePlan, planPhases } from './plan/phases.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
+import { countMessages } from './verdict/propagation.ts';
 import { rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
 
@@ -200,7 +201,14 @@ export class PhaseRunner {
     });
     this.#recorder.observe({ type: 'convergence', ...convergence });
     this.#recorder.observe({ type: 'roles', roles: rolesOf(await this.#cluster.observe()) });
+    await this.#recordMessages(stop);
     this.#isComplete = !stop.stopped;
+  }
+
+  async #recordMessages(stop: StopSignal): Promise<void> {
+    if (stop.stopped || this.#context.workload.guarantee?.measureLatenciesMs === undefined) return;
+    const count = countMessages(await this.#cluster.observe(true));
+    if (count !== null) this.#recorder.observe({ type: 'messages', count });
   }
 
   #report(): void {

@@ -3,9 +3,16 @@ import { isList, type JsonKey, jsonKey } from '../../checker/history/json.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Generator, Invocation, Workload, WrongAnswer } from '../workload.ts';
 import { listOperations, type RecordedOperation } from './operations.ts';
+import { measureStableLatenciesMs } from './stable-latencies.ts';
 
 /** As long as in Maelstrom. */
 export const SETTLE_MS = 10_000;
+
+/**
+ * Up to this many elements, half of the operations are reads, as in Maelstrom. Its exercises add
+ * about 1,000, so their messages per operation are comparable.
+ */
+const FEW_ELEMENTS = 1200;
 
 /** What a workload calls its elements. */
 interface Words {
@@ -42,6 +49,7 @@ function workloadOf(name: string, describe: string, words: Words): Workload {
       describe: `every node returned all acknowledged ${words.element}s`,
       settleMs: SETTLE_MS,
       check: (history, nameOf) => checkElements(listOperations(history, nameOf), words),
+      measureLatenciesMs: (history) => measureStableLatenciesMs(history, words.add),
     },
     reads: ['read'],
     writes: [words.add],
@@ -61,11 +69,11 @@ class ElementGenerator implements Generator {
   }
 
   /**
-   * Reads return the whole set. So they become rarer while it grows, even if a process should only
+   * Reads return the whole set. So they become rarer when it is large, even if a process should only
    * read.
    */
   next(_process: number, only?: 'reads' | 'writes'): Invocation {
-    const isRead = this.#random.int(500 + this.#added) < 200;
+    const isRead = this.#random.int(this.#added < FEW_ELEMENTS ? 400 : 500 + this.#added) < 200;
     if (isRead && only !== 'writes') return { f: 'read', value: null };
     return { f: this.#add, value: this.#added++ };
   }

@@ -24,7 +24,7 @@ export const STORE_OPTIONS: Readonly<Record<keyof StoreArguments, Options>> = {
     type: 'number',
     requiresArg: true,
     defaultDescription: DRAWN,
-    describe: 'Number of nodes, from 3 to 9',
+    describe: 'Number of nodes, from 3 to 9; with --node, from 1 to 50',
   },
   reads: {
     type: 'string',

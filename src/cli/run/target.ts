@@ -1,6 +1,7 @@
 import type { Options } from 'yargs';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
+import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
@@ -12,6 +13,7 @@ export interface TargetArguments {
   readonly cluster?: 'sim' | 'docker' | undefined;
   readonly system?: string | undefined;
   readonly node?: string | undefined;
+  readonly latency?: string | undefined;
   /** An array if the option is repeated. */
   readonly set?: string | readonly string[] | undefined;
 }
@@ -37,6 +39,11 @@ export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = 
     describe:
       "Test a program that speaks Maelstrom's protocol, instead of --system: give the command that starts one node, or a .wasm file to run in the simulator",
   },
+  latency: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'With --node: delay each message between nodes by this time, such as 100ms',
+  },
   set: {
     type: 'string',
     requiresArg: true,
@@ -57,6 +64,11 @@ export async function chooseTarget(
 ): Promise<Target> {
   const args = { ...given, workload: given.workload ?? (given.consistency && transactions.name) };
   if (args.node !== undefined) return { system: await loadNode(args.node, args), settings: {} };
+  if (args.latency !== undefined) {
+    throw new UsageError(
+      "--latency works only with --node. In the splitbrain.yaml of a program, write 'latency: 100ms'.",
+    );
+  }
   if (args.system === undefined) {
     if (args.set === undefined) {
       return { system: bundledSystem(args.cluster ?? 'sim'), settings: storeSettings(args) };
@@ -82,7 +94,9 @@ async function loadNode(
   }
   refuseMisplaced(others, '--node');
   const { loadProgram } = await import('../../systems/maelstrom/index.ts');
-  return await loadProgram(command, nodes, args.workload);
+  const { latency, workload } = args;
+  const latencyMs = latency === undefined ? undefined : parseDurationMs(latency, '--latency');
+  return await loadProgram(command, nodes, workload, latencyMs);
 }
 
 /** @throws UsageError if there is an option of the bundled store */
@@ -97,9 +111,10 @@ function refuseMisplaced(args: TargetArguments & StoreArguments, option: string)
 
 /** The words that choose the same target again. */
 export function targetWords(args: TargetArguments, path: CommandStyle['path']): string[] {
-  const { cluster = 'sim', system, node } = args;
+  const { cluster = 'sim', system, node, latency } = args;
   return [
     ...(node === undefined ? [] : ['--node', node]),
+    ...(latency === undefined ? [] : ['--latency', latency]),
     ...(cluster === 'sim' ? [] : ['--cluster', cluster]),
     ...(system === undefined ? [] : ['--system', path(system)]),
     ...assignmentsOf(args).flatMap((assignment) => ['--set', assignment]),

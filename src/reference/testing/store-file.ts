@@ -26,7 +26,8 @@ const COMPOSE = {
 
 const PROGRAM = {
   node: 'A command that starts one node, or a `.wasm` file to run in the simulator.',
-  nodes: 'The number of nodes, from 1 to 9. Default: 3',
+  nodes: 'The number of nodes, from 1 to 50. Default: 3',
+  latency: 'The delay of each message between nodes, as in `run --latency`: `100ms`. Default: none',
   workload:
     'What the nodes do if they are not a key-value store, such as [`broadcast`](../test-a-node.md#other-exercises).',
 };

@@ -1,4 +1,5 @@
 import { nodeName } from '../../base/network.ts';
+import { describeLatencies, describeMessages } from '../../run/findings/propagation-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ReportedOperation, ReportedOutcome } from '../data/operations.ts';
 import { count, countNoun, date, duration, durationOfMs } from '../format.ts';
@@ -10,7 +11,7 @@ import { details, type Fact, facts, section } from './parts.ts';
 /** What the checker did. */
 export function checkSection(
   run: RunFile,
-  { check, stream }: VerdictFile,
+  { check, stream, propagation }: VerdictFile,
   operations: readonly ReportedOperation[],
 ): Html {
   if (check === null) {
@@ -36,6 +37,7 @@ export function checkSection(
             ['Checked', countNoun(check.operations, 'operation')],
           ] as const)),
       ...outcomeFacts(operations),
+      ...propagationFacts(propagation),
       ...(check.guarantee === undefined ? [['Took', durationOfMs(check.durationMs)] as const] : []),
       ...(check.exhausted === null ? [] : [['Ended early', check.exhausted] as const]),
       ...(stream === undefined ? [] : [['Check during the run', stream.detail] as const]),
@@ -52,6 +54,14 @@ const UNKNOWN_NOTE = h('p', { class: 'note' }, [
   h('code', null, 'definite: true'),
   '. Then the check finds more.',
 ]);
+
+function propagationFacts(propagation: VerdictFile['propagation']): Fact[] {
+  if (propagation === undefined) return [];
+  return [
+    ['Messages', describeMessages(propagation)],
+    ['Latency until all reads have an element', describeLatencies(propagation)],
+  ];
+}
 
 /** How all operations ended. Those that failed had no effect, so there is nothing to check. */
 function outcomeFacts(operations: readonly ReportedOperation[]): Fact[] {

@@ -67,7 +67,7 @@ function describeSuccess(
   const names = [...refusing].sort((a, b) => a - b).map((node) => nodeName(node, nodeNames));
   const all = 'every key was read through every node';
   if (names.length === 0) return canTransfer ? `${all}, also while it led` : all;
-  const refusals = names.join(' and ');
+  const refusals = new Intl.ListFormat('en-GB').format(names);
   return canTransfer
     ? `${all} while it led; at other times, ${refusals} refused`
     : `${all} except ${refusals}, which refused`;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../contract/system.ts';
 import { planRun, type RunOptions } from '../../index.ts';
+import { bundledSystem } from '../../systems/index.ts';
 import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
@@ -115,4 +116,9 @@ describe('what a seed decides', () => {
     const slow = settingsFor({ scenario: 'slow-leader-clock' }).map(({ reads }) => reads);
     expect(slow).not.toContain('lease');
   });
+});
+
+it.each([10, 25, 50])('gives each of %i nodes two clients', (nodeCount) => {
+  const system = { ...bundledSystem('sim'), nodeCount };
+  expect(planRun({ seed: 1, system }).config.concurrency).toBe(2 * nodeCount);
 });

@@ -17,6 +17,8 @@ export interface Load {
 }
 
 const CLIENTS_PER_NODE = [1, 2, 2, 3, 4];
+/** From here on, each node gets two clients. With fewer, half of the nodes would have none. */
+const MANY_NODES = 10;
 const RATES = [50, 100, 200, 200, 400];
 const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients sometimes only read for 150 operations. They must also write after the faults. */
@@ -73,8 +75,9 @@ export function drawPace(
 export function drawLoad(random: Random, nodeCount: number, healedMs: number): Load {
   const rateMin = (1000 * MIN_HEALED_OPERATIONS) / healedMs;
   const drawn = random.fork('rate').pick(RATES);
+  const perNode = random.fork('concurrency').pick(CLIENTS_PER_NODE);
   return {
-    concurrency: nodeCount * random.fork('concurrency').pick(CLIENTS_PER_NODE),
+    concurrency: nodeCount * (nodeCount < MANY_NODES ? perNode : 2),
     rate: RATES.find((rate) => rate >= Math.max(drawn, rateMin)) ?? drawn,
     quietRate: RATES.find((rate) => rate >= rateMin) ?? drawn,
     keys: random.fork('keys').pick(KEYS),

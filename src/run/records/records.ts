@@ -42,6 +42,8 @@ export type RunObservation =
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */
   | { readonly type: 'roles'; readonly roles: NodeRoles }
+  /** How many messages the nodes sent each other. Only for workloads that spread elements. */
+  | { readonly type: 'messages'; readonly count: number }
   /** How busy the machine was after the faults. Only for containers. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);

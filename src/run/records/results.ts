@@ -94,6 +94,21 @@ export interface ClockRecord {
   readonly rate: number | null;
 }
 
+/** What it cost to spread elements to all nodes, as Maelstrom reports it. */
+export interface Propagation {
+  /** How many messages the nodes sent each other, including those that were lost. */
+  readonly messages: number;
+  /** The same, divided by the number of all operations: Maelstrom's `msgs-per-op` of `servers`. */
+  readonly messagesPerOperation: number;
+  /**
+   * The time from the acknowledgement of an element until the last read that missed it: Maelstrom's
+   * `stable-latencies`. Null if no element reached all nodes.
+   */
+  readonly stableLatenciesMs: Readonly<
+    Record<'min' | 'median' | 'p95' | 'p99' | 'max', number>
+  > | null;
+}
+
 /** `results/<run-id>/verdict.json`: the verdict of a run, and the evidence for it. */
 export interface VerdictFile {
   readonly format: typeof RUN_FORMAT;
@@ -156,6 +171,8 @@ export interface VerdictFile {
   readonly advice?: Advice;
   /** The result of the check during the run. Only with `--stop-on-violation`. */
   readonly stream?: StreamRecord;
+  /** The figures of the workloads `broadcast` and `g-set`. Missing if the run ended early. */
+  readonly propagation?: Propagation;
   /** How long no client got an answer. Missing in runs of older versions. */
   readonly withoutServiceMs?: number;
   /** The real time that the run took, without the check. Null if the run was killed. */

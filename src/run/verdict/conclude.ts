@@ -18,6 +18,7 @@ import { checkEvents, checkGuarantee } from './check-history.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
+import { measurePropagation } from './propagation.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import { acknowledgedAlone, leadersBefore, withAnswers, wrongAnswersOf } from './story.ts';
@@ -102,6 +103,8 @@ export function conclude(records: RunRecords): VerdictFile {
     areKindsDrawn: config.drawn?.includes('faults') === true,
     unreadKeys,
   };
+  const messages = ofType(observations, 'messages').at(-1)?.count;
+  const propagation = measurePropagation(history, workload, messages);
   const faultPhase = phases.find(({ name }) => name === 'faults');
   const isDuringFaults = (atNs: number) =>
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
@@ -132,6 +135,7 @@ export function conclude(records: RunRecords): VerdictFile {
     ...(story.length === 0 ? {} : { story }),
     ...(advice === null ? {} : { advice }),
     ...(facts.stream === null ? {} : { stream: facts.stream }),
+    ...(propagation === null ? {} : { propagation }),
     withoutServiceMs: withoutServiceMs(
       history,
       workload.guarantee && phases.find(({ name }) => name === 'final')?.startNs,

@@ -29,7 +29,7 @@ import { RareMessages } from './message-counts.ts';
 import { BoundedFile, NodeLog } from './node-log.ts';
 import { setupRequests, usesKeys } from './operations.ts';
 import { usesLinks, waitForFirstWrite } from './probes.ts';
-import { listNodeNames } from './program-definition.ts';
+import { listNodeNames, sortNodeNames } from './program-definition.ts';
 import { ProgramNode } from './program-node.ts';
 import { ProgramObserver } from './program-observer.ts';
 import { ProgramSession } from './program-session.ts';
@@ -54,6 +54,7 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
   readonly tellsLeader: boolean;
   /** If it is long, the first leader may take longer than usual. */
   readonly electionTimeoutMs?: number;
+  readonly latencyMs?: number | undefined;
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
@@ -113,6 +114,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     this.#router = new Router({
       clock: runtime.clock,
       random,
+      latencyMs: config.latencyMs,
       nodes: new Map([...this.#programs.values()].map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#onMistake(id, problem),
       onSent: ({ from, to, body, text }) => {
@@ -294,7 +296,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   #makeProgram(id: NodeId, random: Random): ProgramNode {
     const { nodesFolder } = this.#config;
-    const names = this.nodes.map((node) => this.nameOf(node)).sort();
+    const names = sortNodeNames(this.nodes.map((node) => this.nameOf(node)));
     return new ProgramNode({
       id,
       name: this.nameOf(id),

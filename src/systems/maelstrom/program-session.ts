@@ -4,6 +4,9 @@ import { type NodeId, nodeName } from '../../base/network.ts';
 import { type Body, ERROR_CODES, isError } from './messages.ts';
 import { toCompletion, toRequest, withoutReply } from './operations.ts';
 
+/** The two names of the workload that can do without a `cas` from null. */
+const REGISTERS = ['register', 'lin-kv'];
+
 /** How a request ended: with a reply, or with the reason why there is none. */
 export type Answer =
   /** `text` is the reply as the node printed it. */
@@ -35,7 +38,7 @@ export class ProgramSession implements Session {
   async invoke(operation: Invocation): Promise<Completion> {
     const { workload, isPinned, names, request } = this.#options;
     const node = this.#node;
-    if (workload === 'register' && comparesWithNull(operation)) {
+    if (REGISTERS.includes(workload) && comparesWithNull(operation)) {
       return { type: 'fail', value: operation.value, error: 'not sent: compares with null', node };
     }
     const answer = await request(node, toRequest(workload, operation));

@@ -14,7 +14,7 @@ import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
-const KEY_WORKLOADS = ['register', 'counter', 'lock'];
+const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock'];
 
 const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'lossy'];
 const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
@@ -100,7 +100,7 @@ function makeCluster(
   const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
   const { electionTimeoutMs } = definition;
   const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
-  return new ProgramCluster(shared, runtime);
+  return new ProgramCluster({ ...shared, latencyMs: definition.latencyMs }, runtime);
 }
 
 /**

@@ -11,7 +11,7 @@ import { Router } from './router.ts';
 const [LONG, NEXT] = ['7205759403792793601', '7205759403792793602'];
 
 /** Two nodes, which keep the bodies that they get. */
-function connect() {
+function connect(latencyMs = 0) {
   const clock = new Timeline();
   const received: string[] = [];
   const [n1, n2] = [1, 2].map((id) => {
@@ -24,6 +24,7 @@ function connect() {
     clock,
     random: new Random(1),
     nodes,
+    latencyMs,
     onSent: ignore,
     onMistake: ignore,
   });
@@ -55,6 +56,13 @@ function connect() {
 test('a node gets the body that another one printed', async () => {
   const body = `{"type": "vote", "ballot": ${LONG}, "weight": 1.0, "2": -0, "1": "\\u00e9"}`;
   expect(await connect().send('n2', body)).toBe(body);
+});
+
+test('a latency delays the messages between nodes, and keeps their order', async () => {
+  // Each `send` waits for 100 ms.
+  const { send } = connect(150);
+  expect(await send('n2', '{"type": "first"}')).toBeUndefined();
+  expect(await send('n2', '{"type": "second"}')).toBe('{"type": "first"}');
 });
 
 test.each(['lin-kv', 'seq-kv'])('%s keeps all digits of keys, values and ids', async (service) => {

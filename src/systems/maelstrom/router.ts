@@ -7,6 +7,7 @@ import { SimNetwork } from '../../simulator/network.ts';
 import { OpenRequests } from '../../simulator/open-requests.ts';
 import { MessageCounts } from './message-counts.ts';
 import { type Body, type Message, parseMarked, stringifyMarked } from './messages.ts';
+import { sortNodeNames } from './program-definition.ts';
 import type { ProgramNode } from './program-node.ts';
 import type { Answer } from './program-session.ts';
 import { isService, Services } from './services.ts';
@@ -20,6 +21,8 @@ export interface SentMessage extends Pick<Message, 'body' | 'text'> {
 export interface RouterOptions {
   readonly clock: Scheduler;
   readonly random: Random;
+  /** How much longer than usual each message between nodes takes. Default: 0 */
+  readonly latencyMs?: number | undefined;
   /** The nodes by their names. */
   readonly nodes: ReadonlyMap<string, ProgramNode>;
   /** Called with each message between nodes when it is sent, whether it will arrive or not. */
@@ -67,7 +70,7 @@ export class Router {
   /** Sends a message of a node. */
   send(from: ProgramNode, message: Message): void {
     const { src, dest, body, text } = message;
-    const { clock, nodes, onSent } = this.#options;
+    const { clock, nodes, onSent, latencyMs = 0 } = this.#options;
     const client = this.#clients.get(dest);
     const node = nodes.get(dest);
     if (client !== undefined) {
@@ -76,11 +79,15 @@ export class Router {
       const carries = body.in_reply_to === undefined ? 'requests' : 'replies';
       const connection = String(body.connection ?? '');
       onSent({ from, to: node, body, text });
-      this.counts.offered(from.id, node.id, carries);
-      this.network.sendInOrder(from.id, node.id, carries, connection, () => {
-        this.counts.received(from.id, node.id, carries);
-        node.deliver(this.#isKnown(src) ? src : from.name, text);
-      });
+      const carry = () => {
+        this.counts.offered(from.id, node.id, carries);
+        this.network.sendInOrder(from.id, node.id, carries, connection, () => {
+          this.counts.received(from.id, node.id, carries);
+          node.deliver(this.#isKnown(src) ? src : from.name, text);
+        });
+      };
+      if (latencyMs === 0) carry();
+      else clock.after(latencyMs * NS_PER_MS, carry);
     } else if (isService(dest)) {
       this.#hasServed = true;
       clock.after(CONNECTION_NS, () => {
@@ -88,7 +95,7 @@ export class Router {
         clock.after(CONNECTION_NS, () => from.deliver(dest, stringifyMarked(reply)));
       });
     } else if (!isClient(dest)) {
-      const known = [...nodes.keys()].sort().join(', ');
+      const known = sortNodeNames(nodes.keys()).join(', ');
       const problem = `sent a message to '${dest}', which does not exist. The nodes are ${known}`;
       this.#options.onMistake(from.id, problem);
     }
