@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
@@ -25,9 +25,10 @@ describe.skipIf(skipsGo('init --lab'))('init --lab', () => {
 
   test("names the student's file in an error, and leaves no program", async () => {
     writeLab(join(folder, '2025'), 2025);
-    appendFileSync(join(folder, '2025/src/raft1/raft.go'), 'var term int = "one"\n');
+    const file = join(folder, '2025/src/raft1/raft.go');
+    appendFileSync(file, 'var term int = "one"\n');
     prepareLab(node, join(folder, '2025'));
-    await expect(buildLab(node)).rejects.toThrow(/2025\/src\/raft1\/raft\.go:31:\d+: [^\n]*$/);
+    await expect(buildLab(node)).rejects.toThrow(`\n${relative('.', file)}:31:`);
     expect(existsSync(join(node, 'raft.wasm'))).toBe(false);
   });
 });

@@ -16,6 +16,7 @@ const read = (path: string) => readFileSync(at(path), 'utf8');
 
 test.each([
   [2018, 'raft', 'lab'],
+  [2019, 'raft', 'lab'],
   [2020, 'raft', 'lab'],
   [2022, 'raft', '6.824'],
   [2025, 'raft1', '6.5840'],
@@ -24,7 +25,7 @@ test.each([
   const original = read(`lab/src/${raft}/raft.go`);
   expect(prepareLab(at('node'), at('lab'))).toBe(at(`lab/src/${raft}`));
   const copy = read(`node/copy/${raft}/raft.go`);
-  expect(copy.split('\n')[0]).toBe(`//line ../../../lab/src/${raft}/raft.go:1:1`);
+  expect(copy.split('\n')[0]).toBe(`//line ${at(`lab/src/${raft}/raft.go`)}:1:1`);
   expect(copy).toContain(`import "${module}/labrpc"`);
   expect(copy).toContain(`\t"${module}/util"`);
   expect(copy).toContain('Println("util"');
@@ -41,19 +42,21 @@ test('renews the copy and keeps the splitbrain.yaml, also after a checkout', () 
   writeFileSync(at('lab/src/raft/old.go'), 'package raft');
   prepareLab(at('node'), at('lab/src/raft'));
   expect(read('node/splitbrain.yaml')).toContain('\nnode: raft.wasm\n');
-  writeFileSync(at('node/splitbrain.yaml'), 'mine');
+  writeFileSync(at('node/splitbrain.yaml'), 'node: raft.wasm # mine');
   rmSync(at('lab/src/raft/old.go'));
   prepareLab(at('node'), at('lab/src'));
   expect(existsSync(at('node/copy/raft/old.go'))).toBe(false);
   rmSync(at('node/copy'), { recursive: true });
   prepareLab(at('node'), at('lab'));
-  expect(read('node/splitbrain.yaml')).toBe('mine');
+  expect(read('node/splitbrain.yaml')).toBe('node: raft.wasm # mine');
 });
 
 test('refuses a folder without a Raft, and never replaces files of the student', () => {
   writeLab(at('lab'), 2022);
   expect(() => prepareLab(at('node'), at('lab/src/mr'))).toThrow(/there is no Raft in '.*mr'/);
   expect(() => prepareLab(at('lab/src'), at('lab'))).toThrow(/has other files/);
+  writeFileSync(at('lab/splitbrain.yaml'), 'node: ./other');
+  expect(() => prepareLab(at('lab'), at('lab'))).toThrow(/has other files/);
   prepareLab(at('node'), at('lab'));
   expect(() => prepareLab(at('node'), at('node/copy'))).toThrow(/is the copy/);
 });

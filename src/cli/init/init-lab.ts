@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import { ProgramError, UsageError } from '../../base/errors.ts';
 import { DEFINITION_FILE } from '../../systems/definition-file.ts';
-import { initProgram } from '../../systems/maelstrom/index.ts';
+import { initProgram, readProgramWords } from '../../systems/maelstrom/index.ts';
 import { findRaft, listLabFiles, toSlashes } from './lab-files.ts';
 
 /** The folder with the copy. It is replaced as a whole each time. */
@@ -21,17 +21,14 @@ const PROGRAM = 'raft.wasm';
  */
 export function prepareLab(folder: string, lab: string): string {
   const raft = findRaft(lab);
-  if (existsSync(folder) && readdirSync(folder).length > 0 && readLabPath(folder) === null) {
-    // After a checkout, only the file that was committed is there.
-    if (existsSync(join(folder, COPY)) || !existsSync(join(folder, DEFINITION_FILE))) {
-      throw new UsageError(`'${folder}' has other files. Name a new folder, such as my-raft.`);
-    }
+  if (!canPrepare(folder)) {
+    throw new UsageError(`'${folder}' has other files. Name a new folder, such as my-raft.`);
   }
   const copy = join(folder, COPY);
   if (!relative(copy, raft).startsWith('..')) {
     throw new UsageError(`--lab: '${lab}' is the copy. Name the lab itself.`);
   }
-  const files = listLabFiles(raft, copy);
+  const files = listLabFiles(raft);
   rmSync(copy, { recursive: true, force: true });
   mkdirSync(copy, { recursive: true });
   writeFileSync(join(folder, ORIGIN), `${toSlashes(relative(folder, lab))}\n`);
@@ -42,6 +39,15 @@ export function prepareLab(folder: string, lab: string): string {
   }
   if (!existsSync(join(folder, DEFINITION_FILE))) initProgram(folder, PROGRAM);
   return raft;
+}
+
+/** Whether a folder is new, or was prepared before. */
+function canPrepare(folder: string): boolean {
+  if (!existsSync(folder) || readdirSync(folder).length === 0) return true;
+  if (existsSync(join(folder, COPY))) return readLabPath(folder) !== null;
+  // A checkout has only the `splitbrain.yaml`.
+  const words = existsSync(join(folder, DEFINITION_FILE)) ? readProgramWords(folder) : [];
+  return basename(words[0] ?? '') === PROGRAM;
 }
 
 /** The lab that a folder was prepared from, relative to the folder. Null if there is none. */
@@ -74,6 +80,8 @@ export async function buildLab(folder: string): Promise<string> {
     throw new UsageError('--lab needs the command go. Install Go 1.22 or later, and try again.');
   }
   // The compiler's paths begin in the copy.
-  const errors = stderr.replace(/^\.[^:\n]*(?=:\d)/gm, (path) => relative('.', join(copy, path)));
+  const errors = stderr.replace(/^[./][^:\n]*(?=:\d)/gm, (path) =>
+    relative('.', resolve(copy, path)),
+  );
   throw new ProgramError(`Go cannot compile the lab. Fix this, and try again:\n${errors}`);
 }

@@ -27,6 +27,13 @@ export function formatPersister(module: string, original: string): string {
   return formatAlias(name, module, 'Persister');
 }
 
+/** Some solutions read the private fields of the persister, which ours does not have. */
+export function replacePersisterFields(text: string): string {
+  return text
+    .replace(/\.persister\.raftstate\b/g, '.persister.ReadRaftState()')
+    .replace(/\.persister\.snapshot\b/g, '.persister.ReadSnapshot()');
+}
+
 export function formatMain(module: string, raft: string): string {
   return `//go:build go1.22
 

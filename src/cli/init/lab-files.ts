@@ -2,7 +2,13 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import { formatMain, formatPersister, REPLACEMENTS, RPC_FOLDER } from './lab-adapters.ts';
+import {
+  formatMain,
+  formatPersister,
+  REPLACEMENTS,
+  RPC_FOLDER,
+  replacePersisterFields,
+} from './lab-adapters.ts';
 
 /** Texts by their paths. */
 type Files = Map<string, string>;
@@ -29,10 +35,8 @@ export function findRaft(lab: string): string {
 /**
  * The files of a Go module that runs a lab's Raft as a node: its package, the packages of the lab
  * that it imports, and ours in place of the course's network and persister.
- *
- * @param copy the folder that the files will be in
  */
-export function listLabFiles(raftFolder: string, copy: string): Files {
+export function listLabFiles(raftFolder: string): Files {
   const raft = resolve(raftFolder);
   const module = findModule(raft);
   const files = new Map([...module.files, ...readRpcPackage()]);
@@ -52,14 +56,13 @@ export function listLabFiles(raftFolder: string, copy: string): Files {
         files.set(toPath(file), formatPersister(module.name, text));
         continue;
       }
-      const changed = replaceImports(text, (path) => {
+      const changed = replaceImports(replacePersisterFields(text), (path) => {
         const imported = findPackage(path, folder, module);
         if (imported !== null) packages.add(imported);
         return imported === null ? path : toImport(imported);
       });
       // With this line, the compiler and stack traces name the student's file instead of the copy.
-      const original = toSlashes(relative(dirname(join(copy, toPath(file))), file));
-      files.set(toPath(file), `//line ${original}:1:1\n${changed}`);
+      files.set(toPath(file), `//line ${toSlashes(file)}:1:1\n${changed}`);
     }
   }
   return files.set('main.go', formatMain(module.name, toImport(raft)));
@@ -98,9 +101,12 @@ function findPackage(path: string, importer: string, { root, name }: GoModule): 
   return folder !== null && isFolder(folder) && folder.startsWith(root + sep) ? folder : null;
 }
 
-/** In a module, an import such as "log" never means the lab's folder of that name. */
+/**
+ * Without a module, an import is "labrpc", or "github.com/me/labs/src/labrpc" if the whole
+ * repository is in the GOPATH. In a module, "log" never means the lab's folder of that name.
+ */
 function findInGoPath(path: string, root: string): string | null {
-  const folder = join(root, path);
+  const folder = join(root, path.replace(/^.*\/src\//, ''));
   return existsSync(join(root, 'go.mod')) || readSources(folder).size === 0 ? null : folder;
 }
 

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 /** What distinguishes the labs of the years: the `go.mod`, and how an import begins. */
 const YEARS = {
   2018: { goMod: null, prefix: '' },
+  2019: { goMod: null, prefix: 'github.com/student/labs/src/' },
   2020: { goMod: null, prefix: '../' },
   2022: { goMod: 'module 6.824\n\ngo 1.15\n', prefix: '6.824/' },
   2025: { goMod: 'module "6.5840"\n\ngo 1.22\n', prefix: '6.5840/' },
@@ -38,6 +39,7 @@ export function writeLab(folder: string, year: keyof typeof YEARS): void {
 }
 
 function formatRaft(prefix: string, hasTester: boolean): string {
+  const persister = hasTester ? 'tester.Persister' : 'Persister';
   return `package raft
 
 import "${prefix}labrpc"
@@ -54,19 +56,19 @@ type ApplyMsg struct {
 	CommandIndex int
 }
 
-type Raft struct{ applyCh chan ApplyMsg }
+type Raft struct{ applyCh chan ApplyMsg; persister *${persister} }
 
 func (rf *Raft) GetState() (int, bool) { return util.Term, true }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
-	fmt.Println("util", command)
+	fmt.Println("util", command${hasTester ? '' : ', rf.persister.raftstate'})
 	${hasTester ? 'tester.Annotate("Server 0", "start", "")' : ''}
 	rf.applyCh <- ApplyMsg{true, command, 1}
 	return 1, util.Term, true
 }
 
-func Make(peers []*labrpc.ClientEnd, me int, persister *${hasTester ? 'tester.' : ''}Persister, applyCh chan ApplyMsg) *Raft {
-	return &Raft{applyCh}
+func Make(peers []*labrpc.ClientEnd, me int, persister *${persister}, applyCh chan ApplyMsg) *Raft {
+	return &Raft{applyCh, persister}
 }
 `;
 }
