@@ -25,6 +25,7 @@ export {
   SimulatorPool,
 } from './run/simulate/simulator-pool.ts';
 export { SimCluster } from './systems/raft-kv/sim/sim-cluster.ts';
+export { type TestNodeOptions, testNode } from './test-node.ts';
 
 /**
  * Decides everything about a run before it starts. Options that are left out are drawn from the

@@ -1,6 +1,6 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Message, Metafile, Plugin, PluginBuild } from 'esbuild';
 import { shellWord } from '../../base/command-line.ts';
@@ -18,9 +18,14 @@ const BUILT_IN = 'built-in';
  * Reads a program in JavaScript or TypeScript for `SimMachine`, with all that it imports.
  *
  * @param name its path as the user wrote it, relative to `folder`
+ * @param cpuLimitS see `ThreadCode`
  * @throws UsageError if a file is missing or has a syntax error
  */
-export async function readScript(name: string, folder: string): Promise<ThreadPool> {
+export async function readScript(
+  name: string,
+  folder: string,
+  cpuLimitS?: number,
+): Promise<ThreadPool> {
   const path = resolve(folder, name);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
     throw new UsageError(`Cannot read the program: there is no file ${path}.`);
@@ -38,6 +43,7 @@ export async function readScript(name: string, folder: string): Promise<ThreadPo
     worker: 'javascript-worker.js',
     program,
     resourceLimits: RESOURCE_LIMITS,
+    cpuLimitS,
   });
 }
 
@@ -110,16 +116,28 @@ function adaptModules(main: string): Plugin {
     build.onLoad({ filter: /\.[cm]?[jt]s$/, namespace: 'file' }, async ({ path }) => {
       const source = readFileSync(path, 'utf8');
       if (!ASKS_ABOUT_ITSELF.test(source)) return null;
-      const { code } = await build.esbuild.transform(source, {
+      const transforming = build.esbuild.transform(source, {
         loader: /ts$/.test(path) ? 'ts' : 'js',
+        tsconfigRaw: readTsconfig(dirname(path)),
         define: describeModule(path, main),
         sourcefile: path,
         sourcemap: 'inline',
       });
-      return { contents: code, loader: 'js' };
+      // The bundler finds a syntax error again, and reports it like any other.
+      return await transforming.then(
+        ({ code }) => ({ contents: code, loader: 'js' as const }),
+        () => null,
+      );
     });
   };
   return { name: 'splitbrain', setup };
+}
+
+/** The closest `tsconfig.json`. It decides what decorators and class fields mean. */
+function readTsconfig(folder: string): string {
+  const file = join(folder, 'tsconfig.json');
+  if (existsSync(file)) return readFileSync(file, 'utf8');
+  return dirname(folder) === folder ? '{}' : readTsconfig(dirname(folder));
 }
 
 const ASKS_ABOUT_ITSELF = /import\.meta|__dirname|__filename|require\.main|module\.parent/;

@@ -28,6 +28,8 @@ export interface ThreadCode {
   /** That file gets it in its `ThreadData`. */
   readonly program: unknown;
   readonly resourceLimits: ResourceLimits;
+  /** How long the program may work without a call, in CPU time. Default: 10. */
+  readonly cpuLimitS?: number | undefined;
 }
 
 /** What a program did during its turn. */
@@ -45,9 +47,11 @@ export interface Turn {
 export class NodeThread {
   readonly #shared: SharedMemory = newSharedMemory();
   readonly #worker: Worker;
+  readonly #cpuLimitS: number;
   #ending: Promise<unknown> | null = null;
 
-  constructor({ worker, program, resourceLimits }: ThreadCode) {
+  constructor({ worker, program, resourceLimits, cpuLimitS = CPU_LIMIT_S }: ThreadCode) {
+    this.#cpuLimitS = cpuLimitS;
     const file = join(packageFolder(), 'dist/bundle', worker);
     if (!existsSync(file)) throw new Error(`${file} is missing: run "npm run build"`);
     const workerData: ThreadData = { shared: this.#shared, program };
@@ -77,7 +81,7 @@ export class NodeThread {
   run(order: Order, clocks: Clocks, input: Uint8Array): Turn | Failure {
     this.#shared.input.set(input);
     this.#give(order, clocks, input.length);
-    const failure = waitForNode(this.#shared);
+    const failure = waitForNode(this.#shared, this.#cpuLimitS);
     if (failure !== null) return failure;
     const output = readOutput(this.#shared, readStreamBytes(this.#shared));
     return { request: readRequest(this.#shared), endNs: readNowNs(this.#shared), output };
@@ -115,7 +119,6 @@ export class NodeThread {
   }
 }
 
-/** How long a program may work without a call. */
 const CPU_LIMIT_S = 10;
 /** The limit in real time, where a thread's CPU time is unknown. */
 const WALL_LIMIT_S = 60;
@@ -133,7 +136,7 @@ export interface Failure {
 const HANGS = { circumstance: ' without waiting for anything', detail: 'an endless loop?' };
 
 /** Returns null as soon as it is the simulator's turn. */
-function waitForNode({ state }: SharedMemory): Failure | null {
+function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null {
   const wallStartMs = Date.now();
   let cpuStartMs: number | null = null;
   while (Atomics.load(state, TURN) === NODE) {
@@ -147,8 +150,8 @@ function waitForNode({ state }: SharedMemory): Failure | null {
     const cpuMs = cpuTimeMs(threadId);
     if (cpuMs === null) return { what: 'crashed', detail: 'it used too much memory' };
     cpuStartMs ??= cpuMs;
-    if (cpuMs - cpuStartMs < CPU_LIMIT_S * 1000) continue;
-    return { what: `worked for ${CPU_LIMIT_S} s of CPU time`, ...HANGS };
+    if (cpuMs - cpuStartMs < cpuLimitS * 1000) continue;
+    return { what: `worked for ${cpuLimitS} s of CPU time`, ...HANGS };
   }
   return null;
 }

@@ -58,6 +58,8 @@ export function createRequire(sandbox: Sandbox, globals: GlobalModules): (name: 
   const loaded = new Map<string, unknown>();
   const require = (path: string): unknown => {
     if (path.endsWith('.node')) return refuse(sandbox, `the native addon ${posix.basename(path)}`);
+    // This throws Node's own error for a module that its version lacks.
+    if (path.startsWith('node:') && !isBuiltin(path)) return requireReal(path);
     if (!isBuiltin(path)) throw createNotFoundError(sandbox, path);
     const name = path.replace(/^node:/, '');
     if (!loaded.has(name)) loaded.set(name, load(name));

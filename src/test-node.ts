@@ -1,0 +1,88 @@
+import { forFile } from './base/command-line.ts';
+import { checkCount } from './base/count.ts';
+import { UsageError } from './base/errors.ts';
+import { writeReport } from './report/write.ts';
+import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
+import { executeRun } from './run/run.ts';
+import { simulate } from './run/simulate/simulate.ts';
+
+/** What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`. */
+export interface TestNodeOptions
+  extends Pick<RunOptions, 'nodes' | 'workload' | 'durationMs' | 'rate' | 'faults'> {
+  /** A `.ts`, `.js` or `.wasm` file with its arguments, as for `--node`. */
+  readonly node: string;
+  /** How many seeds to run. Default: 10. */
+  readonly seeds?: number;
+  /** The first seed. Default: 1. */
+  readonly seed?: number;
+  /** The name of a bundled scenario, or the path of a file. */
+  readonly scenario?: string;
+  /** The folder in which a failed run creates its own folder. Default: `results`. */
+  readonly results?: string;
+}
+
+const SEEDS = 10;
+const MAX_SEEDS = 1_000_000;
+
+/**
+ * Runs a program in the simulator, one seed after the other. Call it in a test of any test runner.
+ * Only a failed run leaves files.
+ *
+ * @returns how many runs were valid, and how many were too weak to prove anything
+ * @throws Error with the seed, the verdict and the path of the report: at the first violation or
+ *   error, or if most runs were inconclusive
+ * @throws UsageError if an option is wrong, or the program does not start in the simulator
+ */
+export async function testNode(
+  options: TestNodeOptions,
+): Promise<{ readonly valid: number; readonly inconclusive: number }> {
+  const { node, nodes, seeds = SEEDS, seed: firstSeed = 1, results: _, ...runOptions } = options;
+  checkCount('seeds', seeds, 1, MAX_SEEDS);
+  if (typeof node !== 'string') {
+    throw new UsageError("testNode needs the program to test, such as { node: 'raft.ts' }.");
+  }
+  // Users of the other exports do not need this code.
+  const { loadProgram } = await import('./systems/maelstrom/index.ts');
+  const system = await loadProgram(node, nodes, options.workload);
+  if (system.makeClusterInMemory === undefined) {
+    throw new UsageError(
+      `'${node}' runs as processes, but testNode needs the simulator. Name only the file, such as 'raft.js'.`,
+    );
+  }
+  let inconclusive = 0;
+  for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
+    const plan = planRun({ ...runOptions, seed, system });
+    const { verdict } = await simulate(plan);
+    if (verdict === 'valid') continue;
+    if (verdict === 'inconclusive' && ++inconclusive <= seeds / 2) continue;
+    const preface = verdict === 'inconclusive' ? 'Most runs prove nothing, such as ' : '';
+    throw new Error(`${preface}${await reportFailure(plan, options)}`);
+  }
+  return { valid: seeds - inconclusive, inconclusive };
+}
+
+/** Repeats a run to get its records, and says where they are. */
+async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promise<string> {
+  const { node, results = 'results' } = options;
+  const { seed } = plan.config;
+  const command = forFile.command('run', ...listFlags({ ...options, seed }));
+  const { folder, verdict } = await executeRun({
+    ...{ ...plan, results, command, target: ['--node', node], startedAt: new Date() },
+    stop: { stopped: false },
+    onProgress: () => {},
+  });
+  const report = await writeReport(folder);
+  return `seed ${seed}: ${verdict.sentence}\n  repeat      ${command}\n  report      ${report}`;
+}
+
+function listFlags(options: TestNodeOptions): string[] {
+  const { seed, node, nodes, workload, rate, scenario, durationMs, faults } = options;
+  const flags = {
+    ...{ seed, node, nodes, workload, rate, scenario },
+    duration: durationMs === undefined ? undefined : `${durationMs}ms`,
+    faults: faults && (faults.join(',') || 'none'),
+  };
+  return Object.entries(flags).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, String(value)],
+  );
+}
