@@ -39,7 +39,13 @@ test('a failure names the seed, the command that repeats it, and the page', asyn
   cpSync(EXAMPLE, copy, { recursive: true });
   const store = readFileSync(join(copy, 'store.ts'), 'utf8');
   writeFileSync(join(copy, 'store.ts'), store.replace('this.#values.set(key, command.to);', ''));
-  const options = { results: join(copy, 'results'), seed: 7, durationMs: 10_000, rate: 30, faults: [] };
+  const options = {
+    results: join(copy, 'results'),
+    seed: 7,
+    durationMs: 10_000,
+    rate: 30,
+    faults: [],
+  };
   const message = await testNode({ node: `"${join(copy, 'raft.ts')}"`, ...options }).then(
     String,
     String,
