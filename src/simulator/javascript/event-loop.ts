@@ -61,7 +61,7 @@ export class EventLoop {
     this.#host.write(2, Buffer.from(`${new Error('the loop is here').stack}\n`));
     this.#host.exit({
       what: 'used its clock, streams or files 500,000 times without returning to the event loop',
-      detail: 'an endless loop?',
+      detail: 'probably an endless loop',
     });
   }
 

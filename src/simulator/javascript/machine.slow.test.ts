@@ -180,7 +180,7 @@ describe('the end of a program', () => {
 
   test('an endless loop of promises that reads the clock is shown with its line', async () => {
     const { log, ends } = await runScript('for (;;) {\n  await Date.now();\n}');
-    expect(ends.join()).toMatch(/without returning to the event loop: an endless loop\?$/);
+    expect(ends.join()).toMatch(/without returning to the event loop: probably an endless loop$/);
     expect(log).toContain('at main.mjs:2:');
   });
 
@@ -191,7 +191,7 @@ describe('the end of a program', () => {
     );
     const test = await testMachine(program);
     await restart(test);
-    expect(test.ends.join()).toMatch(/^worked for 0.2 s of CPU time .*: an endless loop\?$/);
+    expect(test.ends.join()).toMatch(/^worked for 0.2 s of CPU time .*: probably an endless loop$/);
   });
 
   test.each([

@@ -133,7 +133,7 @@ export interface Failure {
   readonly detail: string;
 }
 
-const HANGS = { circumstance: ' without waiting for anything', detail: 'an endless loop?' };
+const HANGS = { circumstance: ' without waiting for anything', detail: 'probably an endless loop' };
 
 /** Returns null as soon as it is the simulator's turn. */
 function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null {
