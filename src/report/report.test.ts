@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { InvariantName } from '../invariants/finding.ts';
 import { faultKinds } from '../nemesis/kinds.ts';
 import type { VerdictFile } from '../run/records/results.ts';
-import type { InvariantName } from '../systems/raft-kv/invariants/finding.ts';
 import { asset } from './assets.ts';
 import { type ReportInput, renderRun } from './report.ts';
 import { errorRun, inconclusiveRun, violationRun } from './testing/bad-runs.ts';

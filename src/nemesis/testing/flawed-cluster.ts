@@ -8,9 +8,9 @@ import type {
   Order,
   Skew,
 } from '../../contract/system.ts';
+import { TraceMemory } from '../../invariants/write-trace.ts';
 import type { Status } from '../../node/protocol.ts';
 import { SimCluster } from '../../systems/raft-kv/sim/sim-cluster.ts';
-import { TraceMemory } from '../../systems/raft-kv/sim/traces.ts';
 import { listStreams, streamName } from '../targets/links.ts';
 
 /** Ways in which the cluster does not do what it was told. */

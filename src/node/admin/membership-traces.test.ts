@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { checkTraces } from '../../invariants/check-traces.ts';
 import type { Entry, Rules } from '../../raft/index.ts';
-import { checkTraces } from '../../systems/raft-kv/invariants/check-traces.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
 /** A cluster with three voters and two learners that are up to date, and the given rules broken. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TraceLine } from '../../systems/raft-kv/invariants/finding.ts';
+import type { TraceLine } from '../../invariants/finding.ts';
 import { RUN_FILES, readRunFile } from '../records/folder.ts';
 
 type Configuration = Extract<TraceLine, { readonly ev: 'start' }>['configuration'];

@@ -1,14 +1,14 @@
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
+import { checkTraces } from '../../invariants/check-traces.ts';
+import { tracesIn } from '../../invariants/read-trace.ts';
+import { TraceMemory } from '../../invariants/write-trace.ts';
 import { IMPOSSIBLE_ERRORS } from './client/impossible-errors.ts';
 import { nodeImageName } from './containers/node-image.ts';
 import { storeCluster } from './containers/store-cluster.ts';
 import { drawMachines, drawSettings, PLAIN_MACHINES, PLAIN_SETTINGS } from './draw-settings.ts';
-import { checkTraces } from './invariants/check-traces.ts';
-import { tracesIn } from './invariants/read-trace.ts';
 import type { StoreClusterConfig } from './server-config.ts';
 import { chooseSettings, explainSettings, type StoreSettings } from './settings.ts';
 import { SimCluster, type SimFlaws } from './sim/sim-cluster.ts';
-import { TraceMemory } from './sim/traces.ts';
 
 /**
  * Nodes in containers share the machine's cores and may be delayed, so they need longer timeouts.

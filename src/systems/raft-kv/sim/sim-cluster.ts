@@ -10,6 +10,7 @@ import type {
   Session,
   SessionOptions,
 } from '../../../contract/system.ts';
+import { TraceFiles, type TraceMemory } from '../../../invariants/write-trace.ts';
 import type { PeerMessage } from '../../../node/peer-messages.ts';
 import type { AdminOrder, AdminReply, Status } from '../../../node/protocol.ts';
 import type { ServerRules } from '../../../node/server.ts';
@@ -28,7 +29,6 @@ import { deepFreeze } from './freeze.ts';
 import { Promises } from './promises.ts';
 import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
-import { TraceFiles, type TraceMemory } from './traces.ts';
 import { Wire } from './wire.ts';
 
 /** Bugs and disk failures to inject. Default: none. */

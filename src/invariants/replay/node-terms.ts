@@ -1,4 +1,4 @@
-import type { Findings, TraceLine } from './finding.ts';
+import type { Findings, TraceLine } from '../finding.ts';
 
 type Start = TraceLine & { readonly ev: 'start' };
 type Vote = TraceLine & { readonly ev: 'vote' };

@@ -1,4 +1,4 @@
-import type { Findings, TraceLine } from './finding.ts';
+import type { Findings, TraceLine } from '../finding.ts';
 
 /** The traces round uptimes down to multiples of this. */
 const UPTIME_STEP_MS = 10;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { append, durable, role, START, type Trace, vote } from './testing/traces.ts';
-import { tracesFolder } from './testing/traces-folder.ts';
+import { append, durable, role, START, type Trace, vote } from '../testing/traces.ts';
+import { tracesFolder } from '../testing/traces-folder.ts';
 
 const traces = tracesFolder();
 const { check } = traces;

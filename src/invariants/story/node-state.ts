@@ -1,6 +1,6 @@
-import { isJoint, type Role } from '../../../../raft/index.ts';
+import { isJoint, type Role } from '../../raft/index.ts';
 import type { TraceLine } from '../finding.ts';
-import { TracedLog } from '../traced-log.ts';
+import { TracedLog } from '../replay/traced-log.ts';
 
 /** What one node has in memory and on disk, according to its trace so far. */
 export class NodeState {

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { TraceEvent } from '../../../node/trace.ts';
-import { type Configuration, configurationOf } from '../../../raft/index.ts';
-import type { Finding } from './finding.ts';
-import { tracesFolder } from './testing/traces-folder.ts';
+import type { TraceEvent } from '../../node/trace.ts';
+import { type Configuration, configurationOf } from '../../raft/index.ts';
+import type { Finding } from '../finding.ts';
+import { tracesFolder } from '../testing/traces-folder.ts';
 
 const traces = tracesFolder();
 

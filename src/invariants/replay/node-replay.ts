@@ -1,11 +1,11 @@
-import type { Configuration } from '../../../raft/index.ts';
-import type { ClusterFacts } from './cluster-facts.ts';
-import type { Findings, InvariantName, TraceLine } from './finding.ts';
+import type { Configuration } from '../../raft/index.ts';
+import type { ClusterFacts } from '../facts/cluster-facts.ts';
+import { LogEnds } from '../facts/vote-facts.ts';
+import type { Findings, InvariantName, TraceLine } from '../finding.ts';
 import { LogPosition } from './log-position.ts';
 import { NodeConfiguration } from './node-configuration.ts';
 import { NodeTerms } from './node-terms.ts';
 import { TracedLog } from './traced-log.ts';
-import { LogEnds } from './vote-facts.ts';
 
 /**
  * Replays the trace of one node. Checks what concerns this node alone, and passes the rest on to

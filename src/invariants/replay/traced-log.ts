@@ -1,5 +1,5 @@
-import type { Configuration } from '../../../raft/index.ts';
-import type { LogEnd } from './vote-facts.ts';
+import type { Configuration } from '../../raft/index.ts';
+import type { LogEnd } from '../facts/vote-facts.ts';
 
 /** What a trace says about a log entry. */
 export interface TracedEntry {

@@ -1,5 +1,5 @@
-import type { Advice } from '../../../../contract/trace-check.ts';
-import type { Finding, InvariantName } from '../finding.ts';
+import type { Advice } from '../contract/trace-check.ts';
+import type { Finding, InvariantName } from './finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */
 export function ruleBehind({ invariant, events }: Finding): Advice | undefined {

@@ -1,10 +1,10 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { HarnessError, messageOf } from '../../../base/errors.ts';
-import type { NodeId } from '../../../base/network.ts';
-import type { TraceRecord } from '../../../node/trace.ts';
-import type { BrokenPromise, TraceLine } from '../invariants/finding.ts';
-import { type NodeTrace, noEvents } from '../invariants/read-trace.ts';
+import { HarnessError, messageOf } from '../base/errors.ts';
+import type { NodeId } from '../base/network.ts';
+import type { TraceRecord } from '../node/trace.ts';
+import type { BrokenPromise, TraceLine } from './finding.ts';
+import { type NodeTrace, noEvents } from './read-trace.ts';
 
 const MAX_BUFFER_LENGTH = 256 * 1024;
 

@@ -1,6 +1,6 @@
-import { type Configuration, isSameConfiguration } from '../../../raft/index.ts';
-import { haveCommonVoters } from './configuration-facts.ts';
-import type { Findings, TraceLine } from './finding.ts';
+import { type Configuration, isSameConfiguration } from '../../raft/index.ts';
+import { haveCommonVoters } from '../facts/configuration-facts.ts';
+import type { Findings, TraceLine } from '../finding.ts';
 import type { LogPosition } from './log-position.ts';
 import type { TracedLog } from './traced-log.ts';
 

@@ -1,5 +1,5 @@
-import type { Findings, TraceLine } from './finding.ts';
-import type { TracedEntry } from './traced-log.ts';
+import type { Findings, TraceLine } from '../finding.ts';
+import type { TracedEntry } from '../replay/traced-log.ts';
 
 interface SnapshotState {
   readonly index: number;

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
-import type { TraceContext } from '../../../../contract/trace-check.ts';
+import type { TraceContext } from '../../contract/trace-check.ts';
 import { checkTraces, type StoreTraceCheck } from '../check-traces.ts';
 import { tracesIn } from '../read-trace.ts';
 import { type Trace, writeTraces } from './traces.ts';

@@ -1,5 +1,5 @@
-import { type Configuration, isSameConfiguration, type NodeId } from '../../../raft/index.ts';
-import type { Findings, TraceLine } from './finding.ts';
+import { type Configuration, isSameConfiguration, type NodeId } from '../../raft/index.ts';
+import type { Findings, TraceLine } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
 type Install = TraceLine & { readonly ev: 'install' };

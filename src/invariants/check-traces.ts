@@ -3,14 +3,14 @@ import {
   type DiskFailure,
   type TraceCheck,
   type TraceContext,
-} from '../../../contract/trace-check.ts';
-import { configurationOf } from '../../../raft/index.ts';
-import { ClusterFacts } from './cluster-facts.ts';
+} from '../contract/trace-check.ts';
+import { configurationOf } from '../raft/index.ts';
+import { ClusterFacts } from './facts/cluster-facts.ts';
 import { type Finding, Findings, wrongAmong } from './finding.ts';
-import { NodeReplay } from './node-replay.ts';
 import type { NodeTrace } from './read-trace.ts';
+import { NodeReplay } from './replay/node-replay.ts';
+import { ruleBehind } from './rules.ts';
 import { contrastOf } from './story/contrast.ts';
-import { ruleBehind } from './story/rules-behind.ts';
 import { storyOf } from './story/story.ts';
 
 /** What the traces of the bundled store showed. */

@@ -1,10 +1,10 @@
-import type { TraceContext } from '../../../contract/trace-check.ts';
-import type { Configuration, NodeId } from '../../../raft/index.ts';
+import type { TraceContext } from '../../contract/trace-check.ts';
+import type { Configuration, NodeId } from '../../raft/index.ts';
+import type { Findings, TraceLine } from '../finding.ts';
+import { COVERED_TERM, type TracedEntry } from '../replay/traced-log.ts';
 import { ConfigurationFacts, findHalfWithoutMajority } from './configuration-facts.ts';
-import type { Findings, TraceLine } from './finding.ts';
 import { LeaseFacts } from './lease-facts.ts';
 import { SnapshotFacts } from './snapshot-facts.ts';
-import { COVERED_TERM, type TracedEntry } from './traced-log.ts';
 import { VoteFacts } from './vote-facts.ts';
 
 /** Terms stay below this, so that (index, term) fits into one number. */

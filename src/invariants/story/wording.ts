@@ -1,4 +1,4 @@
-import type { Cause } from '../../../../raft/index.ts';
+import type { Cause } from '../../raft/index.ts';
 import type { TraceLine } from '../finding.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Findings, TraceLine } from './finding.ts';
+import type { Findings, TraceLine } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
 type RoleChange = TraceLine & { readonly ev: 'role' };

@@ -1,5 +1,5 @@
-import { brokenAtNs } from '../../../contract/trace-check.ts';
-import type { TraceRecord } from '../../../node/trace.ts';
+import { brokenAtNs } from '../contract/trace-check.ts';
+import type { TraceRecord } from '../node/trace.ts';
 
 /** One line of a node's trace, as the host wrote it. */
 export type TraceLine = {

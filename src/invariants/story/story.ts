@@ -1,5 +1,5 @@
-import type { StoryEvent } from '../../../../contract/trace-check.ts';
-import type { Cause } from '../../../../raft/index.ts';
+import type { StoryEvent } from '../../contract/trace-check.ts';
+import type { Cause } from '../../raft/index.ts';
 import { keyOf, type TraceLine, wrongAmong } from '../finding.ts';
 import type { NodeTrace } from '../read-trace.ts';
 import { NodeState } from './node-state.ts';
