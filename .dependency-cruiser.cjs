@@ -15,6 +15,7 @@ const folders = {
   'src/simulator': ['src/base', contract],
   'src/processes': ['src/base', 'src/simulator'],
   'src/containers': ['src/base', 'workloads', 'checker', contract],
+  'src/invariants': ['src/base', contract],
   'src/nemesis': ['src/base', contract],
   'src/systems': [
     'src/base',
@@ -25,10 +26,19 @@ const folders = {
     'src/simulator',
     'src/processes',
     'src/containers',
+    'src/invariants',
     'workloads',
     'checker',
   ],
-  'src/run': ['src/base', contract, 'src/containers', 'src/nemesis', 'workloads', 'checker'],
+  'src/run': [
+    'src/base',
+    contract,
+    'src/containers',
+    'src/invariants',
+    'src/nemesis',
+    'workloads',
+    'checker',
+  ],
   'src/report': ['src/base', contract, 'checker', 'workloads', 'src/run'],
   'src/nightly': [
     'src/base',

@@ -133,6 +133,7 @@ async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Pro
   const store = isBundled ? 'the bundled store' : system.name;
   if (!isSilent) {
     for (const line of describePlan(planned.config, store)) print(line);
+    if (system.raft !== undefined) print(`  Raft        ${system.raft}`);
     const isDrawn = args.faults === undefined && args.scenario === undefined;
     for (const remark of (isDrawn && system.remarks) || []) print(`  remark      ${remark}`);
   }
@@ -205,6 +206,9 @@ function printOutcome(
       print(
         `  leader      seen to change ${plural(total, 'time')}, ${duringFaults} of them during faults`,
       );
+    }
+    for (const [source, rules] of Object.entries(verdict.invariants?.rules ?? {})) {
+      print(`  rules       checked in the ${source}: ${rules.join(', ') || 'none'}`);
     }
     printLine(`  repeat      ${repeat}`);
   }

@@ -68,7 +68,9 @@ export type Evidence =
   /** The applied state: `NodeStatus.appliedIndex` and `stateHash`. */
   | 'state'
   /** Events that the nodes recorded. They are checked after the run. */
-  | 'traces';
+  | 'traces'
+  /** Events of Raft that were observed from outside. The verdict checks those that there are. */
+  | 'raft';
 
 /** Messages (or packets) between one node and another endpoint, counted at the node. */
 export interface TrafficCounters {
@@ -223,6 +225,8 @@ export interface System {
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
+  /** Why it is taken for a Raft, as a phrase for the user. Only with the evidence `raft`. */
+  readonly raft?: string;
   /** How many nodes it has. Missing if a run can choose. */
   readonly nodeCount?: number;
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */

@@ -1,8 +1,9 @@
-import type { NodeId } from '../base/network.ts';
+import type { NodeId, NodeNames } from '../base/network.ts';
 
 /** What a check of traces needs to know about the run. */
 export interface TraceContext {
   readonly nodes: readonly NodeId[];
+  readonly nodeNames?: NodeNames;
   /** Whether timestamps of different nodes can be compared, as in the simulator. */
   readonly hasTrueTime: boolean;
   /**
@@ -36,6 +37,12 @@ export interface StoryEvent {
   readonly isPremise?: boolean;
 }
 
+/**
+ * Where the events of a Raft come from if it writes no traces: from the messages between its nodes,
+ * from lines in which they print their state, or from their ordinary logs.
+ */
+export type TraceSource = 'messages' | 'state lines' | 'logs';
+
 /** What the nodes' traces showed. */
 export interface TraceCheck {
   /** The number of checked events. If it is 0, the check proves nothing. */
@@ -46,6 +53,8 @@ export interface TraceCheck {
   readonly diskFailures: readonly DiskFailure[];
   /** How often each node started, by node number. */
   readonly starts: Readonly<Record<NodeId, number>>;
+  /** The rules of Raft that the events of each source can decide. Missing for a store's own traces. */
+  readonly rules?: Readonly<Partial<Record<TraceSource, readonly string[]>>>;
   /** Broken invariants, earliest first. */
   readonly findings: readonly TraceFinding[];
   /**

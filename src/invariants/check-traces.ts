@@ -3,17 +3,21 @@ import {
   type DiskFailure,
   type TraceCheck,
   type TraceContext,
+  type TraceSource,
 } from '../contract/trace-check.ts';
-import { configurationOf } from '../raft/index.ts';
+import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
+import { allVoting } from './facts/configuration-facts.ts';
+import { Lineage } from './facts/lineage.ts';
 import { type Finding, Findings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
-import { ruleBehind } from './rules.ts';
+import { ObservedReplay } from './replay/observed-replay.ts';
+import { listDecidableRules, ruleBehind } from './rules.ts';
 import { contrastOf } from './story/contrast.ts';
 import { storyOf } from './story/story.ts';
 
-/** What the traces of the bundled store showed. */
+/** What the events of a Raft showed. */
 export interface StoreTraceCheck extends TraceCheck {
   readonly findings: readonly Finding[];
 }
@@ -23,7 +27,7 @@ export interface StoreTraceCheck extends TraceCheck {
  * node must preserve through crashes.
  */
 export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext): StoreTraceCheck {
-  const findings = new Findings();
+  const findings = new Findings(context.nodeNames);
   const facts = new ClusterFacts(findings);
   const unread: string[] = [];
   const diskFailures: DiskFailure[] = [];
@@ -33,7 +37,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
     const { node } = trace;
     if (trace.unread !== null) unread.push(trace.unread);
     // All nodes count as voters until the trace reports a configuration.
-    const replay = new NodeReplay(findings, facts, configurationOf(context.nodes));
+    const replay = new NodeReplay(findings, facts, allVoting(context.nodes));
     for (const line of trace.lines) {
       if (line.ev === 'start') starts[node] = (starts[node] ?? 0) + 1;
       if (line.ev === 'diskFailed') diskFailures.push({ node, message: line.message });
@@ -55,6 +59,69 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   };
 }
 
+/**
+ * Checks the same invariants for a Raft that writes no traces, over the events that were observed
+ * from outside. Each source is checked on its own, because each sees a node at other moments.
+ *
+ * @param lines of all nodes, in the order in which they were observed
+ */
+export function checkObserved(lines: readonly TraceLine[], context: TraceContext): StoreTraceCheck {
+  const findings = new Findings(context.nodeNames);
+  const sources = [...new Set(lines.map(({ source }) => source))].filter(
+    (one) => one !== undefined,
+  );
+  const rules: Partial<Record<TraceSource, readonly string[]>> = {};
+  for (const source of sources) {
+    const own = lines.filter((line) => line.source === source);
+    rules[source] = listDecidableRules(new Set(own.map(({ ev }) => ev)));
+    replayObserved(own, findings, {
+      ...context,
+      // Only messages pass through one place, which sees them in the order of cause and effect.
+      hasTrueTime: source === 'messages',
+      isComplete: context.isComplete && source !== 'logs',
+    });
+  }
+  const found = findings.inOrder();
+  const source =
+    found[0]?.events[0]?.source ?? sources.find((one) => one === 'state lines') ?? sources[0];
+  const traces = context.nodes.map((node) => {
+    return {
+      node,
+      unread: null,
+      lines: lines.filter((line) => line.node === node && line.source === source),
+    };
+  });
+  const hasTrueTime = context.hasTrueTime || source !== 'logs';
+  return {
+    ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules, findings: found },
+    ...tellFirst(traces, found[0], { ...context, hasTrueTime }),
+  };
+}
+
+function replayObserved(
+  lines: readonly TraceLine[],
+  findings: Findings,
+  context: TraceContext,
+): void {
+  const { nodes, hasTrueTime } = context;
+  const facts = new ClusterFacts(findings);
+  const elections = lines
+    .filter((line) => line.ev === 'role')
+    .filter(({ role }) => role === 'leader');
+  const lacksVotes = !lines.some(({ ev }) => ev === 'vote');
+  const gaps = lacksVotes ? elections : lines.filter(({ ev }) => ev === 'gap');
+  const shared = {
+    ...{ findings, facts, hasTrueTime },
+    lineage: new Lineage(elections),
+    configuration: allVoting(nodes),
+    gaps: new Set(gaps.map(({ term }) => term)),
+  };
+  const replays = new Map(nodes.map((node) => [node, new ObservedReplay(shared)]));
+  for (const line of lines) replays.get(line.node)?.next(line);
+  if (context.isComplete) for (const replay of replays.values()) replay.finish();
+  facts.finish(context);
+}
+
 /** A server that never started has no incarnation. */
 function markRefusal(finding: Finding): Finding {
   const isAtStart = finding.events.every(({ incarnation }) => incarnation === 0);
@@ -68,7 +135,7 @@ function markRefusal(finding: Finding): Finding {
 function tellFirst(
   traces: Iterable<NodeTrace>,
   finding: Finding | undefined,
-  { violatedNs = Number.POSITIVE_INFINITY, hasTrueTime }: TraceContext,
+  { violatedNs = Number.POSITIVE_INFINITY, hasTrueTime, nodeNames }: TraceContext,
 ): Pick<TraceCheck, 'story' | 'advice'> {
   const brokenNs = finding === undefined ? Number.POSITIVE_INFINITY : brokenAtNs(finding);
   const momentNs = Math.min(brokenNs, violatedNs);
@@ -76,7 +143,7 @@ function tellFirst(
   const first = brokenNs <= violatedNs ? finding : undefined;
   const advice = first && ruleBehind(first);
   return {
-    ...(hasTrueTime && { story: storyOf(traces, momentNs, first?.events ?? []) }),
+    ...(hasTrueTime && { story: storyOf(traces, momentNs, first?.events ?? [], nodeNames) }),
     ...(advice && { advice }),
   };
 }

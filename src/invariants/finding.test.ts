@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Findings, type TraceLine } from './finding.ts';
+import type { TraceLine } from './events.ts';
+import { Findings } from './finding.ts';
 
 test('of one kind, the earliest five findings are kept, and the others are counted', () => {
   const findings = new Findings();

@@ -1,30 +1,6 @@
+import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
 import { brokenAtNs } from '../contract/trace-check.ts';
-import type { TraceRecord } from '../node/trace.ts';
-
-/** One line of a node's trace, as the host wrote it. */
-export type TraceLine = {
-  readonly time: number;
-  readonly node: number;
-  /**
-   * The uptime of the machine's kernel, rounded down to 10 ms. Nodes read it just before they use a
-   * lease and just after their role changes, but only in containers and only with lease reads.
-   */
-  readonly uptimeMs?: number;
-  /** Identifies the boot of that kernel. Only in `start` events, in the same runs as `uptimeMs`. */
-  readonly bootId?: string;
-} & (TraceRecord | BrokenPromise);
-
-export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';
-
-/** The simulator adds this to the trace of a node that broke a promise to others. */
-export interface BrokenPromise {
-  readonly ev: 'brokenPromise';
-  readonly incarnation: number;
-  readonly term: number;
-  readonly promise: PromiseName;
-  /** What the node did. */
-  readonly message: string;
-}
+import { keyOf, type PromiseName, type TraceLine } from './events.ts';
 
 /** An invariant by its name in the literature, or the way in which a node stopped by itself. */
 export type InvariantName =
@@ -42,6 +18,7 @@ export type InvariantName =
   | 'state machine safety'
   | 'monotonic progress'
   | 'durable entries survive'
+  | 'acknowledged entries stay'
   | 'new incarnation after a restart'
   | 'disk not ahead of memory'
   | 'disjoint leases'
@@ -64,11 +41,6 @@ export interface Finding {
   readonly more?: number;
 }
 
-/** Identifies an event, also after its trace was read again. */
-export function keyOf(line: TraceLine): string {
-  return `${line.node} ${line.time} ${line.ev} ${'index' in line ? line.index : ''}`;
-}
-
 /**
  * Of events that contradict each other, the one that must not happen. At equal times, their order
  * decides.
@@ -85,6 +57,18 @@ export class Findings {
   readonly #byInvariant = new Map<InvariantName, Finding[]>();
   readonly #counts = new Map<InvariantName, number>();
   readonly #wrong = new Map<InvariantName, Set<string>>();
+  readonly #nodeNames: NodeNames;
+
+  constructor(nodeNames?: NodeNames) {
+    this.#nodeNames = nodeNames;
+  }
+
+  /** What a message calls one node or two: `node 3`, `nodes 1 and 3`, or by their own names. */
+  name(...nodes: readonly NodeId[]): string {
+    const names = this.#nodeNames;
+    if (names !== undefined) return nodes.map((node) => nodeName(node, names)).join(' and ');
+    return `${nodes.length > 1 ? 'nodes' : 'node'} ${nodes.join(' and ')}`;
+  }
 
   /** @param lines the events that contradict each other; nulls are ignored */
   add(invariant: InvariantName, message: string, ...lines: (TraceLine | null)[]): void {

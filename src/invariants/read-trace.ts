@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { TraceLine } from './finding.ts';
+import type { TraceLine } from './events.ts';
 
 /** One node's trace, as far as it could be read. */
 export interface NodeTrace {
@@ -50,7 +50,7 @@ export function noEvents(name: string): string {
   return `${name} is missing or has no events`;
 }
 
-function parseLine(text: string): TraceLine | null {
+export function parseLine(text: string): TraceLine | null {
   try {
     const value: unknown = JSON.parse(text);
     const isEvent = typeof value === 'object' && value !== null && 'ev' in value && 'term' in value;

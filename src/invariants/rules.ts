@@ -1,11 +1,49 @@
 import type { Advice } from '../contract/trace-check.ts';
+import type { RaftEvent } from './events.ts';
 import type { Finding, InvariantName } from './finding.ts';
 
 /** The rule that a finding breaks, and what to look at first. */
 export function ruleBehind({ invariant, events }: Finding): Advice | undefined {
-  const isForgotten = invariant === 'one vote per term' && events.at(-1)?.ev === 'start';
-  return isForgotten ? FORGOTTEN_VOTE : RULES[invariant];
+  const [first, last] = [events[0], events.at(-1)];
+  const isAfterRestart = last?.ev === 'start' || first?.incarnation !== last?.incarnation;
+  if (invariant === 'one vote per term' && isAfterRestart) return FORGOTTEN_VOTE;
+  if (invariant === 'acknowledged entries stay' && isAfterRestart) return FORGOTTEN_ENTRIES;
+  if (invariant === 'terms never decrease' && last?.ev === 'term' && !isAfterRestart)
+    return OLD_TERM;
+  return RULES[invariant];
 }
+
+/** The events that a rule needs. Each inner list has alternatives, of which one is enough. */
+const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent['ev'][])[]>>> = {
+  'terms never decrease': [['term']],
+  'one vote per term': [['vote']],
+  'election safety': [['role']],
+  'election restriction': [['vote'], ['role'], ['log', 'acknowledge']],
+  'log matching': [['acknowledge']],
+  'acknowledged entries stay': [['role'], ['log', 'acknowledge']],
+  'committed on a majority': [['commit'], ['role'], ['log', 'acknowledge']],
+  'leader commits own term': [['commit'], ['role'], ['log', 'acknowledge']],
+  'leader completeness': [['commit'], ['role'], ['log', 'acknowledge']],
+  'committed entries never change': [['commit'], ['role'], ['log', 'acknowledge']],
+  'state machine safety': [['apply']],
+};
+
+/** The rules that can be decided from observed events of these kinds. */
+export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonly string[] {
+  return Object.entries(NEEDS)
+    .filter(([, needs]) => needs.every((choice) => choice.some((ev) => kinds.has(ev))))
+    .map(([name]) => name);
+}
+
+const FORGOTTEN_ENTRIES: Advice = {
+  rule: 'A server acknowledges an entry only when it is on its disk (Figure 2).',
+  look: 'Is the log written and synced before the answer is sent? Is all of it read back at the start?',
+};
+
+const OLD_TERM: Advice = {
+  rule: 'A server rejects requests of earlier terms, and its term only grows (§5.1).',
+  look: 'Is the term of each request compared with the current one, before anything else is done?',
+};
 
 const FORGOTTEN_VOTE: Advice = {
   rule: 'A server votes for at most one candidate in a term (§5.2), also if it restarts in between (Figure 2).',
@@ -73,6 +111,10 @@ const RULES: Readonly<Partial<Record<InvariantName, Advice>>> = {
   'durable entries survive': {
     rule: 'What is on a disk is still there after a restart (Figure 2).',
     look: 'Does the node report a sync before it has finished? Are the file and its folder synced? What becomes of a record that was written only in part?',
+  },
+  'acknowledged entries stay': {
+    rule: 'A follower removes entries only where they conflict with those of the leader (Figure 2).',
+    look: 'Does a request that is late or repeated cut the log? Compare the terms of its entries first.',
   },
   'disk not ahead of memory': {
     rule: 'The log on disk has no entries that the server has removed (§5.3).',

@@ -2,8 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../base/network.ts';
-import type { TraceRecord } from '../node/trace.ts';
-import type { BrokenPromise, TraceLine } from './finding.ts';
+import type { TraceLine, TraceRecord } from './events.ts';
 import { type NodeTrace, noEvents } from './read-trace.ts';
 
 const MAX_BUFFER_LENGTH = 256 * 1024;
@@ -20,7 +19,7 @@ export class TraceFiles {
     this.#folder = folder;
   }
 
-  write(node: NodeId, timeNs: number, record: TraceRecord | BrokenPromise): void {
+  write(node: NodeId, timeNs: number, record: TraceRecord): void {
     const line = JSON.stringify({ time: timeNs, node, ...record });
     const buffer = `${this.#buffers.get(node) ?? ''}${line}\n`;
     this.#buffers.set(node, buffer);
@@ -46,7 +45,7 @@ export class TraceFiles {
 export class TraceMemory {
   readonly #lines = new Map<NodeId, TraceLine[]>();
 
-  write(node: NodeId, timeNs: number, record: TraceRecord | BrokenPromise): void {
+  write(node: NodeId, timeNs: number, record: TraceRecord): void {
     const line = { time: timeNs, node, ...record };
     const lines = this.#lines.get(node);
     if (lines === undefined) this.#lines.set(node, [line]);

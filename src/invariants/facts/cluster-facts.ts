@@ -1,8 +1,10 @@
+import type { NodeId } from '../../base/network.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
-import type { Configuration, NodeId } from '../../raft/index.ts';
-import type { Findings, TraceLine } from '../finding.ts';
-import { COVERED_TERM, type TracedEntry } from '../replay/traced-log.ts';
+import type { Configuration, LogEnd, TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
+import type { TracedEntry } from '../replay/traced-log.ts';
 import { ConfigurationFacts, findHalfWithoutMajority } from './configuration-facts.ts';
+import { DiskFacts } from './disk-facts.ts';
 import { LeaseFacts } from './lease-facts.ts';
 import { SnapshotFacts } from './snapshot-facts.ts';
 import { VoteFacts } from './vote-facts.ts';
@@ -10,10 +12,12 @@ import { VoteFacts } from './vote-facts.ts';
 /** Terms stay below this, so that (index, term) fits into one number. */
 const MAX_TERMS = 2 ** 20;
 
+/** Whether a new leader's log may have this entry. It is true if the events do not show that. */
+type MayHave = (entry: LogEnd) => boolean;
+
 interface Election {
   readonly line: TraceLine;
-  /** The terms of the entries in the new leader's log. */
-  readonly terms: Uint32Array;
+  readonly mayHave: MayHave;
 }
 
 interface LeaderCommit {
@@ -22,6 +26,10 @@ interface LeaderCommit {
   readonly entryTerm: number;
   /** The leader's configuration when it committed. */
   readonly configuration: Configuration;
+  /** The term under which `disks` lists the copies that count. */
+  readonly syncTerm: number;
+  /** The event in which the node became leader. */
+  readonly since: TraceLine;
 }
 
 /**
@@ -62,7 +70,7 @@ export class ClusterFacts {
     if (known === undefined) {
       this.#entries.set(key, { entry, prevTerm, line });
     } else if (known.entry.hash !== entry.hash || known.prevTerm !== prevTerm) {
-      const nodes = `nodes ${known.line.node} and ${line.node}`;
+      const nodes = this.#findings.name(known.line.node, line.node);
       const where = `at index ${index} of term ${entry.term}`;
       const message =
         known.entry.hash === entry.hash
@@ -72,13 +80,14 @@ export class ClusterFacts {
     }
   }
 
-  addElection(terms: Uint32Array, configuration: Configuration, line: TraceLine): void {
-    this.configurations.addElection(configuration, line);
+  addElection(mayHave: MayHave, line: TraceLine): void {
     const known = this.#elections.get(line.term);
     if (known === undefined) {
-      this.#elections.set(line.term, { line, terms });
+      this.#elections.set(line.term, { line, mayHave });
     } else {
-      const message = `nodes ${known.line.node} and ${line.node} were both elected in term ${line.term}`;
+      const did =
+        line.source === 'messages' ? 'both acted as the leader of' : 'were both elected in';
+      const message = `${this.#findings.name(known.line.node, line.node)} ${did} term ${line.term}`;
       this.#findings.add('election safety', message, known.line, line);
     }
   }
@@ -89,18 +98,23 @@ export class ClusterFacts {
       this.#committed[index] = { entry, line };
       this.configurations.addCommit(index, entry.configuration, line);
     } else if (known.entry.term !== entry.term || known.entry.hash !== entry.hash) {
-      const message = `nodes ${known.line.node} and ${line.node} committed different entries at index ${index}`;
+      const terms =
+        line.source === undefined ? '' : `, of terms ${known.entry.term} and ${entry.term}`;
+      const message = `${this.#findings.name(known.line.node, line.node)} committed different entries at index ${index}${terms}`;
       this.#findings.add('committed entries never change', message, known.line, line);
     }
   }
 
-  addLeaderCommit(
-    index: number,
-    entryTerm: number,
-    configuration: Configuration,
-    line: TraceLine,
-  ): void {
-    this.#leaderCommits.push({ index, entryTerm, configuration, line });
+  /**
+   * A leader committed an entry because it counted its copies. It may do that only with entries of
+   * its own term. Figure 8 shows how others can be lost although a majority has them.
+   */
+  addLeaderCommit(commit: LeaderCommit): void {
+    const { line, index, entryTerm, since } = commit;
+    this.#leaderCommits.push(commit);
+    if (entryTerm === line.term) return;
+    const message = `${this.#findings.name(line.node)} committed entry ${index} of term ${entryTerm} while it led term ${line.term}, before any entry of its own term`;
+    this.#findings.add('leader commits own term', message, since, line);
   }
 
   addState(index: number, stateHash: string, line: TraceLine): void {
@@ -108,14 +122,14 @@ export class ClusterFacts {
     if (known === undefined) {
       this.#applied.set(index, { stateHash, line });
     } else if (known.stateHash !== stateHash) {
-      const message = `nodes ${known.line.node} and ${line.node} have different states after applying ${index} entries`;
+      const message = `${this.#findings.name(known.line.node, line.node)} have different states after applying ${index} entries`;
       this.#findings.add('state machine safety', message, known.line, line);
     }
   }
 
   /** Does the checks that need the traces of all nodes. */
   finish({ hasTrueTime, isComplete }: TraceContext): void {
-    for (const { line, terms } of this.#elections.values()) this.#checkCompleteness(line, terms);
+    for (const election of this.#elections.values()) this.#checkCompleteness(election);
     const elections = [...this.#elections.values()].map(({ line }) => line);
     this.leases.finish(elections, hasTrueTime);
     this.votes.finish();
@@ -130,15 +144,14 @@ export class ClusterFacts {
   }
 
   /** Every leader's log has all entries that leaders of earlier terms committed (§5.4). */
-  #checkCompleteness(line: TraceLine, terms: Uint32Array): void {
-    const has = ({ index, entryTerm }: LeaderCommit) =>
-      terms[index - 1] === entryTerm || terms[index - 1] === COVERED_TERM;
+  #checkCompleteness({ line, mayHave }: Election): void {
     const missing = this.#leaderCommits.find(
-      (commit) => commit.line.term < line.term && !has(commit),
+      ({ index, entryTerm: term, line: commit }) =>
+        commit.term < line.term && !mayHave({ index, term }),
     );
     if (missing === undefined) return;
-    const what = `entry ${missing.index}, which node ${missing.line.node} had committed in term ${missing.line.term}`;
-    const message = `node ${line.node} became leader of term ${line.term} without ${what}`;
+    const what = `entry ${missing.index}, which ${this.#findings.name(missing.line.node)} had committed in term ${missing.line.term}`;
+    const message = `${this.#findings.name(line.node)} became leader of term ${line.term} without ${what}`;
     this.#findings.add('leader completeness', message, missing.line, line);
   }
 
@@ -147,77 +160,32 @@ export class ClusterFacts {
    * needs a majority in both halves (§6).
    */
   #checkMajority(
-    { line, index, entryTerm, configuration }: LeaderCommit,
+    { line, index, syncTerm, configuration }: LeaderCommit,
     hasTrueTime: boolean,
   ): void {
     const hasEntry = (node: NodeId) => {
-      const synced = this.disks.findSync(node, entryTerm, index);
+      const synced = this.disks.findSync(node, syncTerm, index);
       return synced !== null && (!hasTrueTime || synced.time <= line.time);
     };
     const half = findHalfWithoutMajority(configuration, hasEntry);
     if (half === null) return;
     const voters = `${half.count} of ${half.voters.length} voters`;
-    const message = `node ${line.node} committed entry ${index} when only ${voters} had reported it as synced`;
+    const claim = `${this.#findings.name(line.node)} committed entry ${index}`;
     const missing = half.voters.filter((node) => !hasEntry(node));
-    const evidence = missing.map((node) => this.disks.whyMissing(node, entryTerm, index));
+    if (line.source !== undefined) {
+      const lasts = missing.map((node) => this.disks.findLastSync(node, syncTerm, line.time));
+      const has = line.source === 'messages' ? 'acknowledged' : 'saved';
+      const others = missing.map((node, i) => {
+        const what = lasts[i] === undefined ? 'nothing' : `entries up to ${lasts[i].index}`;
+        return `${this.#findings.name(node)} had ${has} ${what}`;
+      });
+      const message = `${claim} in term ${line.term} when only ${voters} had it: in that term, ${others.join(', and ')}`;
+      const evidence = lasts.map((last) => last?.line ?? null);
+      this.#findings.add('committed on a majority', message, ...evidence, line);
+      return;
+    }
+    const message = `${claim} when only ${voters} had reported it as synced`;
+    const evidence = missing.map((node) => this.disks.whyMissing(node, syncTerm, index));
     this.#findings.add('committed on a majority', message, ...evidence, line);
   }
-}
-
-/**
- * The events in which one node reported that it had synced entries of one term, by increasing
- * index.
- */
-type SyncSteps = { readonly index: number; readonly line: TraceLine }[];
-
-/** Records when log entries reached the disk of each node. */
-class DiskFacts {
-  /** By node, then by term. */
-  readonly #synced = new Map<NodeId, Map<number, SyncSteps>>();
-  /** The last event of each node about its disk. */
-  readonly #lastReport = new Map<NodeId, TraceLine>();
-
-  /** A node reported how much of its log is on its disk. */
-  addReport(line: TraceLine): void {
-    this.#lastReport.set(line.node, line);
-  }
-
-  /** From this event on, a node's disk has the entry of `term` at `index`. */
-  addSync(term: number, index: number, line: TraceLine): void {
-    const byTerm = this.#synced.get(line.node) ?? new Map<number, SyncSteps>();
-    this.#synced.set(line.node, byTerm);
-    const steps = byTerm.get(term) ?? [];
-    byTerm.set(term, steps);
-    if (index > (steps.at(-1)?.index ?? 0)) steps.push({ index, line });
-  }
-
-  /**
-   * The first event after which a node had the entry of `term` at `index` on its disk; null if
-   * there is none.
-   */
-  findSync(node: NodeId, term: number, index: number): TraceLine | null {
-    return firstReaching(this.#synced.get(node)?.get(term) ?? [], index)?.line ?? null;
-  }
-
-  /**
-   * The event that best explains why a node's disk did not have an entry in time: the later sync of
-   * this entry, or else the last sync of an entry of the same term, or else the node's last report
-   * about its disk.
-   */
-  whyMissing(node: NodeId, term: number, index: number): TraceLine | null {
-    const lastOfTerm = this.#synced.get(node)?.get(term)?.at(-1)?.line;
-    return this.findSync(node, term, index) ?? lastOfTerm ?? this.#lastReport.get(node) ?? null;
-  }
-}
-
-/** The first step that reaches `index`, by binary search. */
-function firstReaching(steps: SyncSteps, index: number): SyncSteps[number] | null {
-  let low = 0;
-  let high = steps.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((steps[middle]?.index ?? 0) >= index) high = middle;
-    else low = middle + 1;
-  }
-  return steps[low] ?? null;
 }

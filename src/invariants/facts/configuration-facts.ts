@@ -1,5 +1,6 @@
-import { type Configuration, isSameConfiguration, type NodeId } from '../../raft/index.ts';
-import type { Findings, TraceLine } from '../finding.ts';
+import type { NodeId } from '../../base/network.ts';
+import type { Configuration, TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
 type Install = TraceLine & { readonly ev: 'install' };
@@ -8,6 +9,17 @@ type Install = TraceLine & { readonly ev: 'install' };
 interface HalfWithoutMajority {
   readonly voters: readonly NodeId[];
   readonly count: number;
+}
+
+/** The configuration of a cluster in which all nodes vote. */
+export function allVoting(nodes: readonly NodeId[]): Configuration {
+  return { voters: nodes.toSorted((a, b) => a - b), outgoing: [], learners: [] };
+}
+
+export function isSameConfiguration(one: Configuration, other: Configuration): boolean {
+  return (['voters', 'outgoing', 'learners'] as const).every(
+    (group) => differences(one[group], other[group]) === 0,
+  );
 }
 
 /**
@@ -102,7 +114,7 @@ export class ConfigurationFacts {
       const known = this.#committed.get(last);
       if (known === undefined) continue;
       if (isSameConfiguration(known.configuration, line.configuration)) continue;
-      const message = `node ${line.node} received a snapshot of entry ${line.index} whose configuration differs from that of entry ${last}`;
+      const message = `${this.#findings.name(line.node)} received a snapshot of entry ${line.index} whose configuration differs from that of entry ${last}`;
       this.#findings.add('configuration follows the log', message, known.line, line);
     }
   }
@@ -119,7 +131,10 @@ export class ConfigurationFacts {
       });
       if (half === null) continue;
       const share = `${half.count} of ${half.voters.length} votes`;
-      const message = `node ${line.node} was elected in term ${line.term} with only ${share} in the traces (voters: ${half.voters.join(', ')})`;
+      const where =
+        line.source === undefined ? `traces (voters: ${half.voters.join(', ')})` : line.source;
+      const did = line.source === 'messages' ? 'acted as the leader of' : 'was elected in';
+      const message = `${this.#findings.name(line.node)} ${did} term ${line.term} with only ${share} in the ${where}`;
       const given = half.voters.map((voter) => votes?.get(voter) ?? null);
       this.#findings.add('election safety', message, ...given, line);
     }

@@ -1,4 +1,5 @@
-import type { Findings, TraceLine } from '../finding.ts';
+import type { TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
 
 /** The traces round uptimes down to multiples of this. */
 const UPTIME_STEP_MS = 10;
@@ -41,7 +42,7 @@ export class LeaseFacts {
     for (const use of this.#lastUses.values()) {
       for (const election of elections) {
         if (election.term <= use.term || !isAfter(use, election)) continue;
-        const message = `node ${use.node} used its lease of term ${use.term} after node ${election.node} was elected in term ${election.term}`;
+        const message = `${this.#findings.name(use.node)} used its lease of term ${use.term} after ${this.#findings.name(election.node)} was elected in term ${election.term}`;
         this.#findings.add('disjoint leases', message, election, use);
       }
     }

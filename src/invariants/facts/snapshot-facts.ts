@@ -1,4 +1,5 @@
-import type { Findings, TraceLine } from '../finding.ts';
+import type { TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 
 interface SnapshotState {
@@ -44,7 +45,7 @@ export class SnapshotFacts {
       if (known === undefined) {
         this.#applications.set(key, { index, line });
       } else if (known.index !== index) {
-        const places = `at index ${known.index} (node ${known.line.node}) and at index ${index} (node ${line.node})`;
+        const places = `at index ${known.index} (${this.#findings.name(known.line.node)}) and at index ${index} (${this.#findings.name(line.node)})`;
         const message = `command ${seq} of session ${session} was applied twice: ${places}`;
         this.#findings.add('commands applied once', message, known.line, line);
       }
@@ -75,12 +76,12 @@ export class SnapshotFacts {
   }
 
   #wrongState({ index, line }: SnapshotState, known: TraceLine): void {
-    const message = `the snapshot of entry ${index} on node ${line.node} has another state than node ${known.node} had at that entry`;
+    const message = `the snapshot of entry ${index} on ${this.#findings.name(line.node)} has another state than ${this.#findings.name(known.node)} had at that entry`;
     this.#findings.add('snapshot label equals state', message, known, line);
   }
 
   #wrongTerm(index: number, known: TraceLine, line: TraceLine): void {
-    const message = `the snapshot of entry ${index} on node ${line.node} gives that entry another term than node ${known.node}`;
+    const message = `the snapshot of entry ${index} on ${this.#findings.name(line.node)} gives that entry another term than ${this.#findings.name(known.node)}`;
     this.#findings.add('snapshot label equals state', message, known, line);
   }
 }

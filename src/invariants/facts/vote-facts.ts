@@ -1,13 +1,8 @@
-import type { Findings, TraceLine } from '../finding.ts';
+import { findLogEnd, type LogEnd, type TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
 type RoleChange = TraceLine & { readonly ev: 'role' };
-
-/** The last entry of a log. */
-export interface LogEnd {
-  readonly term: number;
-  readonly index: number;
-}
 
 /**
  * Checks that servers vote only for candidates whose log is at least as up to date as their own
@@ -36,10 +31,11 @@ export class VoteFacts {
   finish(): void {
     for (const { line, end } of this.#votes) {
       const candidate = this.#candidates.get(`${line.voteTerm} ${line.votedFor}`);
-      if (candidate === undefined) continue;
-      const { node, lastTerm, lastIndex } = candidate;
-      if (!isBehind({ term: lastTerm, index: lastIndex }, end)) continue;
-      const message = `node ${line.node} voted for node ${node} in term ${line.voteTerm}, although that log ended with ${entryName(lastIndex, lastTerm)}, and its own with ${entryName(end.index, end.term)}`;
+      const offered = candidate && findLogEnd(candidate);
+      if (!offered || !isBehind(offered, end)) continue;
+      const { node } = candidate;
+      const own = line.source === undefined ? 'its own with' : 'its own had';
+      const message = `${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, although that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;
       this.#findings.add('election restriction', message, candidate, line);
     }
   }
@@ -82,6 +78,6 @@ function isBehind(one: LogEnd, other: LogEnd): boolean {
   return one.term === other.term ? one.index < other.index : one.term < other.term;
 }
 
-function entryName(index: number, term: number): string {
+export function nameEntry({ index, term }: LogEnd): string {
   return `entry ${index} of term ${term}`;
 }

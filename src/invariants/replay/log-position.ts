@@ -1,4 +1,4 @@
-import type { TraceLine } from '../finding.ts';
+import type { TraceLine } from '../events.ts';
 
 /** A log index that a node has reached (committed, applied, …), and the event that reported it. */
 export class LogPosition {

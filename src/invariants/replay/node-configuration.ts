@@ -1,6 +1,6 @@
-import { type Configuration, isSameConfiguration } from '../../raft/index.ts';
-import { haveCommonVoters } from '../facts/configuration-facts.ts';
-import type { Findings, TraceLine } from '../finding.ts';
+import type { Configuration, TraceLine } from '../events.ts';
+import { haveCommonVoters, isSameConfiguration } from '../facts/configuration-facts.ts';
+import type { Findings } from '../finding.ts';
 import type { LogPosition } from './log-position.ts';
 import type { TracedLog } from './traced-log.ts';
 
@@ -28,8 +28,9 @@ export class NodeConfiguration {
   /** @param logLine the last event that changed the log */
   start(line: TraceLine & { readonly ev: 'start' }, logLine: TraceLine | null): void {
     const inLog = this.#log.configuration;
-    if (inLog === undefined) this.#first = line.configuration;
-    this.#current = inLog ?? line.configuration;
+    const { configuration = this.#first } = line;
+    if (inLog === undefined) this.#first = configuration;
+    this.#current = inLog ?? configuration;
     this.checkUse(line.configuration, logLine, line);
   }
 
@@ -37,9 +38,9 @@ export class NodeConfiguration {
    * A node uses the last configuration in its log, or else that of its snapshot, or its initial
    * one.
    */
-  checkUse(used: Configuration, logLine: TraceLine | null, line: TraceLine): void {
-    if (isSameConfiguration(used, this.#current)) return;
-    const message = `node ${line.node} uses the configuration ${JSON.stringify(used)}, but its log has ${JSON.stringify(this.#current)}`;
+  checkUse(used: Configuration | undefined, logLine: TraceLine | null, line: TraceLine): void {
+    if (used === undefined || isSameConfiguration(used, this.#current)) return;
+    const message = `${this.#findings.name(line.node)} uses the configuration ${JSON.stringify(used)}, but its log has ${JSON.stringify(this.#current)}`;
     this.#findings.add('configuration follows the log', message, logLine, line);
   }
 
@@ -66,12 +67,12 @@ export class NodeConfiguration {
   checkChange(next: Configuration, index: number, committed: LogPosition, line: TraceLine): void {
     const before = this.#log.configurationIndex;
     if (before > committed.index) {
-      const message = `node ${line.node} changed the members in entry ${index}, before it had committed the change in entry ${before}`;
+      const message = `${this.#findings.name(line.node)} changed the members in entry ${index}, before it had committed the change in entry ${before}`;
       this.#findings.add('one change at a time', message, committed.line, line);
     }
     if (haveCommonVoters(this.#current, next)) return;
     const [from, to] = [this.#current, next].map(({ voters }) => voters.join(', '));
-    const message = `node ${line.node} changed the voters from ${from} to ${to} in one step, so both groups could decide alone`;
+    const message = `${this.#findings.name(line.node)} changed the voters from ${from} to ${to} in one step, so both groups could decide alone`;
     this.#findings.add('overlapping majorities', message, line);
   }
 }

@@ -1,7 +1,7 @@
-import type { Configuration } from '../../raft/index.ts';
+import type { Configuration, TraceLine } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { LogEnds } from '../facts/vote-facts.ts';
-import type { Findings, InvariantName, TraceLine } from '../finding.ts';
+import type { Findings, InvariantName } from '../finding.ts';
 import { LogPosition } from './log-position.ts';
 import { NodeConfiguration } from './node-configuration.ts';
 import { NodeTerms } from './node-terms.ts';
@@ -49,8 +49,10 @@ export class NodeReplay {
         this.#terms.role(line);
         this.#configuration.checkUse(line.configuration, this.#logLine, line);
         if (line.role === 'candidate') this.#facts.votes.addCandidate(line);
-        if (line.role === 'leader')
-          this.#facts.addElection(this.#log.terms(), this.#configuration.current, line);
+        if (line.role === 'leader') {
+          this.#facts.addElection(this.#log.freeze(), line);
+          this.#facts.configurations.addElection(this.#configuration.current, line);
+        }
         break;
       case 'vote':
         this.#terms.vote(line);
@@ -88,7 +90,7 @@ export class NodeReplay {
         this.#facts.leases.addUse(line);
         break;
       case 'brokenPromise':
-        this.#findings.add(line.promise, `node ${line.node} ${line.message}`, line);
+        this.#findings.add(line.promise, `${this.#findings.name(line.node)} ${line.message}`, line);
         break;
       case 'assertion':
         this.#reportStop('failed assertion', line);
@@ -106,18 +108,18 @@ export class NodeReplay {
   /** A node that stops by itself, for one of these reasons, has found a bug in the store. */
   #reportStop(name: InvariantName, line: TraceLine & { readonly message: string }): void {
     const verb = line.incarnation > 0 ? 'stopped' : 'did not start';
-    this.#findings.add(name, `node ${line.node} ${verb}: ${line.message}`, line);
+    this.#findings.add(name, `${this.#findings.name(line.node)} ${verb}: ${line.message}`, line);
   }
 
   #start(line: TraceLine & { readonly ev: 'start' }): void {
-    const { node, lastIndex, lastTerm } = line;
+    const { node, lastIndex = 0, lastTerm = 0 } = line;
     const { durableIndex } = this.#log;
     this.#terms.start(line);
     if (lastIndex < durableIndex) {
-      const message = `node ${node} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
+      const message = `${this.#findings.name(node)} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
       this.#findings.add('durable entries survive', message, this.#durableLine, line);
     } else if (!this.#log.restart(lastIndex, lastTerm)) {
-      const message = `node ${node} restarted with a log that its trace never had, up to entry ${lastIndex} of term ${lastTerm}`;
+      const message = `${this.#findings.name(node)} restarted with a log that its trace never had, up to entry ${lastIndex} of term ${lastTerm}`;
       this.#findings.add('durable entries survive', message, this.#logLine, line);
     } else {
       this.#checkEntryTerm(lastTerm, 'restarted with', line);
@@ -140,7 +142,7 @@ export class NodeReplay {
   /** A node has no entry of a later term than its own. */
   #checkEntryTerm(lastTerm: number, verb: string, line: TraceLine): void {
     if (lastTerm <= line.term) return;
-    const message = `node ${line.node} ${verb} an entry of term ${lastTerm} but is in term ${line.term}`;
+    const message = `${this.#findings.name(line.node)} ${verb} an entry of term ${lastTerm} but is in term ${line.term}`;
     this.#findings.add('terms never decrease', message, line);
   }
 
@@ -148,12 +150,12 @@ export class NodeReplay {
     for (const [index, term, hash, configuration] of line.entries) {
       const prevTerm = this.#log.termAt(index - 1);
       if (index !== this.#log.lastIndex + 1 || prevTerm === undefined) {
-        const message = `node ${line.node} appended entry ${index} after entry ${this.#log.lastIndex}`;
+        const message = `${this.#findings.name(line.node)} appended entry ${index} after entry ${this.#log.lastIndex}`;
         this.#findings.add('log matching', message, this.#logLine, line);
         return;
       }
       if (term < prevTerm || term > line.term) {
-        const message = `node ${line.node} appended an entry of term ${term} after one of term ${prevTerm}, in term ${line.term}`;
+        const message = `${this.#findings.name(line.node)} appended an entry of term ${term} after one of term ${prevTerm}, in term ${line.term}`;
         this.#findings.add('terms never decrease', message, this.#logLine, line);
       }
       if (configuration !== undefined) this.#changeMembers(configuration, index, line);
@@ -172,11 +174,11 @@ export class NodeReplay {
   #truncate(line: TraceLine & { readonly ev: 'truncate' }): void {
     const { leadingSince } = this.#terms;
     if (leadingSince !== null) {
-      const message = `node ${line.node} removed entry ${line.from} while it was the leader of term ${line.term}`;
+      const message = `${this.#findings.name(line.node)} removed entry ${line.from} while it was the leader of term ${line.term}`;
       this.#findings.add('leader append-only', message, leadingSince, line);
     }
     if (line.from <= this.#committed.index) {
-      const message = `node ${line.node} removed entry ${line.from} after it had committed entry ${this.#committed.index}`;
+      const message = `${this.#findings.name(line.node)} removed entry ${line.from} after it had committed entry ${this.#committed.index}`;
       this.#findings.add('committed entries never change', message, this.#committed.line, line);
     }
     this.#log.truncateFrom(line.from);
@@ -187,7 +189,7 @@ export class NodeReplay {
 
   #durable(line: TraceLine & { readonly ev: 'durable' }): void {
     if (line.index > this.#log.lastIndex) {
-      const message = `node ${line.node} reported entry ${line.index} as synced, but its log ends at entry ${this.#log.lastIndex}`;
+      const message = `${this.#findings.name(line.node)} reported entry ${line.index} as synced, but its log ends at entry ${this.#log.lastIndex}`;
       this.#findings.add('disk not ahead of memory', message, this.#logLine, line);
     }
     this.#addSyncedEntries(this.#log.durableIndex, line.index, line);
@@ -214,23 +216,16 @@ export class NodeReplay {
     }
     const entryTerm = this.#log.termAt(line.index);
     if (entryTerm === undefined) {
-      const message = `node ${line.node} committed entry ${line.index}, which is not in its log`;
+      const message = `${this.#findings.name(line.node)} committed entry ${line.index}, which is not in its log`;
       this.#findings.add('monotonic progress', message, this.#logLine, line);
     } else if (this.#terms.leadingSince !== null) {
-      this.#checkCommittedTerm(entryTerm, line);
-      this.#facts.addLeaderCommit(line.index, entryTerm, this.#configuration.current, line);
+      this.#facts.addLeaderCommit({
+        ...{ line, index: line.index, entryTerm, syncTerm: entryTerm },
+        configuration: this.#configuration.current,
+        since: this.#terms.leadingSince,
+      });
     }
     this.#committed.set(line.index, line);
-  }
-
-  /**
-   * A leader counts copies only of entries of its own term. Figure 8 shows how entries of earlier
-   * terms can be lost although a majority has them.
-   */
-  #checkCommittedTerm(entryTerm: number, line: TraceLine & { readonly ev: 'commit' }): void {
-    if (entryTerm === line.term) return;
-    const message = `node ${line.node} committed entry ${line.index} of term ${entryTerm} while it led term ${line.term}, before any entry of its own term`;
-    this.#findings.add('leader commits own term', message, this.#terms.leadingSince, line);
   }
 
   #apply(line: TraceLine & { readonly ev: 'apply' }): void {
@@ -246,7 +241,7 @@ export class NodeReplay {
   /** A snapshot is labelled with the index that was applied when it was taken. */
   #capture(line: TraceLine & { readonly ev: 'capture' }): void {
     if (line.index !== this.#applied.index) {
-      const message = `node ${line.node} labelled a snapshot with entry ${line.index}, but had applied entry ${this.#applied.index}`;
+      const message = `${this.#findings.name(line.node)} labelled a snapshot with entry ${line.index}, but had applied entry ${this.#applied.index}`;
       this.#findings.add('snapshot label equals state', message, this.#applied.line, line);
     }
     this.#facts.snapshots.addState(line.index, line.stateHash, line);
@@ -294,7 +289,7 @@ export class NodeReplay {
   }
 
   #reportDecrease(what: string, from: LogPosition, line: TraceLine & { index: number }): void {
-    const message = `the ${what} of node ${line.node} went from ${from.index} to ${line.index}`;
+    const message = `the ${what} of ${this.#findings.name(line.node)} went from ${from.index} to ${line.index}`;
     this.#findings.add('monotonic progress', message, from.line, line);
   }
 
@@ -305,7 +300,7 @@ export class NodeReplay {
     did: string,
     line: TraceLine & { index: number },
   ) {
-    const message = `node ${line.node} ${did} ${line.index}, but had ${limit} only up to entry ${reached.index}`;
+    const message = `${this.#findings.name(line.node)} ${did} ${line.index}, but had ${limit} only up to entry ${reached.index}`;
     this.#findings.add('monotonic progress', message, reached.line, line);
   }
 }

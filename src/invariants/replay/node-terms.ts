@@ -1,4 +1,5 @@
-import type { Findings, TraceLine } from '../finding.ts';
+import type { TraceLine } from '../events.ts';
+import type { Findings } from '../finding.ts';
 
 type Start = TraceLine & { readonly ev: 'start' };
 type Vote = TraceLine & { readonly ev: 'vote' };
@@ -35,7 +36,7 @@ export class NodeTerms {
     const from = line.ev === 'start' ? this.#durableTerm : (this.#last?.term ?? 0);
     this.#last = line;
     if (known === null || line.term >= from) return;
-    const message = `the term of node ${line.node} went from ${from} back to ${line.term}`;
+    const message = `the term of ${this.#findings.name(line.node)} went from ${from} back to ${line.term}`;
     this.#findings.add('terms never decrease', message, known, line);
   }
 
@@ -44,8 +45,9 @@ export class NodeTerms {
     this.#isLeader = false;
     this.#checkIncarnation(line);
     const given = this.#votes.get(line.term);
-    if (given === undefined || given.votedFor === line.votedFor) return;
-    const message = `node ${line.node} restarted in term ${line.term} without its vote for node ${given.votedFor}`;
+    if (given === undefined || line.votedFor === undefined || given.votedFor === line.votedFor)
+      return;
+    const message = `${this.#findings.name(line.node)} restarted in term ${line.term} without its vote for ${this.#findings.name(given.votedFor)}`;
     this.#findings.add('one vote per term', message, given, line);
   }
 
@@ -57,7 +59,7 @@ export class NodeTerms {
     const before = this.#lastStart;
     this.#lastStart = line;
     if (before === null || line.incarnation > before.incarnation) return;
-    const message = `node ${line.node} restarted as incarnation ${line.incarnation} after incarnation ${before.incarnation}`;
+    const message = `${this.#findings.name(line.node)} restarted as incarnation ${line.incarnation} after incarnation ${before.incarnation}`;
     this.#findings.add('new incarnation after a restart', message, before, line);
   }
 
@@ -65,7 +67,7 @@ export class NodeTerms {
     const known = this.#votes.get(line.voteTerm);
     this.#votes.set(line.voteTerm, known ?? line);
     if (known === undefined || known.votedFor === line.votedFor) return;
-    const message = `node ${line.node} voted for both node ${known.votedFor} and node ${line.votedFor} in term ${line.voteTerm}`;
+    const message = `${this.#findings.name(line.node)} voted for both ${this.#findings.name(known.votedFor)} and ${this.#findings.name(line.votedFor)} in term ${line.voteTerm}`;
     this.#findings.add('one vote per term', message, known, line);
   }
 
@@ -73,7 +75,7 @@ export class NodeTerms {
   role(line: RoleChange): void {
     const { node, role, term } = line;
     if (role === 'candidate' && this.#lastElection?.term === term) {
-      const message = `node ${node} became a candidate in term ${term} after leading it`;
+      const message = `${this.#findings.name(node)} became a candidate in term ${term} after leading it`;
       this.#findings.add('election safety', message, this.#lastElection, line);
     }
     this.#isLeader = role === 'leader';
@@ -83,7 +85,7 @@ export class NodeTerms {
   /** The disk never has a later term than the node itself. */
   durable(term: number, line: TraceLine): void {
     if (term > line.term) {
-      const message = `node ${line.node} reported term ${term} as synced but is still in term ${line.term}`;
+      const message = `${this.#findings.name(line.node)} reported term ${term} as synced but is still in term ${line.term}`;
       this.#findings.add('disk not ahead of memory', message, line);
     }
     if (term <= this.#durableTerm) return;

@@ -1,5 +1,4 @@
-import type { Configuration } from '../../raft/index.ts';
-import type { LogEnd } from '../facts/vote-facts.ts';
+import type { Configuration, LogEnd } from '../events.ts';
 
 /** What a trace says about a log entry. */
 export interface TracedEntry {
@@ -10,10 +9,8 @@ export interface TracedEntry {
   readonly configuration?: Configuration;
 }
 
-/**
- * Stands for the term of an entry that a snapshot covers: the entry is committed, its term unknown.
- */
-export const COVERED_TERM = 0xffff_ffff;
+/** Stands for the term of an entry that a snapshot covers. */
+const COVERED_TERM = 0xffff_ffff;
 
 /** A log at one moment. */
 interface LogState {
@@ -109,14 +106,14 @@ export class TracedLog {
     return found !== undefined;
   }
 
-  /** A copy of the terms of all entries. */
-  terms(): Uint32Array {
+  /** Returns a test of whether the log, as it is now, has an entry or a snapshot that covers it. */
+  freeze(): (entry: LogEnd) => boolean {
     const { entries, snapshot } = this.#log;
     const terms = Uint32Array.from(entries, (entry) => entry?.term ?? COVERED_TERM);
     if (snapshot.index > 0 && snapshot.index <= terms.length) {
       terms[snapshot.index - 1] = snapshot.lastTerm;
     }
-    return terms;
+    return ({ index, term }) => terms[index - 1] === term || terms[index - 1] === COVERED_TERM;
   }
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkTraces } from '../check-traces.ts';
-import type { TraceLine } from '../finding.ts';
+import type { TraceLine } from '../events.ts';
 import { START, snapshot, vote } from '../testing/traces.ts';
 
 /** A node that votes, takes snapshots and restarts, again and again. */

@@ -1,4 +1,4 @@
-import { keyOf, type TraceLine } from '../finding.ts';
+import { keyOf, type TraceLine } from '../events.ts';
 import type { NodeTrace } from '../read-trace.ts';
 import { NodeState } from './node-state.ts';
 
@@ -26,7 +26,7 @@ const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine)
   'while entries were not reported as synced yet': ({ log }) => log.durableIndex < log.lastIndex,
   'during a change of members': ({ isJoint }) => isJoint,
   'after the node had cut off a torn tail': (_, line) =>
-    line.ev === 'start' && line.repairedBytes > 0,
+    line.ev === 'start' && (line.repairedBytes ?? 0) > 0,
   'after the node had taken a snapshot': ({ sinceStart }) => 'snapshot' in sinceStart,
   'after the node had taken two snapshots': ({ sinceStart }) => (sinceStart.snapshot ?? 0) >= 2,
   'after the node had received a snapshot': ({ sinceStart }) => 'install' in sinceStart,

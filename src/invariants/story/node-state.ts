@@ -1,5 +1,6 @@
-import { isJoint, type Role } from '../../raft/index.ts';
-import type { TraceLine } from '../finding.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
+import type { TraceSource } from '../../contract/trace-check.ts';
+import { findLogEnd, type LogEnd, type Role, type TraceLine } from '../events.ts';
 import { TracedLog } from '../replay/traced-log.ts';
 
 /** What one node has in memory and on disk, according to its trace so far. */
@@ -13,6 +14,9 @@ export class NodeState {
   sinceStart: Partial<Record<TraceLine['ev'], number>> = {};
   termsLed = 0;
   isJoint = false;
+  /** The last end of its log that an observed event showed, or what it acknowledged in a term. */
+  shownEnd: LogEnd = { index: 0, term: 0 };
+  #source: TraceSource | undefined;
   #vote: { readonly term: number; readonly node: number | null } = { term: 0, node: null };
   #durableTerm = 0;
   #logBase: readonly [index: number, term: number] = [0, 0];
@@ -24,9 +28,10 @@ export class NodeState {
 
   add(line: TraceLine): void {
     // A server that failed to start has no term.
-    if (line.incarnation > 0) this.term = line.term;
+    if (line.incarnation > 0 && line.ev !== 'gap') this.term = line.term;
     if ('logBase' in line) this.#logBase = line.logBase;
-    if ('configuration' in line) this.isJoint = isJoint(line.configuration);
+    if ('configuration' in line) this.isJoint = line.configuration.outgoing.length > 0;
+    this.#source = line.source;
     this.sinceStart[line.ev] = (this.sinceStart[line.ev] ?? 0) + 1;
     switch (line.ev) {
       case 'start':
@@ -42,8 +47,14 @@ export class NodeState {
       case 'append':
         for (const [, term, hash, configuration] of line.entries) {
           this.log.append({ term, hash });
-          if (configuration !== undefined) this.isJoint = isJoint(configuration);
+          if (configuration !== undefined) this.isJoint = configuration.outgoing.length > 0;
         }
+        break;
+      case 'log':
+        this.shownEnd = { index: line.lastIndex, term: line.lastTerm };
+        break;
+      case 'acknowledge':
+        this.shownEnd = { index: line.index, term: line.term };
         break;
       case 'truncate':
         this.log.truncateFrom(line.from);
@@ -70,20 +81,36 @@ export class NodeState {
   }
 
   /** In a few short lines. */
-  describe(): readonly string[] {
-    const vote = this.votedFor === null ? '' : `, voted for n${this.votedFor}`;
+  describe(names: NodeNames): readonly string[] {
+    const vote = this.votedFor === null ? '' : `, voted for ${nodeName(this.votedFor, names)}`;
+    const role = `${this.role} in term ${this.term}${vote}`;
+    if (this.#source !== undefined) return [`last seen as ${role}`, ...this.#describeShown()];
     const [baseIndex, baseTerm] = this.#logBase;
     const { index, term } = this.log.end;
     const start = baseIndex === 0 ? '' : `after ${baseIndex} (term ${baseTerm}) `;
     return [
-      `${this.role} in term ${this.term}${vote}`,
+      role,
       index === 0 ? 'log: empty' : `log: ${start}up to ${index} (term ${term})`,
       `reported as synced: term ${this.#durableTerm}, log up to ${this.log.durableIndex}`,
       `committed ${this.commitIndex}, applied ${this.appliedIndex}`,
     ];
   }
 
-  #start({ term, votedFor, lastIndex, lastTerm }: TraceLine & { readonly ev: 'start' }): void {
+  #describeShown(): readonly string[] {
+    const { index, term } = this.shownEnd;
+    const log =
+      this.#source === 'messages'
+        ? `acknowledged up to ${index} in term ${term}`
+        : `log: up to ${index} (term ${term})`;
+    return [
+      ...(index > 0 ? [log] : []),
+      ...(this.commitIndex > 0 ? [`committed ${this.commitIndex}`] : []),
+    ];
+  }
+
+  #start(line: TraceLine & { readonly ev: 'start' }): void {
+    const { term, votedFor = this.votedFor, lastIndex = 0, lastTerm = 0 } = line;
+    this.shownEnd = findLogEnd(line) ?? this.shownEnd;
     // Of a log that the node never had, only the end is known.
     if (!this.log.restart(lastIndex, lastTerm)) this.log.install(lastIndex, lastTerm, false);
     this.role = 'follower';

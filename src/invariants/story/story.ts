@@ -1,6 +1,7 @@
+import type { NodeNames } from '../../base/network.ts';
 import type { StoryEvent } from '../../contract/trace-check.ts';
-import type { Cause } from '../../raft/index.ts';
-import { keyOf, type TraceLine, wrongAmong } from '../finding.ts';
+import { type Cause, findLogEnd, keyOf, type TraceLine } from '../events.ts';
+import { wrongAmong } from '../finding.ts';
 import type { NodeTrace } from '../read-trace.ts';
 import { NodeState } from './node-state.ts';
 import { messageText, textOf } from './wording.ts';
@@ -15,7 +16,13 @@ const AT_ONCE_NS = 5e6;
 /** What a node does a moment later may still belong to it. */
 const AFTER_NS = 1e6;
 /** They say what happened to entries. All others say what happened to a node. */
-const OF_ENTRIES: readonly TraceLine['ev'][] = ['append', 'durable', 'commit'];
+const OF_ENTRIES: readonly TraceLine['ev'][] = [
+  'append',
+  'durable',
+  'log',
+  'acknowledge',
+  'commit',
+];
 const STOPPED: readonly TraceLine['ev'][] = [
   'start',
   'diskFailed',
@@ -33,20 +40,21 @@ export function storyOf(
   traces: Iterable<NodeTrace>,
   momentNs: number,
   contradicting: readonly TraceLine[],
+  names: NodeNames,
 ): readonly StoryEvent[] {
-  const { needed, changes, entries, requests } = collect(traces, momentNs, contradicting);
+  const { needed, changes, entries, requests } = collect(traces, momentNs, contradicting, names);
   const last = (some: Told[], count: number) => inOrder(some).slice(-count);
   const changed = withVotes(last(changes, MAX_CHANGES), changes);
-  const all = inOrder([...needed, ...changed, ...last(joined(entries), MAX_ENTRIES)]);
+  const all = inOrder([...needed, ...changed, ...last(joined(entries, names), MAX_ENTRIES)]);
   const wrongLine = wrongAmong(contradicting);
   const wrong = needed.find(({ line }) => wrongLine && keyOf(line) === keyOf(wrongLine));
-  const states = statesAt(traces, all);
+  const states = statesAt(traces, all, names);
   return all.map((told, at): StoryEvent => {
     const { line, text } = told;
     const { node, time } = line;
     return {
       ...{ node, time, text, states: states[at] ?? {} },
-      ...describeMessage(line, requests),
+      ...describeMessage(line, requests, names),
       ...leadershipOf(line),
       ...(told === wrong && { isWrong: true }),
       ...(told !== wrong && needed.includes(told) && { isPremise: true }),
@@ -61,6 +69,7 @@ function collect(
   traces: Iterable<NodeTrace>,
   momentNs: number,
   contradicting: readonly TraceLine[],
+  names: NodeNames,
 ) {
   const keys = new Set(contradicting.map(keyOf));
   const indexes = [
@@ -72,15 +81,16 @@ function collect(
     const state = new NodeState();
     for (const line of lines) {
       if (line.time > momentNs + AFTER_NS) break;
-      if (line.ev === 'role' && line.role === 'candidate') {
-        const { node: from, term, lastIndex: index, lastTerm: entryTerm } = line;
+      const end = line.ev === 'role' && line.role === 'candidate' && findLogEnd(line);
+      if (end) {
+        const [{ node: from, term }, { index, term: entryTerm }] = [line, end];
         requests.set(`${term} ${from}`, { from, type: 'voteRequest', term, index, entryTerm });
       }
       const [after, upTo] = rangeOf(line, state);
       state.add(line);
       const isAbout = indexes.some((index) => after < index && index <= upTo);
       const isNeeded = keys.has(keyOf(line));
-      const text = textOf(line, isNeeded);
+      const text = textOf(line, isNeeded, names);
       if (text === null) continue;
       if (isNeeded) needed.push({ line, text });
       else if (OF_ENTRIES.includes(line.ev)) {
@@ -96,12 +106,14 @@ function collect(
 function rangeOf(line: TraceLine, before: NodeState): readonly [after: number, upTo: number] {
   if (line.ev === 'durable') return [before.log.durableIndex, line.index];
   if (line.ev === 'commit') return [before.commitIndex, line.index];
+  if (line.ev === 'acknowledge') return [before.shownEnd.index, line.index];
+  if (line.ev === 'log') return [before.shownEnd.index, line.lastIndex];
   const indexes = indexesOf(line);
   return [(indexes[0] ?? 1) - 1, indexes.at(-1) ?? 0];
 }
 
 /** The state of all nodes at the moment of each event. */
-function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[]) {
+function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[], names: NodeNames) {
   const states = story.map((): Record<number, readonly string[]> => ({}));
   for (const { node, lines } of traces) {
     const state = new NodeState();
@@ -114,7 +126,7 @@ function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[]) {
         // that it waited for.
         if (line.ev !== 'vote' && keyOf(line) === keyOf(moment)) break;
       }
-      states[at] = { ...states[at], [node]: state.describe() };
+      states[at] = { ...states[at], [node]: state.describe(names) };
     }
   }
   return states;
@@ -135,7 +147,7 @@ function withVotes(chosen: readonly Told[], changes: readonly Told[]): readonly 
 }
 
 /** What a node does with entries in quick succession is told once. */
-function joined(entries: readonly Told[]): Told[] {
+function joined(entries: readonly Told[], names: NodeNames): Told[] {
   const told: Told[] = [];
   const latest = new Map<string, { readonly place: number; readonly sinceNs: number }>();
   for (const { line, text } of inOrder(entries)) {
@@ -143,7 +155,7 @@ function joined(entries: readonly Told[]): Told[] {
     const { place = -1, sinceNs = 0 } = latest.get(about) ?? {};
     const before = told[place]?.line;
     const next = before && line.time - sinceNs <= AT_ONCE_NS ? join(before, line) : null;
-    if (next !== null) told[place] = { line: next, text: textOf(next, false) ?? text };
+    if (next !== null) told[place] = { line: next, text: textOf(next, false, names) ?? text };
     else latest.set(about, { place: told.push({ line, text }) - 1, sinceNs: line.time });
   }
   return told;
@@ -161,15 +173,19 @@ function join(one: TraceLine, next: TraceLine): TraceLine | null {
 function describeMessage(
   line: TraceLine,
   requests: ReadonlyMap<string, Cause>,
+  names: NodeNames,
 ): Pick<StoryEvent, 'from' | 'to' | 'message'> {
   if (line.ev === 'transfer') return { to: line.to };
   if (line.ev === 'vote' && line.votedFor !== line.node) {
     const request = requests.get(`${line.voteTerm} ${line.votedFor}`);
-    return { to: line.votedFor, ...(request && { message: messageText(request) }) };
+    return { to: line.votedFor, ...(request && { message: messageText(request, names) }) };
   }
   if (!('cause' in line)) return {};
   // The votes that change a role have arrows of their own.
-  return { message: messageText(line.cause), ...(line.ev !== 'role' && { from: line.cause.from }) };
+  return {
+    message: messageText(line.cause, names),
+    ...(line.ev !== 'role' && { from: line.cause.from }),
+  };
 }
 
 /** A node that stops or starts does not lead. */
@@ -185,5 +201,6 @@ function inOrder(told: readonly Told[]): Told[] {
 /** The entries that an event is about. */
 function indexesOf(line: TraceLine): readonly number[] {
   if (line.ev === 'append') return line.entries.map(([index]) => index);
+  if (line.ev === 'log') return [line.lastIndex];
   return 'index' in line ? [line.index] : [];
 }

@@ -1,17 +1,27 @@
-import type { Cause } from '../../raft/index.ts';
-import type { TraceLine } from '../finding.ts';
+import { type NodeId, type NodeNames, nodeName } from '../../base/network.ts';
+import { type Cause, findLogEnd, type TraceLine } from '../events.ts';
 
 /**
  * What a node did, as the rest of a sentence that begins with its name. Null if it is not worth a
  * word.
  */
-export function textOf(line: TraceLine, isNeeded: boolean): string | null {
+export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): string | null {
+  const name = (node: NodeId) => nodeName(node, names);
   switch (line.ev) {
     case 'start':
       if (line.incarnation <= 1 && !isNeeded) return null;
-      return `restarts in term ${line.term}, ${votedText(line.votedFor)}, ${logText(line)}`;
+      if (line.source === 'messages' || line.source === 'logs') return 'restarts';
+      return `restarts in term ${line.term}${votedText(line.votedFor, names)}${logText(line)}`;
+    case 'term':
+      return isNeeded ? `${line.source === 'messages' ? 'acts' : 'is'} in term ${line.term}` : null;
+    case 'log':
+      return `has saved a log that ends with entry ${line.lastIndex} of term ${line.lastTerm}`;
+    case 'acknowledge':
+      return `acknowledges entries up to ${line.index} in term ${line.term}`;
+    case 'gap':
+      return null;
     case 'vote':
-      return `votes for ${line.votedFor === line.node ? 'itself' : `n${line.votedFor}`} in term ${line.voteTerm}`;
+      return `votes for ${line.votedFor === line.node ? 'itself' : name(line.votedFor)} in term ${line.voteTerm}`;
     case 'role':
       return roleText(line);
     case 'append': {
@@ -27,14 +37,14 @@ export function textOf(line: TraceLine, isNeeded: boolean): string | null {
         : `reports entries up to ${line.index} as synced`;
     case 'commit':
       return line.cause?.type === 'appendReply'
-        ? `commits up to entry ${line.index}, after n${line.cause.from} has acknowledged ${line.cause.index}`
+        ? `commits up to entry ${line.index}, after ${name(line.cause.from)} has acknowledged ${line.cause.index}`
         : `commits up to entry ${line.index}`;
     case 'transfer':
-      return `hands leadership to n${line.to}`;
+      return `hands leadership to ${name(line.to)}`;
     case 'snapshot':
       return `has a snapshot up to entry ${line.index}`;
     case 'install':
-      return `takes a snapshot from ${line.cause ? `n${line.cause.from}` : 'the leader'}, up to entry ${line.index} of term ${line.lastTerm}`;
+      return `takes a snapshot from ${line.cause ? name(line.cause.from) : 'the leader'}, up to entry ${line.index} of term ${line.lastTerm}`;
     case 'restore':
       return isNeeded ? `loads a snapshot up to entry ${line.index}` : null;
     case 'capture':
@@ -48,35 +58,33 @@ export function textOf(line: TraceLine, isNeeded: boolean): string | null {
   }
 }
 
-function votedText(votedFor: number | null): string {
-  return votedFor === null ? 'with no vote' : `with its vote for n${votedFor}`;
+function votedText(votedFor: NodeId | null | undefined, names: NodeNames): string {
+  if (votedFor === undefined) return '';
+  return votedFor === null ? ', with no vote' : `, with its vote for ${nodeName(votedFor, names)}`;
 }
 
-function logText({
-  lastIndex,
-  lastTerm,
-}: {
-  readonly lastIndex: number;
-  readonly lastTerm: number;
-}): string {
-  return lastIndex === 0
-    ? 'with an empty log'
-    : `with a log up to entry ${lastIndex} of term ${lastTerm}`;
+function logText(line: Parameters<typeof findLogEnd>[0]): string {
+  const end = findLogEnd(line);
+  if (end === null) return '';
+  return end.index <= 0
+    ? ', with an empty log'
+    : `, with a log up to entry ${end.index} of term ${end.term}`;
 }
 
 function roleText(line: Extract<TraceLine, { readonly ev: 'role' }>): string {
   const { role, term } = line;
-  if (role === 'leader') return `leads term ${term}, ${logText(line)}`;
-  return role === 'candidate' ? `stands for election in term ${term}` : `follows in term ${term}`;
+  if (role === 'leader') return `leads term ${term}${logText(line)}`;
+  if (role === 'follower') return `follows in term ${term}`;
+  return `stands for election in term ${term}${line.source === undefined ? '' : logText(line)}`;
 }
 
 const MESSAGES: Readonly<Record<Cause['type'], (cause: Cause) => string>> = {
   appendRequest: ({ index, entryTerm, leaderCommit }) =>
-    `AppendEntries after entry ${index} of term ${entryTerm}, with commit index ${leaderCommit}`,
+    `AppendEntries after entry ${index} of term ${entryTerm}${leaderCommit === undefined ? '' : `, with commit index ${leaderCommit}`}`,
   appendReply: ({ index }) =>
     index === 0 ? 'an answer to AppendEntries' : `it has entries up to ${index}`,
   voteRequest: ({ index = 0, entryTerm = 0 }) =>
-    `RequestVote, ${logText({ lastIndex: index, lastTerm: entryTerm })}`,
+    `RequestVote${logText({ lastIndex: index, lastTerm: entryTerm })}`,
   voteReply: () => 'an answer to RequestVote',
   preVoteRequest: () => 'a request for a pre-vote',
   preVoteReply: () => 'an answer to a request for a pre-vote',
@@ -88,6 +96,6 @@ const MESSAGES: Readonly<Record<Cause['type'], (cause: Cause) => string>> = {
   readIndexReply: () => 'an answer to a request for a read index',
 };
 
-export function messageText(cause: Cause): string {
-  return `From n${cause.from} in term ${cause.term}: ${MESSAGES[cause.type](cause)}`;
+export function messageText(cause: Cause, names: NodeNames): string {
+  return `From ${nodeName(cause.from, names)} in term ${cause.term}: ${MESSAGES[cause.type](cause)}`;
 }

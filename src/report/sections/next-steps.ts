@@ -90,6 +90,10 @@ function suggestTraces({ invariants }: VerdictFile, violation: Violation | null)
     : (invariants?.findings[0]?.events.map(({ node }) => node) ?? []);
   const nodes = [...new Set(suspects)].filter((node) => node !== null).sort((a, b) => a - b);
   if (invariants === null || nodes.length === 0) return null;
+  if (invariants.rules !== undefined) {
+    const file = h('a', { href: 'nodes/raft.jsonl' }, h('code', null, 'nodes/raft.jsonl'));
+    return ['Read all observed events of Raft in ', file, ' (times in nanoseconds).'];
+  }
   const names = nodes.map((node) => `n${node}`).join(' and ');
   const files = nodes.map((node, i) => [
     i === 0 ? '' : ' and ',

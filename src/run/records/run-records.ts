@@ -6,6 +6,8 @@ import { isRunning } from '../../base/process-identity.ts';
 import { saveTraces } from '../../containers/leftovers/collect.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
+import { checkObserved } from '../../invariants/check-traces.ts';
+import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
@@ -38,6 +40,8 @@ export async function readRecords(folder: string, findSystem: SystemFinder): Pro
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
     checkTraces: (context) => {
       if (system !== null) return system.checkTraces?.(nodesFolder, context) ?? null;
+      if (run.config.system.evidence.includes('raft'))
+        return checkObserved(readObservedEvents(nodesFolder), context);
       return hasTraces ? (readVerdictFile(folder)?.invariants ?? null) : null;
     },
   };

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { TraceLine } from '../../invariants/finding.ts';
+import type { TraceLine } from '../../invariants/events.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../records/folder.ts';
 
 /** The scenarios that lectures on Raft use. */

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TraceLine } from '../../invariants/finding.ts';
+import type { TraceLine } from '../../invariants/events.ts';
 import { RUN_FILES, readRunFile } from '../records/folder.ts';
 
-type Configuration = Extract<TraceLine, { readonly ev: 'start' }>['configuration'];
+type Configuration = NonNullable<Extract<TraceLine, { readonly ev: 'start' }>['configuration']>;
 
 /** What the traces show about members and leaders, independently of the nemesis. */
 export interface Traced {

@@ -230,6 +230,7 @@ function readTraces(
   const traced = checkTraces({
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
     nodes,
+    nodeNames: run.config.system.nodeNames,
     // In containers, trace times come from wall clocks, which may be skewed.
     hasTrueTime: hasVirtualTime,
     // If the harness was killed or failed, some traces may be shorter than others.

@@ -19,6 +19,7 @@ const EXCEPTION_LINES = 12;
 export class NodeLog {
   readonly #file: BoundedFile | null;
   readonly #timeMs: () => number;
+  readonly #takeLine: (line: string) => boolean;
   readonly #splitter = new LineSplitter((line) => this.#add(line));
   #lines: string[] = [];
   /** The last exception, with the lines that followed it. */
@@ -27,8 +28,14 @@ export class NodeLog {
   /**
    * @param path of a file for the last one or two MB; null to keep only the end
    * @param timeMs since 1970, as in other logs of the run
+   * @param takeLine returns true for a line that is meant for us, and so is no part of the log
    */
-  constructor(path: string | null, timeMs: () => number) {
+  constructor(
+    path: string | null,
+    timeMs: () => number,
+    takeLine: (line: string) => boolean = () => false,
+  ) {
+    this.#takeLine = takeLine;
     this.#file = path === null ? null : new BoundedFile(path, FILE_BYTES);
     this.#timeMs = timeMs;
   }
@@ -76,6 +83,7 @@ export class NodeLog {
 
   /** Puts the time before each line, as Docker does. */
   #add(line: string): void {
+    if (this.#takeLine(line)) return;
     if (EXCEPTION.test(line)) this.#exception = [line];
     else if (this.#exception.length % EXCEPTION_LINES > 0) this.#exception.push(line);
     this.#lines.push(line);

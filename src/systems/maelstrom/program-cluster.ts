@@ -33,6 +33,7 @@ import { listNodeNames, sortNodeNames } from './program-definition.ts';
 import { ProgramNode } from './program-node.ts';
 import { ProgramObserver } from './program-observer.ts';
 import { ProgramSession } from './program-session.ts';
+import type { ProgramWatch } from './raft-watch.ts';
 import { Router } from './router.ts';
 
 /** Where the programs run. */
@@ -55,6 +56,7 @@ export interface ProgramClusterConfig extends Pick<ClusterConfig, 'seed' | 'node
   /** If it is long, the first leader may take longer than usual. */
   readonly electionTimeoutMs?: number;
   readonly latencyMs?: number | undefined;
+  readonly watch?: ProgramWatch | null;
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
@@ -122,6 +124,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         this.#messages?.write(
           `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
         );
+        return config.watch?.sent(from.id, to.id, body);
       },
     });
     this.#observer = new ProgramObserver(this.#programs, this.#router.counts, config.tellsLeader);
@@ -160,6 +163,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     await Promise.all([...this.#programs.values()].map((program) => program.close()));
     this.#messages?.close();
     this.#runtime.close();
+    this.#config.watch?.close();
   }
 
   session(i: number, { home, pinnedTo, timeoutMs }: SessionOptions): Session {
@@ -303,7 +307,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       names,
       setup: setupRequests(this.#config.workload, names),
       clock: this.clock,
-      log: new NodeLog(nodesFolder && join(nodesFolder, `${id}.log`), () => this.#runtime.timeMs()),
+      log: new NodeLog(
+        nodesFolder && join(nodesFolder, `${id}.log`),
+        () => this.#runtime.timeMs(),
+        (line) => this.#takeLine(id, line),
+      ),
+      onStart: () => this.#config.watch?.started(id),
       makeMachine: (events) => this.#runtime.makeMachine(id, random, events),
       onMessage: (message, atNs) => {
         const laterNs = atNs - this.clock.nowNs();
@@ -343,6 +352,14 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     const when = program.starts === 1 || isMachine ? null : describeStartMoment(servedMs);
     if (when === null) this.#onMistake(id, describeExit(exit));
     else this.#fail(program.makeRestartError(describeExit(exit, when)));
+  }
+
+  #takeLine(id: NodeId, line: string): boolean {
+    const result = this.#config.watch?.printed(id, line) ?? false;
+    if (typeof result !== 'string') return result;
+    const problem = `${this.nameOf(id)} printed a wrong state line: ${result}. The line is: ${line.slice(0, 300)}`;
+    this.#fail(new HarnessError(problem));
+    return false;
   }
 
   #onMistake(id: NodeId, problem: string): void {

@@ -6,6 +6,7 @@ import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { FIELDS, type FieldNames } from '../../invariants/sources/message-fields.ts';
 import { DEFINITION_FILE, problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
 
 /** A program that runs as a node, as a user describes it. */
@@ -27,6 +28,8 @@ export interface ProgramDefinition {
   readonly settings: Readonly<Record<string, readonly string[]>>;
   /** What it promises about transactions. */
   readonly consistency?: Consistency | undefined;
+  /** Its names for the fields of Raft's messages. Null if Raft's rules must not be checked. */
+  readonly raftFields?: FieldNames | null;
 }
 
 export const NODE_COUNT = 3;
@@ -40,6 +43,7 @@ const EXPECTED = {
   nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
+  raft: `off, or the program's names for some of ${FIELDS.join(', ')}`,
 } as const;
 
 const isNodeCount = (text: string): boolean => {
@@ -54,6 +58,12 @@ const file = z.strictObject({
   nodes: textField(EXPECTED.nodes, isNodeCount).default(String(NODE_COUNT)),
   workload: textField(EXPECTED.workload).optional(),
   latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
+  raft: z
+    .union(
+      [z.literal('off'), z.partialRecord(z.enum(FIELDS), textField(EXPECTED.raft))],
+      EXPECTED.raft,
+    )
+    .optional(),
   ...sharedFields,
 });
 
@@ -69,10 +79,11 @@ export function readProgramDefinition(
   const parsed = file.safeParse(yaml.text, { reportInput: true });
   if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
   const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = parsed.data;
-  const { workload = consistency && 'transactions' } = parsed.data;
+  const { workload = consistency && 'transactions', raft = {} } = parsed.data;
   return {
     ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
     folder: resolve(dirname(path)),
+    raftFields: raft === 'off' ? null : raft,
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
     ...(latency !== undefined && { latencyMs: durationMsOf(latency) }),
     ...(workload !== undefined && { workload }),

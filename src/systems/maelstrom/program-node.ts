@@ -29,6 +29,8 @@ export interface ProgramNodeOptions {
   readonly onReply: (reply: Body) => void;
   /** A number that no node of the cluster has had in a question. */
   readonly nextQuestion: () => number;
+  /** Called just before each start of the program. */
+  readonly onStart: () => void;
   /** Called if the program prints what is no message. */
   readonly onMistake: (problem: string) => void;
   /**
@@ -99,6 +101,7 @@ export class ProgramNode {
     const start = this.#starts;
     const startNs = clock.nowNs();
     log.forget();
+    this.#options.onStart();
     this.machine.start();
     const init = { type: 'init', node_id: this.name, node_ids: names };
     const reply = await this.ask(init, this.#startTimeoutMs);

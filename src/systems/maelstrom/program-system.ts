@@ -4,13 +4,23 @@ import { basename } from 'node:path';
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { commitOf } from '../../base/commit.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
+import { checkObserved } from '../../invariants/check-traces.ts';
+import { readObservedEvents } from '../../invariants/observed-events.ts';
 import { chooseSettings } from '../compose/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { listNodeNames, type ProgramDefinition, programFile } from './program-definition.ts';
 import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
+import {
+  describeRaft,
+  type NodeFinder,
+  RaftProbe,
+  RaftWatch,
+  type RecognisedRaft,
+} from './raft-watch.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
@@ -21,8 +31,6 @@ const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
 /** After these, a correct node needs what it had on its disk. */
 const NEED_DISK: readonly Ability[] = ['crash', 'power-cut', 'disk', 'ambush'];
 const SIMULATOR: readonly Ability[] = [...PROCESSES, 'power-cut', 'disk', 'skew-wall', 'skew-rate'];
-
-const NO_TRACES = { events: 0, unread: [], diskFailures: [], starts: {}, findings: [] };
 
 const IN_MEMORY =
   'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
@@ -37,6 +45,8 @@ interface Capabilities {
   readonly usesLinks: boolean;
   /** Whether they write to their disks. */
   readonly hasDisk: boolean;
+  /** Null or missing if they are not recognised as a Raft. */
+  readonly raft?: RecognisedRaft | null;
 }
 
 /**
@@ -60,12 +70,13 @@ export async function programSystem(
   );
   const isSimulated = runsInSimulator(definition);
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
-    makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities.tellsLeader);
+    makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities);
   return {
     name,
     cluster: isSimulated ? 'sim' : 'processes',
     ...listProgramCapabilities(isSimulated, capabilities),
     ...(capabilities.hasDisk ? {} : { remarks: [IN_MEMORY] }),
+    ...(capabilities.raft && { raft: describeRaft(capabilities.raft) }),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     workloads: isKeyValue ? ['register'] : [workload],
@@ -77,13 +88,17 @@ export async function programSystem(
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     version: async () => describeVersion(command, folder),
-    makeCluster: (config) => createCluster(config, config.nodesFolder),
+    makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
+    checkTraces: (nodesFolder, context) => checkObserved(readObservedEvents(nodesFolder), context),
     ...(isSimulated
       ? {
-          makeClusterInMemory: (config) => ({
-            cluster: createCluster(config, null),
-            checkTraces: () => NO_TRACES,
-          }),
+          makeClusterInMemory: (config) => {
+            const { cluster, watch } = createCluster(config, null);
+            return {
+              cluster,
+              checkTraces: (context) => checkObserved(watch?.lines ?? [], context),
+            };
+          },
         }
       : {}),
   };
@@ -93,14 +108,24 @@ function makeCluster(
   definition: ProgramDefinition,
   makeRuntime: MakeRuntime,
   config: Omit<ClusterConfig, 'nodesFolder'> & { readonly nodesFolder: string | null },
-  tellsLeader: boolean,
-): ProgramCluster {
+  { tellsLeader, raft = null }: Capabilities,
+): { readonly cluster: ProgramCluster; readonly watch: RaftWatch | null } {
   const { seed, nodes, workload = 'register', settings, nodesFolder } = config;
   const environment = toEnvironment(chooseSettings(definition, settings));
   const runtime = makeRuntime({ seed: config.seed, environment, dataFolder: nodesFolder });
   const { electionTimeoutMs } = definition;
   const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
-  return new ProgramCluster({ ...shared, latencyMs: definition.latencyMs }, runtime);
+  // The cluster's clock never goes back, unlike the time of day.
+  const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
+  const nowNs = () => epochNs + runtime.clock.nowNs();
+  const watch = raft && new RaftWatch(raft, nodesFolder, makeNodeFinder(nodes.length), nowNs);
+  return { cluster: new ProgramCluster({ ...shared, latencyMs: definition.latencyMs, watch }, runtime), watch };
+}
+
+function makeNodeFinder(nodeCount: number): NodeFinder {
+  const names = listNodeNames(nodeCount);
+  const ids = new Map(names.map((name, i) => [name, i + 1]));
+  return (name) => ids.get(typeof name === 'number' ? `n${name}` : name);
 }
 
 /**
@@ -118,15 +143,18 @@ async function probeCapabilities(
   const environment = toEnvironment(chooseSettings(definition, {}));
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const cluster = new ProgramCluster({ ...config, electionTimeoutMs }, runtime);
+  const { raftFields = {} } = definition;
+  const watch = raftFields && new RaftProbe(raftFields, makeNodeFinder(nodes.length));
+  const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();
     const { hasWritten: hasDisk } = cluster;
+    const raft = (await watch?.recognise(cluster, electionTimeoutMs)) ?? null;
     // This comes last, because some programs end when they get a message that they do not know.
     const tellsLeader = await cluster.canTellLeader();
     const transfersLeadership = tellsLeader && (await cluster.canTransferLeadership());
-    return { usesLinks, hasDisk, tellsLeader, transfersLeadership };
+    return { usesLinks, hasDisk, tellsLeader, transfersLeadership, raft };
   } finally {
     await cluster.stop();
   }
@@ -135,11 +163,12 @@ async function probeCapabilities(
 /** What can be done to such nodes, and what they report. */
 export function listProgramCapabilities(
   isSimulated: boolean,
-  { tellsLeader, transfersLeadership, usesLinks, hasDisk }: Capabilities,
+  { tellsLeader, transfersLeadership, usesLinks, hasDisk, raft }: Capabilities,
 ): Required<Pick<System, 'abilities' | 'evidence' | 'abilitiesOnRequest'>> {
   const evidence: Evidence[] = [];
   if (tellsLeader) evidence.push('leader');
   if (isSimulated) evidence.push('clocks');
+  if (raft) evidence.push('raft');
   return {
     abilities: new Set([
       ...(isSimulated ? SIMULATOR : PROCESSES),

@@ -25,7 +25,7 @@ function connect(latencyMs = 0) {
     random: new Random(1),
     nodes,
     latencyMs,
-    onSent: ignore,
+    onSent: () => undefined,
     onMistake: ignore,
   });
 

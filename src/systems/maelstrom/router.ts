@@ -25,8 +25,11 @@ export interface RouterOptions {
   readonly latencyMs?: number | undefined;
   /** The nodes by their names. */
   readonly nodes: ReadonlyMap<string, ProgramNode>;
-  /** Called with each message between nodes when it is sent, whether it will arrive or not. */
-  readonly onSent: (message: SentMessage) => void;
+  /**
+   * Called with each message between nodes when it is sent, whether it will arrive or not. It may
+   * return what to call when the message arrives.
+   */
+  readonly onSent: (message: SentMessage) => (() => void) | undefined;
   /** Called if a node sends a message to somebody who does not exist. */
   readonly onMistake: (from: NodeId, problem: string) => void;
 }
@@ -78,11 +81,12 @@ export class Router {
     } else if (node !== undefined) {
       const carries = body.in_reply_to === undefined ? 'requests' : 'replies';
       const connection = String(body.connection ?? '');
-      onSent({ from, to: node, body, text });
+      const onArrival = onSent({ from, to: node, body, text });
       const carry = () => {
         this.counts.offered(from.id, node.id, carries);
         this.network.sendInOrder(from.id, node.id, carries, connection, () => {
           this.counts.received(from.id, node.id, carries);
+          onArrival?.();
           node.deliver(this.#isKnown(src) ? src : from.name, text);
         });
       };

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../base/network.ts';
-import type { BrokenPromise, PromiseName } from '../../../invariants/finding.ts';
+import type { TraceRecord as CheckedRecord, PromiseName } from '../../../invariants/events.ts';
 import type { PeerMessage } from '../../../node/peer-messages.ts';
 import type { TraceRecord } from '../../../node/trace.ts';
 import { LeasePromise } from './lease-promise.ts';
@@ -28,7 +28,7 @@ export interface PromiseOptions {
   readonly leaseTimeoutMs: number | null;
   nowNs(): number;
   monotonicMs(node: NodeId): number;
-  report(node: NodeId, promise: BrokenPromise): void;
+  report(node: NodeId, promise: CheckedRecord & { readonly ev: 'brokenPromise' }): void;
 }
 
 /**

@@ -1,0 +1,169 @@
+import type { NodeId } from '../base/network.ts';
+import type { TraceSource } from '../contract/trace-check.ts';
+
+export type Role = 'follower' | 'candidate' | 'leader';
+
+/** Who votes. During a joint configuration, `outgoing` has the old voters (§6). */
+export interface Configuration {
+  readonly voters: readonly NodeId[];
+  readonly outgoing: readonly NodeId[];
+  readonly learners: readonly NodeId[];
+}
+
+/** The last entry of a log. By Log Matching, it identifies the whole log (§5.3). */
+export interface LogEnd {
+  readonly term: number;
+  readonly index: number;
+}
+
+/** The message that a node was handling during an event, without its entries and data. */
+export interface Cause {
+  readonly from: NodeId;
+  readonly type:
+    | `${'append' | 'vote' | 'preVote' | 'snapshot' | 'readIndex'}${'Request' | 'Reply'}`
+    | 'timeoutNow';
+  readonly term: number;
+  /** The entry that the message names, such as the one before its entries. */
+  readonly index?: number;
+  readonly entryTerm?: number;
+  readonly leaderCommit?: number;
+}
+
+export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';
+
+/** Missing if the source of the event does not show the node's log. */
+interface MaybeLogEnd {
+  readonly lastIndex?: number;
+  readonly lastTerm?: number;
+}
+
+interface StateAt {
+  readonly index: number;
+  readonly stateHash: string;
+}
+
+/** Events about terms, votes and commits. Every source has some of them. */
+type CommonEvent =
+  /** The node started, with this vote and log from its disk. */
+  | ({
+      readonly ev: 'start';
+      /** Null if it has no vote. Missing if the source does not show that. */
+      readonly votedFor?: NodeId | null;
+      readonly configuration?: Configuration;
+      /** Bytes of a torn tail that were dropped. */
+      readonly repairedBytes?: number;
+    } & MaybeLogEnd)
+  /** The node shows that it is in this term, and must never be in a lower one again. */
+  | { readonly ev: 'term' }
+  /** The node sent its vote in `voteTerm`. By then it may know a later term. */
+  | { readonly ev: 'vote'; readonly voteTerm: number; readonly votedFor: NodeId }
+  | ({
+      readonly ev: 'role';
+      readonly role: Role;
+      readonly configuration?: Configuration;
+    } & MaybeLogEnd)
+  /** `entryTerm` is the term of the entry in the node's own log, if the source shows it. */
+  | { readonly ev: 'commit'; readonly index: number; readonly entryTerm?: number }
+  /** `firstApplications` has index, session and sequence number of each new command. */
+  | ({
+      readonly ev: 'apply';
+      readonly firstApplications?: readonly (readonly [number, number, number])[];
+    } & StateAt);
+
+/** Events of sources that show only where logs end. */
+type LogEndEvent =
+  /** The log on the node's disk ends here. */
+  | { readonly ev: 'log'; readonly lastIndex: number; readonly lastTerm: number }
+  /** The node told the leader of this term that it has the leader's log up to `index`. */
+  | {
+      readonly ev: 'acknowledge';
+      readonly index: number;
+      /** Some Rafts accept a request without entries unchecked, so it promises nothing. */
+      readonly isHeartbeat?: true;
+      /** The entry before those of the request, if the node cannot have it. */
+      readonly lacks?: LogEnd;
+    }
+  /** Some votes or acknowledgements of this term may be missing from the events. */
+  | { readonly ev: 'gap' };
+
+/** Events of a store that traces every change of its log. */
+type EntryEvent =
+  | {
+      readonly ev: 'append';
+      readonly entries: readonly (readonly [
+        index: number,
+        term: number,
+        hash: string,
+        configuration?: Configuration,
+      ])[];
+    }
+  /** The entry at `from` and all after it were removed. */
+  | { readonly ev: 'truncate'; readonly from: number }
+  /** The log up to `index` and the term `durableTerm` are on the node's disk. */
+  | { readonly ev: 'durable'; readonly index: number; readonly durableTerm: number }
+  /** A snapshot of the state after `index` was begun, or the state was replaced by one. */
+  | ({ readonly ev: 'capture' } & StateAt)
+  | ({ readonly ev: 'restore' } & StateAt)
+  /** The node's own snapshot is on its disk. */
+  | { readonly ev: 'snapshot'; readonly index: number; readonly lastTerm: number }
+  /** A snapshot from the leader arrived. */
+  | {
+      readonly ev: 'install';
+      readonly index: number;
+      readonly lastTerm: number;
+      readonly keepsSuffix: boolean;
+      readonly configuration: Configuration;
+    }
+  | { readonly ev: 'transfer'; readonly to: NodeId }
+  /** The leader served reads at `index` under its lease. */
+  | { readonly ev: 'lease'; readonly index: number }
+  /** The simulator saw a message that broke a promise to other nodes. */
+  | { readonly ev: 'brokenPromise'; readonly promise: PromiseName; readonly message: string }
+  /** The node stopped, or did not start. */
+  | {
+      readonly ev: 'diskFailed' | 'corrupted' | 'assertion' | 'fatal';
+      readonly message: string;
+    };
+
+export type RaftEvent = CommonEvent | LogEndEvent | EntryEvent;
+
+/** An event with the state of its node. */
+export type TraceRecord = RaftEvent & {
+  /** Counts the node's starts. It is 0 if the node did not start. */
+  readonly incarnation: number;
+  readonly term: number;
+  readonly cause?: Cause;
+  /** The entry after which the log begins. Only in the events that can change it. */
+  readonly logBase?: readonly [index: number, term: number];
+  /** Missing if the node wrote the event itself. */
+  readonly source?: TraceSource;
+};
+
+/** One line of a trace. */
+export type TraceLine = TraceRecord & {
+  /** In nanoseconds. */
+  readonly time: number;
+  readonly node: NodeId;
+  /**
+   * The uptime of the machine's kernel, rounded down to 10 ms. Nodes read it just before they use a
+   * lease and just after their role changes, but only in containers and only with lease reads.
+   */
+  readonly uptimeMs?: number;
+  /** Identifies the boot of that kernel. Only in `start` events, in the same runs as `uptimeMs`. */
+  readonly bootId?: string;
+};
+
+/** The lines of one kind. */
+export type Line<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
+
+/** The end of the log that an event shows; null if it shows none. */
+export function findLogEnd({ lastIndex, lastTerm }: MaybeLogEnd): LogEnd | null {
+  return lastIndex === undefined || lastTerm === undefined
+    ? null
+    : { index: lastIndex, term: lastTerm };
+}
+
+/** Identifies an event, also after its trace was read again. */
+export function keyOf(line: TraceLine): string {
+  return `${line.node} ${line.time} ${line.ev} ${'index' in line ? line.index : ''}`;
+}

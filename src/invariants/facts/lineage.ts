@@ -1,0 +1,78 @@
+import { findLogEnd, type Line, type LogEnd } from '../events.ts';
+
+export interface Leader {
+  readonly line: Line<'role'>;
+  /** The end of its log before the first entry of its own term; null if that is unknown. */
+  readonly base: LogEnd | null;
+}
+
+/**
+ * Derives the term of every entry from the ends of logs. A log that ends in term T is a prefix of
+ * the log of T's leader (§5.3). That leader's log is the one that it was elected with, followed by
+ * entries of term T. So the elections alone describe every log.
+ */
+export class Lineage {
+  /** By increasing term. */
+  readonly leaders: readonly Leader[];
+  readonly #byTerm = new Map<number, Leader>();
+
+  /** @param elections in which nodes became leader, earliest first */
+  constructor(elections: readonly Line<'role'>[]) {
+    for (const line of elections) {
+      const end = findLogEnd(line);
+      const base = end !== null && end.term < line.term ? end : null;
+      if (!this.#byTerm.has(line.term)) this.#byTerm.set(line.term, { line, base });
+    }
+    this.leaders = [...this.#byTerm.values()].sort((a, b) => a.line.term - b.line.term);
+  }
+
+  findLeader(term: number): Leader | undefined {
+    return this.#byTerm.get(term);
+  }
+
+  /** The term of an entry in the log of the leader of `term`; undefined if that is unknown. */
+  termAt(term: number, index: number): number | undefined {
+    for (
+      let leader = this.#byTerm.get(term);
+      leader?.base;
+      leader = this.#byTerm.get(leader.base.term)
+    ) {
+      if (index > leader.base.index) return leader.line.term;
+    }
+    return undefined;
+  }
+
+  /** Whether the log with this end has the entry, or may have it as far as anybody knows. */
+  mayHave(end: LogEnd, entry: LogEnd): boolean {
+    if (entry.index > end.index) return false;
+    const term = entry.index === end.index ? end.term : this.termAt(end.term, entry.index);
+    return term === undefined || term === entry.term;
+  }
+
+  /** The last entry that two logs share; null if there is none, or if that is unknown. */
+  findShared(one: LogEnd, other: LogEnd): LogEnd | null {
+    let [older, newer] = [one, other];
+    while (older.term !== newer.term) {
+      if (older.term > newer.term) [older, newer] = [newer, older];
+      const base = this.#byTerm.get(newer.term)?.base;
+      if (!base) return null;
+      newer = base;
+    }
+    const shared = { term: older.term, index: Math.min(older.index, newer.index) };
+    return this.termAt(shared.term, shared.index) === shared.term ? shared : null;
+  }
+
+  /**
+   * The part of a log that no leader had a reason to replace; null if nothing is left.
+   *
+   * @param couldReach whether a leader may have sent entries to the log's node
+   */
+  findKept(end: LogEnd, couldReach: (leader: Leader) => boolean): LogEnd | null {
+    let kept: LogEnd | null = this.termAt(end.term, end.index) === end.term ? end : null;
+    const later = this.leaders.findLastIndex(({ line }) => line.term <= end.term) + 1;
+    for (const leader of this.leaders.slice(later).filter(couldReach)) {
+      kept = kept && leader.base && this.findShared(kept, leader.base);
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,237 @@
+import type { NodeId } from '../../base/network.ts';
+import {
+  type Configuration,
+  findLogEnd,
+  type Line,
+  type LogEnd,
+  type TraceLine,
+} from '../events.ts';
+import type { ClusterFacts } from '../facts/cluster-facts.ts';
+import { findHalfWithoutMajority } from '../facts/configuration-facts.ts';
+import type { Leader, Lineage } from '../facts/lineage.ts';
+import { nameEntry } from '../facts/vote-facts.ts';
+import type { Findings } from '../finding.ts';
+import { NodeTerms } from './node-terms.ts';
+
+/** What the replays of all nodes share. */
+export interface Observations {
+  readonly findings: Findings;
+  readonly facts: ClusterFacts;
+  readonly lineage: Lineage;
+  readonly configuration: Configuration;
+  /** The terms of which some votes or acknowledgements may be missing. */
+  readonly gaps: ReadonlySet<number>;
+  /** Whether the times of different nodes give the order of their events. */
+  readonly hasTrueTime: boolean;
+}
+
+/** The log that a node must keep, and the event in which it said that it has this log. */
+interface HeldLog {
+  readonly end: LogEnd;
+  readonly line: Line<'log' | 'acknowledge'>;
+}
+
+/**
+ * Replays the events of one node whose source shows only where its log ends. Like `NodeReplay`, it
+ * checks what concerns this node alone, and passes the rest on to `ClusterFacts`.
+ */
+export class ObservedReplay {
+  readonly #shared: Observations;
+  #terms: NodeTerms;
+  #held: HeldLog | null = null;
+  readonly #campaigns = new Set<number>();
+  readonly #commits: { readonly line: Line<'commit'>; readonly since: TraceLine }[] = [];
+
+  constructor(shared: Observations) {
+    this.#shared = shared;
+    this.#terms = new NodeTerms(shared.findings);
+  }
+
+  next(line: TraceLine): void {
+    switch (line.ev) {
+      case 'start':
+        this.#start(line);
+        break;
+      case 'term':
+        this.#enterTerm(line);
+        break;
+      case 'vote':
+        this.#vote(line);
+        break;
+      case 'role':
+        this.#role(line);
+        break;
+      case 'log':
+        this.#log(line);
+        break;
+      case 'acknowledge':
+        this.#acknowledge(line);
+        break;
+      case 'commit':
+        this.#commit(line);
+        break;
+      case 'apply':
+        this.#shared.facts.addState(line.index, line.stateHash, line);
+        break;
+    }
+  }
+
+  /** Judges the commits that the node announced as a leader. It needs the events of all nodes. */
+  finish(): void {
+    const { facts, lineage, configuration } = this.#shared;
+    for (const { line, since } of this.#commits) {
+      const { index, term } = line;
+      const entryTerm = lineage.termAt(term, index);
+      if (entryTerm === undefined) continue;
+      // A leader may repeat what an earlier leader committed.
+      const leaders = entryTerm === term ? [lineage.findLeader(term)] : lineage.leaders;
+      const isRepeated = leaders.some(
+        (leader) => leader && this.#couldCommit(leader, entryTerm, line),
+      );
+      if (!isRepeated)
+        facts.addLeaderCommit({ line, index, entryTerm, syncTerm: term, configuration, since });
+    }
+  }
+
+  #start(line: Line<'start'>): void {
+    // Ordinary logs report a vote or a term before it is on disk, so a crash may undo it.
+    if (line.source === 'logs') this.#terms = new NodeTerms(this.#shared.findings);
+    if (line.source === 'state lines') this.#enterTerm(line);
+    const { votedFor, ...withoutVote } = line;
+    this.#terms.start(this.#isLeading(votedFor, line.term, line) ? withoutVote : line);
+  }
+
+  #enterTerm(line: TraceLine): void {
+    this.#terms.checkTerm(line);
+    this.#terms.durable(line.term, line);
+  }
+
+  #vote(line: Line<'vote'>): void {
+    const { facts } = this.#shared;
+    facts.configurations.addVote(line);
+    // Many Rafts record the leader of a term as their vote. That elects nobody.
+    if (line.votedFor !== line.node && this.#isLeading(line.votedFor, line.voteTerm, line)) return;
+    this.#terms.vote(line);
+    const kept = this.#findKept(line.voteTerm - 1, line);
+    if (kept !== null) facts.votes.addVote(line, kept);
+  }
+
+  #role(line: Line<'role'>): void {
+    const { facts, lineage, configuration, gaps } = this.#shared;
+    this.#terms.role(line);
+    if (line.role === 'candidate') {
+      // After a crash, a node may stand again in the same term, with another log.
+      const { lastIndex, ...withoutLog } = line;
+      facts.votes.addCandidate(this.#campaigns.has(line.term) ? withoutLog : line);
+      this.#campaigns.add(line.term);
+      this.#checkLog(line, line.term - 1);
+    } else if (line.role === 'leader') {
+      const base = findLogEnd(line);
+      facts.addElection((entry) => base === null || lineage.mayHave(base, entry), line);
+      if (!gaps.has(line.term)) facts.configurations.addElection(configuration, line);
+      facts.disks.addSync(line.term, Number.POSITIVE_INFINITY, line);
+    }
+  }
+
+  #log(line: Line<'log'>): void {
+    const { facts, lineage } = this.#shared;
+    const end = { index: line.lastIndex, term: line.lastTerm };
+    this.#checkLog(line, line.term);
+    this.#held = { end, line };
+    const base = lineage.findLeader(line.term)?.base;
+    const shared = end.term === line.term ? end : base && lineage.findShared(end, base);
+    if (shared) facts.disks.addSync(line.term, shared.index, line);
+  }
+
+  #acknowledge(line: Line<'acknowledge'>): void {
+    const { facts, lineage, findings } = this.#shared;
+    const { node, index, term, lacks } = line;
+    facts.disks.addSync(term, index, line);
+    if (lacks !== undefined) {
+      const message = `${findings.name(node)} accepted entries that follow ${nameEntry(lacks)}, although it cannot have that entry`;
+      findings.add('log matching', message, this.#held?.line ?? null, line);
+    }
+    const entryTerm = lineage.termAt(term, index);
+    if (line.isHeartbeat || entryTerm === undefined) return;
+    // Threads may send their answers in any order.
+    const held = this.#held;
+    if (
+      held === null ||
+      (term === held.line.term ? index > held.end.index : term > held.line.term)
+    ) {
+      this.#held = { end: { index, term: entryTerm }, line };
+    }
+  }
+
+  #commit(line: Line<'commit'>): void {
+    const { facts, lineage } = this.#shared;
+    const { index } = line;
+    const since = this.#terms.leadingSince;
+    const end = this.#held?.end;
+    const isLeading = since?.term === line.term;
+    const logTerm = isLeading ? line.term : end && index <= end.index ? end.term : undefined;
+    const term =
+      line.entryTerm ?? (logTerm === undefined ? undefined : lineage.termAt(logTerm, index));
+    if (term !== undefined) facts.addCommit(index, { term, hash: '' }, line);
+    if (isLeading) this.#commits.push({ line, since });
+  }
+
+  /** A log loses an entry only if a later leader does not have it (§5.3). */
+  #checkLog(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
+    const { lineage, findings } = this.#shared;
+    const [held, shown] = [this.#held, findLogEnd(line)];
+    const kept = this.#findKept(lastLeaderTerm, line);
+    if (held === null || shown === null || kept === null || lineage.mayHave(shown, kept)) return;
+    const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
+    const when = held.line.incarnation === line.incarnation ? 'later' : 'after a restart';
+    const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';
+    const message = `${findings.name(line.node)} ${had} ${nameEntry(kept)}, but ${when} its log ${now}`;
+    findings.add('acknowledged entries stay', message, held.line, line);
+    this.#held = null;
+  }
+
+  /**
+   * The log that the node must still have during an event; null if that is unknown.
+   *
+   * @param lastLeaderTerm the last term whose leader the node may have followed before the event
+   */
+  #findKept(lastLeaderTerm: number, { time }: TraceLine): LogEnd | null {
+    const held = this.#held;
+    // A thread may send a vote after another thread has answered a later leader.
+    if (held === null || (held.line.ev === 'acknowledge' && held.line.term > lastLeaderTerm))
+      return null;
+    const couldReach = ({ line }: Leader) => line.term <= lastLeaderTerm || line.time < time;
+    return this.#shared.lineage.findKept(held.end, couldReach);
+  }
+
+  /** Whether the node was elected in this term before an event. */
+  #isLeading(node: NodeId | null | undefined, term: number, { time }: TraceLine): boolean {
+    const election = this.#shared.lineage.findLeader(term)?.line;
+    return election !== undefined && election.node === node && election.time < time;
+  }
+
+  /**
+   * Whether an earlier or the same leader had the right to commit an entry of `entryTerm`: if a
+   * majority had an entry of that leader's term from there on (§5.4.2), or all nodes had the entry.
+   * For an entry of the committing leader's own term, this is left to `ClusterFacts`.
+   */
+  #couldCommit(
+    { line: { term }, base }: Leader,
+    entryTerm: number,
+    commit: Line<'commit'>,
+  ): boolean {
+    const { facts, configuration, gaps, hasTrueTime } = this.#shared;
+    if (term < entryTerm || term > commit.term) return false;
+    if (gaps.has(term) || base === null) return true;
+    if (entryTerm === commit.term) return false;
+    const has = (index: number) => (node: NodeId) => {
+      const sync = facts.disks.findSync(node, term, index);
+      return sync !== null && (!hasTrueTime || sync.time <= commit.time);
+    };
+    const ownEntry = Math.max(commit.index, base.index + 1);
+    return (
+      findHalfWithoutMajority(configuration, has(ownEntry)) === null ||
+      configuration.voters.every(has(commit.index))
+    );
+  }
+}

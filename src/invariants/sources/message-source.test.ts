@@ -1,0 +1,256 @@
+import { describe, expect, test } from 'vitest';
+import { checkMessages, learn, type Script, type Spelling } from '../testing/conversation.ts';
+
+type Play = (script: Script, restart: (node: number) => void) => void;
+
+const rename =
+  (change: (name: string) => string): Spelling =>
+  (body) =>
+    Object.fromEntries(Object.entries(body).map(([name, value]) => [change(name), value]));
+const without =
+  (...names: string[]): Spelling =>
+  (body) =>
+    Object.fromEntries(Object.entries(body).filter(([name]) => !names.includes(name)));
+const shift =
+  (by: number, ...names: string[]): Spelling =>
+  (body) =>
+    Object.fromEntries(
+      Object.entries(body).map(([name, value]) => [
+        name,
+        names.includes(name) ? Number(value) + by : value,
+      ]),
+    );
+const ZEROS = {
+  lastLogIndex: 0,
+  lastLogTerm: 0,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: null,
+  success: false,
+};
+
+/** Forms in which correct programs send the same messages, with the same numbers for entries. */
+const SPELLINGS: Readonly<Record<string, Spelling>> = {
+  'the names of the paper': (body) => body,
+  snake_case: rename((name) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)),
+  PascalCase: rename((name) => name.replace(/^./, (letter) => letter.toUpperCase())),
+  'no ids': without('msg_id', 'in_reply_to'),
+  'no matchIndex': without('matchIndex'),
+  'one name for ids': rename((name) => (/msg_id|in_reply_to/.test(name) ? 'rpcId' : name)),
+  'zeros left out': (body) =>
+    Object.fromEntries(Object.entries(body).filter(([, value]) => value !== 0)),
+  'one struct for all messages': (body) => ({ ...ZEROS, ...body }),
+  'nested arguments': ({ type, msg_id, in_reply_to, ...args }) => ({
+    type,
+    msg_id,
+    in_reply_to,
+    args,
+  }),
+  'one type for all replies': (body) => ('in_reply_to' in body ? { ...body, type: 'reply' } : body),
+  'the length of the log as lastLogIndex': shift(1, 'lastLogIndex'),
+  'a count as leaderCommit': shift(1, 'leaderCommit'),
+};
+
+const MISTAKES: readonly (readonly [invariant: string, message: string, play: Play])[] = [
+  [
+    'one vote per term',
+    'c voted for both a and b in term 2',
+    (script, restart) => {
+      script.askVote(1, 3, 2, [2, 1])();
+      restart(3);
+      script.askVote(2, 3, 2, [2, 1])();
+    },
+  ],
+  [
+    'terms never decrease',
+    'the term of c went from 2 back to 1',
+    (script) => {
+      script.askVote(2, 3, 2, [2, 1])();
+      script.append(1, 3, 1, [2, 1], [1], 2)();
+    },
+  ],
+  [
+    'election safety',
+    'b acted as the leader of term 2 with only 1 of 3 votes in the messages',
+    (script) => {
+      script.askVote(2, 3, 2, [2, 1]);
+      script.append(2, 3, 2, [2, 1], [], 2);
+    },
+  ],
+  [
+    'election restriction',
+    'c voted for b in term 2, although that log ended with entry 2 of term 1, and its own had entry 3 of term 1',
+    (script) => {
+      script.append(1, 3, 1, [2, 1], [1], 2)();
+      script.askVote(2, 3, 2, [2, 1])();
+    },
+  ],
+  [
+    'acknowledged entries stay',
+    'b had acknowledged entry 2 of term 1, but after a restart its log ends with entry 1 of term 1',
+    (script, restart) => {
+      restart(2);
+      script.askVote(2, 3, 2, [1, 1]);
+    },
+  ],
+  [
+    'log matching',
+    'b accepted entries that follow entry 3 of term 1, although it cannot have that entry',
+    (script) => script.append(1, 2, 1, [3, 1], [1], 2)(),
+  ],
+  [
+    'committed on a majority',
+    'a committed entry 3 in term 1 when only 1 of 3 voters had it: in that term, b had acknowledged entries up to 2, and c had acknowledged entries up to 2',
+    (script) => {
+      const reply = script.append(1, 2, 1, [2, 1], [1], 3);
+      reply();
+    },
+  ],
+  [
+    'leader commits own term',
+    'a committed entry 3 of term 1 while it led term 2, before any entry of its own term',
+    (script) => {
+      script.askVote(1, 2, 2, [3, 1])();
+      script.append(1, 2, 2, [2, 1], [1], 2)();
+      script.append(1, 2, 2, [3, 1], [], 3);
+    },
+  ],
+];
+
+const CORRECT: Readonly<Record<string, Play>> = {
+  'a thread sends an answer of an old term late': (script) => {
+    const reply = script.append(1, 3, 1, [2, 1], [1], 2);
+    script.askVote(2, 3, 2, [2, 1]);
+    script.askVote(1, 3, 3, [3, 1])();
+    reply();
+  },
+  'a vote is sent after an answer to a later leader': (script) => {
+    const vote = script.askVote(2, 3, 2, [2, 1]);
+    script.askVote(1, 2, 3, [2, 1])();
+    script.append(1, 3, 3, [2, 1], [3], 2)();
+    vote();
+  },
+  'a candidate crashes before its term is on disk, and votes in that term': (script, restart) => {
+    script.askVote(3, 1, 2, [2, 1]);
+    restart(3);
+    script.append(1, 3, 1, [2, 1], [], 2)();
+    script.askVote(2, 3, 2, [2, 1])();
+  },
+  'a leader sends entries before its own sync, and loses them': (script, restart) => {
+    script.append(1, 2, 1, [2, 1], [1], 2);
+    restart(1);
+    script.askVote(1, 3, 2, [2, 1])();
+  },
+  'a follower removes entries for a new leader, and crashes before it answers': (
+    script,
+    restart,
+  ) => {
+    script.append(1, 3, 1, [2, 1], [1, 1], 2)();
+    script.askVote(2, 1, 2, [2, 1])();
+    script.append(2, 3, 2, [2, 1], [2], 2);
+    restart(3);
+    script.askVote(3, 1, 3, [2, 1]);
+  },
+  'a new leader repeats a commit of an earlier term': (script) => {
+    script.askVote(2, 3, 2, [2, 1])();
+    script.append(2, 3, 2, [2, 1], [], 1)();
+    script.append(2, 3, 2, [2, 1], [], 2)();
+  },
+  'a leader commits an old entry that all nodes have': (script) => {
+    script.askVote(1, 2, 2, [3, 1])();
+    for (const to of [2, 3]) script.append(1, to, 2, [2, 1], [1], 2)();
+    script.append(1, 2, 2, [3, 1], [], 3);
+  },
+  'a follower accepts a heartbeat unchecked': (script) => {
+    script.append(1, 2, 1, [7, 1], [], 2)();
+    script.askVote(2, 3, 2, [2, 1]);
+  },
+  'a follower gets a snapshot': (script) => {
+    script.append(1, 2, 1, [2, 1], [1, 1], 2)();
+    script.call(1, 3, { type: 'InstallSnapshot', term: 1, lastIncludedIndex: 4 }, {})();
+    script.append(1, 3, 1, [4, 1], [1], 4)();
+  },
+  'a node grants a late request of the leader, after a vote for its rival': (script) => {
+    script.askVote(1, 3, 2, [2, 1])();
+    script.askVote(2, 1, 3, [2, 1])();
+    script.askVote(1, 3, 3, [2, 1])();
+    script.append(2, 3, 3, [2, 1], [], 2)();
+    script.askVote(2, 3, 3, [2, 1])();
+  },
+  'a leader is elected by requests with a flag that the sample did not have': (script) => {
+    script.askVote(2, 3, 2, [2, 1], { transfer: true })();
+    script.append(2, 3, 2, [2, 1], [2], 2)();
+  },
+};
+
+describe.each(Object.entries(SPELLINGS))('messages with %s', (_, spell) => {
+  test('show each mistake', () => {
+    for (const [invariant, message, play] of MISTAKES) {
+      expect(checkMessages(play, { spell }).findings[0]).toMatchObject({ invariant, message });
+    }
+  });
+
+  test('show no mistake in what correct Rafts do', () => {
+    for (const [name, play] of Object.entries(CORRECT)) {
+      expect(checkMessages(play, { spell }).findings, name).toEqual([]);
+    }
+  });
+});
+
+test.each([-1, 1])('entries may be numbered with an offset of %i', (by) => {
+  const spell = shift(by, 'lastLogIndex', 'prevLogIndex', 'leaderCommit', 'matchIndex');
+  for (const [invariant, , play] of MISTAKES) {
+    expect(checkMessages(play, { spell }).findings[0]?.invariant).toBe(invariant);
+  }
+  for (const play of Object.values(CORRECT))
+    expect(checkMessages(play, { spell }).findings).toEqual([]);
+});
+
+describe.each([
+  ['ids', SPELLINGS.snake_case],
+  ['no ids', SPELLINGS['no ids']],
+])('with %s', (_, spell) => {
+  test.each([{ type: 'PreVote' }, { preVote: true }, { canvass: true }, { phase: 'poll' }])(
+    'a pre-vote with %o is no vote',
+    (mark) => {
+      const prelude = (script: Script) => script.askVote(1, 2, 1, [0, 0], mark)();
+      const play: Play = (script) => {
+        for (const from of [1, 2]) script.askVote(from, 3, 2, [2, 1], mark)();
+        script.askVote(2, 3, 2, [2, 1])();
+      };
+      const program = { prelude, ...(spell && { spell }) };
+      expect(checkMessages(play, program).findings).toEqual([]);
+      expect(checkMessages(MISTAKES[0]?.[2] ?? play, program).findings).toHaveLength(1);
+    },
+  );
+});
+
+test('if replies do not say what they acknowledge, only the rules of elections are checked', () => {
+  const spell = without('msg_id', 'in_reply_to', 'matchIndex');
+  const { findings, rules } = checkMessages((script) => script.append(1, 2, 1, [2, 1], [1], 3)(), {
+    spell,
+  });
+  expect(findings).toEqual([]);
+  expect(rules).toEqual({
+    messages: ['terms never decrease', 'one vote per term', 'election safety'],
+  });
+});
+
+test('other names of fields are recognised only if the user gives them', () => {
+  const spell = rename((name) => ({ term: 'epoch', prevLogIndex: 'after' })[name] ?? name);
+  expect(learn({ spell })).toBeNull();
+  expect(learn({ spell, fieldNames: { term: 'epoch', prevLogIndex: 'after' } })?.log).toMatchObject(
+    { commitOffset: 0 },
+  );
+});
+
+test('the story names the nodes, and marks the wrong event and what it contradicts', () => {
+  const { story = [], advice } = checkMessages(MISTAKES[0]?.[2] ?? (() => {}));
+  const marked = story.filter(({ isWrong, isPremise }) => isWrong || isPremise);
+  expect(marked.map(({ text }) => text)).toEqual([
+    'votes for a in term 2',
+    'votes for b in term 2',
+  ]);
+  expect(story.map(({ text }) => text)).toContain('restarts');
+  expect(advice?.look).toContain('Is the vote on disk');
+});

@@ -1,0 +1,271 @@
+import type { NodeId } from '../../base/network.ts';
+import type { Cause, LogEnd, RaftEvent, TraceRecord } from '../events.ts';
+import type { Dialect, LogDialect } from './dialect.ts';
+import {
+  getEntries,
+  getLastIndex,
+  getNumber,
+  hasNumber,
+  isPreVote,
+  type MessageReader,
+  type ReadMessage,
+} from './message-fields.ts';
+import { type OpenRequest, OpenRequests } from './open-requests.ts';
+import { type Offer, PossibleLog } from './possible-log.ts';
+
+const NO_TERM = Number.NEGATIVE_INFINITY;
+
+/** What the messages have shown of one node. */
+interface SeenNode {
+  readonly id: NodeId;
+  incarnation: number;
+  /** The highest term in which it has voted, acknowledged entries or led. */
+  promisedTerm: number;
+  /** `promisedTerm` when its process started. */
+  startTerm: number;
+  /** The term in which it was last seen as a candidate or a leader; null for a follower. */
+  activeTerm: number | null;
+  /** Where its log ended in each of its campaigns, by term; null if that is unknown. */
+  readonly campaigns: Map<number, { readonly incarnation: number; readonly end: LogEnd | null }>;
+  /** The highest commit index that it has sent, for each term that it has led. */
+  readonly commits: Map<number, number>;
+  readonly voteRequests: OpenRequests;
+  readonly appendRequests: OpenRequests | null;
+  readonly possibleLog: PossibleLog;
+}
+
+/**
+ * Infers Raft's events from the messages between the nodes of an unchanged program.
+ *
+ * A message shows its sender as it was at some earlier moment, because threads may send in any
+ * order. Only two things are certain: a reply was made after its request arrived, and any message
+ * was made after its sender started. A request for votes promises nothing, because it may be sent
+ * before the term is on disk.
+ */
+export class MessageSource {
+  readonly #dialect: Dialect;
+  readonly #reader: MessageReader;
+  readonly #emit: (node: NodeId, record: TraceRecord) => void;
+  readonly #nodes = new Map<NodeId, SeenNode>();
+  /** The highest index that any leader has sent. No snapshot goes further. */
+  #lastIndex = 0;
+
+  constructor(
+    dialect: Dialect,
+    reader: MessageReader,
+    emit: (node: NodeId, record: TraceRecord) => void,
+  ) {
+    this.#dialect = dialect;
+    this.#reader = reader;
+    this.#emit = emit;
+  }
+
+  started(id: NodeId): void {
+    const node = this.#getNode(id);
+    node.incarnation += 1;
+    node.startTerm = node.promisedTerm;
+    node.activeTerm = null;
+    node.voteRequests.clear();
+    node.appendRequests?.clear();
+    node.possibleLog.restart();
+    this.#add(node, Math.max(0, node.promisedTerm), { ev: 'start' });
+  }
+
+  /** @returns what to call each time the message arrives */
+  sent(from: NodeId, to: NodeId, body: object): () => void {
+    const { voteLabel, appendKind, log } = this.#dialect;
+    const [sender, receiver] = [this.#getNode(from), this.#getNode(to)];
+    const message = this.#reader.read(body);
+    const arrive = (...lists: readonly (OpenRequests | null)[]) => {
+      for (const list of lists) list?.add(from, { message, promisedTerm: receiver.promisedTerm });
+    };
+    if (message.label === voteLabel) {
+      this.#campaign(sender, message);
+      return () => arrive(receiver.voteRequests);
+    }
+    if (message.kind === appendKind) {
+      this.#lead(sender, message);
+      const offer = log && this.#readOffer(message, receiver);
+      return () => {
+        arrive(receiver.appendRequests);
+        if (offer) receiver.possibleLog.receive(offer);
+      };
+    }
+    if (this.#reply(sender, receiver, message) || !hasNumber(message, 'term')) return () => {};
+    this.#sendOther(sender, receiver, message);
+    // A pre-vote or a snapshot may get a reply that looks like any other.
+    const isNumbered = this.#dialect.voteReply.ids !== null && !message.isYes;
+    return isNumbered ? () => arrive(receiver.voteRequests) : () => {};
+  }
+
+  #campaign(node: SeenNode, request: ReadMessage): void {
+    const { log } = this.#dialect;
+    const { incarnation } = node;
+    const term = getNumber(request, 'term');
+    if (node.campaigns.get(term)?.incarnation === incarnation) return;
+    const index = getNumber(request, 'lastLogIndex') - (log?.lastIndexOffset ?? 0);
+    const end = log && { index, term: getNumber(request, 'lastLogTerm') };
+    node.campaigns.set(term, { incarnation, end });
+    if (term < node.startTerm) this.#goBack(node, term);
+    // It is a late message of a campaign that is over.
+    if (term < Math.max(node.promisedTerm, node.activeTerm ?? NO_TERM)) return;
+    node.activeTerm = term;
+    this.#add(node, term, { ev: 'role', role: 'candidate', ...toFields(end) });
+  }
+
+  #lead(node: SeenNode, request: ReadMessage): void {
+    const term = getNumber(request, 'term');
+    const { commitOffset = null, emptyIndex = 0 } = this.#dialect.log ?? {};
+    if (!node.commits.has(term)) {
+      node.commits.set(term, emptyIndex);
+      node.activeTerm = Math.max(term, node.activeTerm ?? NO_TERM);
+      node.possibleLog.lead(term);
+      this.#promise(node, term, node.startTerm);
+      this.#add(node, term, {
+        ev: 'role',
+        role: 'leader',
+        ...toFields(node.campaigns.get(term)?.end),
+      });
+      this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: node.id });
+    }
+    this.#lastIndex = Math.max(this.#lastIndex, getLastIndex(request));
+    if (commitOffset === null) return;
+    const index = getNumber(request, 'leaderCommit') - commitOffset;
+    if (index <= Math.max(0, node.commits.get(term) ?? 0)) return;
+    node.commits.set(term, index);
+    this.#add(node, term, { ev: 'commit', index });
+  }
+
+  /** @returns whether the message answers a request for a vote or an AppendEntries request */
+  #reply(node: SeenNode, to: SeenNode, reply: ReadMessage): boolean {
+    const { voteReply, voteLabel, log, labels } = this.#dialect;
+    const forms = [voteReply, log?.reply].filter((form) => form?.kind === reply.kind);
+    if (forms.length === 0) return false;
+    const vote = forms.includes(voteReply) ? node.voteRequests.take(to.id, reply) : null;
+    const append = forms.includes(log?.reply) ? node.appendRequests?.take(to.id, reply) : null;
+    if (!reply.isYes) return true;
+    const isGrant = vote && reply.label === voteReply.label;
+    const isAck = append && log && reply.label === log.reply.label;
+    if (isGrant && !isAck) {
+      if (vote.message.label === voteLabel) this.#vote(node, to.id, vote);
+    } else if (isAck && !isGrant) {
+      this.#acknowledge(node, to.id, append, reply, log);
+    } else if (forms.some((form) => form?.label === reply.label) || !labels.has(reply.label)) {
+      const terms = [getNumber(reply, 'term'), [...to.campaigns.keys()].at(-1) ?? 0];
+      for (const term of new Set(terms)) this.#add(node, term, { ev: 'gap' });
+    }
+    return true;
+  }
+
+  #vote(node: SeenNode, candidate: NodeId, { message, promisedTerm }: OpenRequest): void {
+    const term = getNumber(message, 'term');
+    this.#follow(node, term, promisedTerm);
+    this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: candidate });
+  }
+
+  #acknowledge(
+    node: SeenNode,
+    from: NodeId,
+    { message, promisedTerm }: OpenRequest,
+    reply: ReadMessage,
+    log: LogDialect,
+  ): void {
+    const term = getNumber(message, 'term');
+    const prev = readPrev(message);
+    const end = getLastIndex(message);
+    const index = log.hasMatchIndex ? Math.min(end, getNumber(reply, 'matchIndex')) : end;
+    const isHeartbeat = index <= prev.index;
+    const cause: Cause = {
+      from,
+      type: 'appendRequest',
+      term,
+      index: prev.index,
+      entryTerm: prev.term,
+    };
+    this.#follow(node, term, promisedTerm, cause);
+    // Without ids, the reply may belong to another request that ends with the same entry.
+    const last = { index: end, term: this.#reader.readTerm(getEntries(message).at(-1)) ?? term };
+    const isPossible =
+      isHeartbeat || node.possibleLog.mayHave(prev) || node.possibleLog.mayHave(last);
+    const details = { ...(isHeartbeat && { isHeartbeat }), ...(!isPossible && { lacks: prev }) };
+    this.#add(node, term, { ev: 'acknowledge', index, ...details }, cause);
+    if (!isPossible) node.possibleLog.allowAnyUpTo(end);
+  }
+
+  /** A message with a term that is none of the four kinds that the sample has shown. */
+  #sendOther(node: SeenNode, to: SeenNode, message: ReadMessage): void {
+    const term = getNumber(message, 'term');
+    // It may be a snapshot.
+    if (node.commits.has(term))
+      to.possibleLog.allowAnyUpTo(Math.max(this.#lastIndex, getLastIndex(message)));
+    if (this.#dialect.labels.has(message.label) || isPreVote(message)) return;
+    const mayAskForVote = hasNumber(message, 'lastLogIndex') && !node.commits.has(term);
+    if (mayAskForVote || getEntries(message).length > 0) this.#add(node, term, { ev: 'gap' });
+  }
+
+  #readOffer(request: ReadMessage, receiver: SeenNode): Offer | null {
+    const prev = readPrev(request);
+    const entries = getEntries(request);
+    const ends: LogEnd[] = [];
+    // Most requests have entries of one term, so only the first and the last are read.
+    const [first, last] = [entries[0], entries.at(-1)].map((entry) => this.#reader.readTerm(entry));
+    if (entries.length === 0) return null;
+    if (last === undefined) receiver.possibleLog.allowAnyUpTo(getLastIndex(request));
+    else if (first === last) ends.push({ index: getLastIndex(request), term: last });
+    else {
+      for (const [i, entry] of entries.entries()) {
+        ends.push({ index: prev.index + 1 + i, term: this.#reader.readTerm(entry) ?? last });
+      }
+    }
+    return { prev, ends };
+  }
+
+  #follow(node: SeenNode, term: number, floor: number, cause?: Cause): void {
+    this.#promise(node, term, floor, cause);
+    if (node.activeTerm === null || term < node.activeTerm) return;
+    node.activeTerm = null;
+    this.#add(node, term, { ev: 'role', role: 'follower' });
+  }
+
+  /** @param floor a term that the node had certainly reached before it made this promise */
+  #promise(node: SeenNode, term: number, floor: number, cause?: Cause): void {
+    if (term < floor && term < node.promisedTerm) this.#goBack(node, term, cause);
+    if (term <= node.promisedTerm) return;
+    node.promisedTerm = term;
+    this.#add(node, term, { ev: 'term' });
+  }
+
+  #goBack(node: SeenNode, term: number, cause?: Cause): void {
+    node.promisedTerm = term;
+    node.startTerm = Math.min(term, node.startTerm);
+    this.#add(node, term, { ev: 'term' }, cause);
+  }
+
+  #add({ id, incarnation }: SeenNode, term: number, event: RaftEvent, cause?: Cause): void {
+    this.#emit(id, { source: 'messages', incarnation, term, ...event, ...(cause && { cause }) });
+  }
+
+  #getNode(id: NodeId): SeenNode {
+    const known = this.#nodes.get(id);
+    if (known !== undefined) return known;
+    const { voteReply, log } = this.#dialect;
+    const node = {
+      ...{ id, incarnation: 0, promisedTerm: NO_TERM, startTerm: NO_TERM, activeTerm: null },
+      campaigns: new Map(),
+      commits: new Map(),
+      voteRequests: new OpenRequests(voteReply, false),
+      appendRequests: log && new OpenRequests(log.reply, true),
+      possibleLog: new PossibleLog(log?.emptyIndex ?? 0),
+    };
+    this.#nodes.set(id, node);
+    return node;
+  }
+}
+
+function readPrev(request: ReadMessage): LogEnd {
+  return { index: getNumber(request, 'prevLogIndex'), term: getNumber(request, 'prevLogTerm') };
+}
+
+function toFields(end: LogEnd | null | undefined): { lastIndex?: number; lastTerm?: number } {
+  return end ? { lastIndex: end.index, lastTerm: end.term } : {};
+}
