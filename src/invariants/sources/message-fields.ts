@@ -33,6 +33,8 @@ export interface ReadMessage {
 
 const KIND = /^(type|kind|method|rpc|(msg|message|rpc)type|phase|mode|stage)$/;
 const ID = /^inreplyto$|(id|seq|nonce)$/;
+/** `LeaderTerm` and `IsSuccess` mean the same as `Term` and `Success`. */
+const PREFIX = /^(is|leader|candidate|follower)(?=.)/;
 /** Fields may be inside a property such as `args`. */
 const MAX_DEPTH = 2;
 /** Keeps the cache small if a program uses its data as the names of properties. */
@@ -67,9 +69,11 @@ export class MessageReader {
   read(body: object): ReadMessage {
     const values = flatten(body);
     const fields: Partial<Record<Field, unknown>> = {};
+    const short = new Map([...values].map(([name, value]) => [name.replace(PREFIX, ''), value]));
     for (const [field, names] of this.#names) {
-      const name = names.find((one) => values.has(one));
-      if (name !== undefined) fields[field] = values.get(name);
+      const from = names.some((one) => values.has(one)) ? values : short;
+      const name = names.find((one) => from.has(one));
+      if (name !== undefined) fields[field] = from.get(name);
     }
     const ids: Record<string, string> = {};
     const [kinds, flags]: [string[], string[]] = [[], []];

@@ -34,6 +34,7 @@ const SPELLINGS: Readonly<Record<string, Spelling>> = {
   'the names of the paper': (body) => body,
   snake_case: rename((name) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)),
   PascalCase: rename((name) => name.replace(/^./, (letter) => letter.toUpperCase())),
+  prefixes: rename((name) => ({ term: 'leaderTerm', success: 'isSuccess' })[name] ?? name),
   'no ids': without('msg_id', 'in_reply_to'),
   'no matchIndex': without('matchIndex'),
   'one name for ids': rename((name) => (/msg_id|in_reply_to/.test(name) ? 'rpcId' : name)),
