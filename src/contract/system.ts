@@ -253,6 +253,11 @@ export interface System {
    * that.
    */
   readonly electionTimeoutMs: number;
+  /**
+   * How long a follower was seen to wait for a lost leader. If that is less than
+   * `electionTimeoutMs`, the seed draws shorter faults, and more of them.
+   */
+  readonly failoverMs?: number;
   /** How long a client keeps trying one operation. */
   readonly operationTimeoutMs: number;
   /**

@@ -63,10 +63,16 @@ export function drawNodeCount(random: Random, { hasVirtualTime }: RuntimeTraits)
 export function drawPace(
   random: Random,
   { hasVirtualTime }: RuntimeTraits,
-  { faultPhaseMs, electionTimeoutMs }: Pick<DrawOptions, 'faultPhaseMs' | 'electionTimeoutMs'>,
+  {
+    faultPhaseMs,
+    electionTimeoutMs,
+    system,
+  }: Pick<DrawOptions, 'faultPhaseMs' | 'electionTimeoutMs' | 'system'>,
 ): Pace {
   if (!hasVirtualTime) return 'brisk';
-  const pace = random.fork('pace').pick(SIM_PACES);
+  // A program is slow to simulate, and its rules are checked, so its seeds skip the slow paces.
+  const paces = system?.evidence.has('raft') === true ? SIM_PACES.slice(3) : SIM_PACES;
+  const pace = random.fork('pace').pick(paces);
   const isTooMuch = faultPhaseMs > MAX_RELENTLESS_MS || electionTimeoutMs > RELENTLESS_ELECTION_MS;
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }

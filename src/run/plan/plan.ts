@@ -31,6 +31,8 @@ const NODES = { least: 3, most: 9 };
 /** A scenario can refer to nodes by number, so how many there are must not depend on the seed. */
 const SCENARIO_NODES = 5;
 const MAX_CONCURRENCY = 100;
+/** Faults that are timed by less than this are over before their effect can be measured. */
+const MIN_FAILOVER_MS = 150;
 
 /** A run that is ready to start. */
 export interface PlannedRun {
@@ -206,7 +208,11 @@ function planFaults(
     const pace = drawPace(random, getTraits(system), context);
     // If not even one kind fits, the faults are shorter than an election.
     const timeoutMs = fitElectionTimeoutMs(base.durationMs, electionTimeoutMs, faults);
-    const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: timeoutMs };
+    const shortestMs = Math.min(
+      timeoutMs,
+      Math.max(MIN_FAILOVER_MS, system.failoverMs ?? timeoutMs),
+    );
+    const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: shortestMs };
     const scenario = drawScenario(new Random(seed).fork('schedule'), drawing);
     return { scenario, faults };
   }

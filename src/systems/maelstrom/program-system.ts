@@ -13,7 +13,6 @@ import { chooseSettings } from '../compose/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { listNodeNames, type ProgramDefinition, programFile } from './program-definition.ts';
-import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
 import {
   describeRaft,
   type NodeFinder,
@@ -21,6 +20,7 @@ import {
   RaftWatch,
   type RecognisedRaft,
 } from './raft-watch.ts';
+import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
@@ -69,6 +69,7 @@ export async function programSystem(
     isKeyValue ? 'register' : workload,
   );
   const isSimulated = runsInSimulator(definition);
+  const failoverMs = capabilities.raft?.failoverMs ?? null;
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
     makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities);
   return {
@@ -77,6 +78,8 @@ export async function programSystem(
     ...listProgramCapabilities(isSimulated, capabilities),
     ...(capabilities.hasDisk ? {} : { remarks: [IN_MEMORY] }),
     ...(capabilities.raft && { raft: describeRaft(capabilities.raft) }),
+    // As processes, the time differs from one start to the next, and so would the faults of a seed.
+    ...(isSimulated && failoverMs !== null && { failoverMs }),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     workloads: isKeyValue ? ['register'] : [workload],
@@ -119,7 +122,10 @@ function makeCluster(
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
   const watch = raft && new RaftWatch(raft, nodesFolder, makeNodeFinder(nodes.length), nowNs);
-  return { cluster: new ProgramCluster({ ...shared, latencyMs: definition.latencyMs, watch }, runtime), watch };
+  return {
+    cluster: new ProgramCluster({ ...shared, latencyMs: definition.latencyMs, watch }, runtime),
+    watch,
+  };
 }
 
 function makeNodeFinder(nodeCount: number): NodeFinder {
@@ -176,7 +182,9 @@ export function listProgramCapabilities(
     ]),
     evidence: new Set(evidence),
     abilitiesOnRequest: new Set([
-      ...(usesLinks ? (['lossy'] as const) : LINKS),
+      ...(usesLinks ? [] : LINKS),
+      // Raft must cope with messages that are repeated or out of order (§5.1). Others need not.
+      ...(raft && isSimulated ? [] : (['lossy'] as const)),
       ...(hasDisk ? [] : NEED_DISK),
     ]),
   };

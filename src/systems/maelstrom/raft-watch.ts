@@ -1,4 +1,5 @@
 import type { NodeId } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import type { TraceLine, TraceRecord } from '../../invariants/events.ts';
 import { ObservedEvents } from '../../invariants/observed-events.ts';
@@ -38,6 +39,8 @@ export interface RecognisedRaft {
   /** Null if its messages are not those of Figure 2. */
   readonly dialect: Dialect | null;
   readonly printsState: boolean;
+  /** How long a follower waited before it stood for election; null if that was not seen. */
+  readonly failoverMs: number | null;
 }
 
 /** Finds a node by its name, or by the number in its name. */
@@ -152,6 +155,7 @@ export class RaftProbe implements ProgramWatch {
       }
     };
     const start = findFirstTerm(sample);
+    let failoverMs = null;
     if (start !== null) {
       const followers = cluster.nodes.filter((node) => node !== start.leader);
       await waitUntil(() =>
@@ -160,12 +164,17 @@ export class RaftProbe implements ProgramWatch {
       const [first, dialect] = [findFirstTerm(sample), learnDialect(sample)];
       if (first && dialect) {
         await cluster.block(followers.map((to) => ({ from: first.leader, to, carries: 'both' })));
-        await waitUntil(() => findNextCampaign(sample, first, dialect.voteLabel) !== undefined);
+        const blockedNs = cluster.clock.nowNs();
+        const hasCampaign = () => findNextCampaign(sample, first, dialect.voteLabel) !== undefined;
+        await waitUntil(hasCampaign);
+        if (hasCampaign()) failoverMs = Math.ceil((cluster.clock.nowNs() - blockedNs) / NS_PER_MS);
       }
     }
     const dialect = learnDialect(sample);
     const printsState = this.#printsState;
-    return dialect || printsState ? { fieldNames: this.#fieldNames, dialect, printsState } : null;
+    return dialect || printsState
+      ? { fieldNames: this.#fieldNames, dialect, printsState, failoverMs }
+      : null;
   }
 }
 
