@@ -8,6 +8,7 @@ import { benchChecker } from './checker/bench-checker.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { refuse } from './mutants/options.ts';
+import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
 import { benchRaft } from './raft/bench-raft.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
@@ -29,6 +30,7 @@ const OPTIONS = {
   minutes: { type: 'string' },
   json: { type: 'boolean' },
   docker: { type: 'boolean' },
+  node: { type: 'boolean' },
 } as const;
 
 type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: typeof OPTIONS }>>;
@@ -67,8 +69,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     usage: [
       '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
       '--docker [--only ID,…] [--minutes N]',
+      '--node [--only ID,…]',
     ],
-    run: (folder, options) => benchMutants(ROOT, folder, options),
+    run: (folder, options) =>
+      options.node
+        ? benchPrograms(ROOT, folder, options.only)
+        : benchMutants(ROOT, folder, options),
   },
   'false-alarms': {
     usage: ['[--minutes N]'],

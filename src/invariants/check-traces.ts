@@ -91,10 +91,10 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
       lines: lines.filter((line) => line.node === node && line.source === source),
     };
   });
-  const hasTrueTime = context.hasTrueTime || source !== 'logs';
   return {
     ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules, findings: found },
-    ...tellFirst(traces, found[0], { ...context, hasTrueTime }),
+    // All times are from the clock of this machine, which is good enough for a story.
+    ...tellFirst(traces, found[0], { ...context, hasTrueTime: true }),
   };
 }
 

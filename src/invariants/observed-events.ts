@@ -9,7 +9,7 @@ import { parseLine } from './read-trace.ts';
  * All nodes share one file. If the harness is killed, the events of all nodes then end at the same
  * moment, so the cause of each event is there, too.
  */
-export const OBSERVED_FILE = 'raft.jsonl';
+const OBSERVED_FILE = 'raft.jsonl';
 
 const BUFFER_LENGTH = 256 * 1024;
 
@@ -41,22 +41,27 @@ export class ObservedEvents {
   }
 }
 
-/** Reads the events up to the first line that is not one, such as a line that a kill cut off. */
-export function readObservedEvents(nodesFolder: string): readonly TraceLine[] {
-  const file = join(nodesFolder, OBSERVED_FILE);
-  if (!existsSync(file)) return [];
-  const lines: (TraceLine | null)[] = [];
-  const splitter = new LineSplitter((text) => lines.push(parseLine(text)));
+/** The lines of a file of any size; none if it does not exist. */
+export function* readLines(file: string): Generator<string> {
+  if (!existsSync(file)) return;
+  const lines: string[] = [];
+  const splitter = new LineSplitter((line) => lines.push(line));
   const handle = openSync(file, 'r');
   try {
     for (let length = -1; length !== 0; ) {
       const bytes = new Uint8Array(BUFFER_LENGTH);
       length = readSync(handle, bytes);
       splitter.push(bytes.subarray(0, length));
+      yield* lines.splice(0);
     }
   } finally {
     closeSync(handle);
   }
+}
+
+/** Reads the events up to the first line that is not one, such as a line that a kill cut off. */
+export function readObservedEvents(nodesFolder: string): readonly TraceLine[] {
+  const lines = Array.from(readLines(join(nodesFolder, OBSERVED_FILE)), parseLine);
   const end = lines.indexOf(null);
   return lines.slice(0, end < 0 ? undefined : end).filter((line) => line !== null);
 }

@@ -126,6 +126,8 @@ export class ObservedReplay {
       this.#campaigns.add(line.term);
       this.#checkLog(line, line.term - 1);
     } else if (line.role === 'leader') {
+      // A crash may undo an election that a single node had only logged.
+      if (line.source === 'logs' && this.#isLeading(line.node, line.term, line)) return;
       const base = findLogEnd(line);
       facts.addElection((entry) => base === null || lineage.mayHave(base, entry), line);
       if (!gaps.has(line.term)) facts.configurations.addElection(configuration, line);

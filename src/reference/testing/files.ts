@@ -20,6 +20,8 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
   'nodes/<n>.log': 'What a node of your own store printed, if anything.',
   'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
+  'nodes/raft.jsonl':
+    'The [events of Raft](../check-raft-rules.md#the-events) that were observed in your own store.',
   'nodes/<n>-….tar': 'A volume of a node in a container, if the run found a problem.',
   'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
   'docker/': 'The compose file that the run started.',

@@ -1,4 +1,4 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { forReader } from '../../base/command-line.ts';
 import { commitOf } from '../../base/commit.ts';
@@ -9,6 +9,9 @@ import { docker } from '../../containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../containers/engine/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
 import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
+import { checkObserved } from '../../invariants/check-traces.ts';
+import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
+import { type LogLineReader, readLogEvents } from '../../invariants/sources/log-source.ts';
 import { waitForFirstWrite } from './client/first-write.ts';
 import { loadClient, UserClientFactory } from './client/index.ts';
 import type { OptionalMessage, SystemDefinition } from './definition.ts';
@@ -43,6 +46,11 @@ export async function loadComposeSystem(path: string): Promise<System> {
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client),
+    ...(client.raftEvent && {
+      raft: 'its client finds the events in the logs, so its rules are checked',
+      checkTraces: (nodesFolder, context) =>
+        checkObserved(readObservedEvents(nodesFolder), context),
+    }),
     checkFiles: async (settings) => {
       await checkProject(await findCompose(), definition, settings);
     },
@@ -53,6 +61,7 @@ export async function loadComposeSystem(path: string): Promise<System> {
         config,
         definition,
         new UserClientFactory(client, settings, definition.nodes),
+        client.raftEvent,
       );
     },
   };
@@ -63,9 +72,19 @@ class WritableCluster extends ComposeCluster {
   readonly #definition: SystemDefinition;
   readonly #settings: Settings;
   readonly #transacts: boolean;
+  readonly #nodesFolder: string;
+  /** Undefined if the client has none, or if the logs were read already. */
+  #raftEvent: LogLineReader | undefined;
 
-  constructor(config: ClusterConfig, definition: SystemDefinition, clients: UserClientFactory) {
+  constructor(
+    config: ClusterConfig,
+    definition: SystemDefinition,
+    clients: UserClientFactory,
+    raftEvent: LogLineReader | undefined,
+  ) {
     super(config, definition, clients);
+    this.#nodesFolder = config.nodesFolder;
+    this.#raftEvent = raftEvent;
     this.#definition = definition;
     this.#settings = config.settings;
     this.#transacts = hasTransactions(config.workload);
@@ -87,6 +106,20 @@ class WritableCluster extends ComposeCluster {
     );
     throw new UsageError(`${problem}. To find the reason, run: ${doctor}`);
   }
+
+  /** Also saves the events of Raft that the client finds in the nodes' logs. */
+  override async stop(): Promise<void> {
+    await super.stop();
+    const readLine = this.#raftEvent;
+    if (readLine === undefined) return;
+    this.#raftEvent = undefined;
+    const logs = new Map(
+      this.nodes.map((node) => [node, readLines(join(this.#nodesFolder, `${node}.log`))]),
+    );
+    const events = new ObservedEvents(this.#nodesFolder);
+    for (const line of readLogEvents(logs, readLine, this.#definition.nodes)) events.add(line);
+    events.flush();
+  }
 }
 
 const ABILITIES: readonly Ability[] = [
@@ -102,7 +135,7 @@ const ABILITIES: readonly Ability[] = [
 
 /** What a user's own store offers. It depends on the optional methods of its client. */
 export function listClientCapabilities(
-  client: Partial<Record<OptionalMessage, unknown>>,
+  client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
 ): Pick<System, 'abilities' | 'evidence'> {
   const { leads, lead, status, state, addMember, removeMember } = client;
   const hasMembers = Boolean(status && addMember && removeMember);
@@ -116,6 +149,7 @@ export function listClientCapabilities(
     ['members', hasMembers],
     ['progress', status],
     ['state', state],
+    ['raft', client.raftEvent],
   ];
   const offered = <T>(all: readonly [T, unknown][]) =>
     all.flatMap(([one, has]) => (has ? one : []));

@@ -32,7 +32,9 @@ export async function loadModuleClient(path: string): Promise<UserClient> {
       `${path} exports no function 'connect'. Add: export function connect({ host, port }) { … }`,
     );
   }
-  const offered = OPTIONAL_MESSAGES.filter((member) => typeof exports[member] === 'function');
+  const offered = [...OPTIONAL_MESSAGES, 'raftEvent'].filter(
+    (member) => typeof exports[member] === 'function',
+  );
   const optional = Object.fromEntries(offered.map((member) => [member, exports[member]]));
   return { name, connect, close: () => {}, ...optional };
 }

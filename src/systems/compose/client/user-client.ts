@@ -63,6 +63,8 @@ export interface UserClient {
   /** Asks this node, which leads, to change the members of the cluster. */
   readonly addMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
   readonly removeMember?: (options: ConnectOptions, node: string) => Promise<unknown>;
+  /** Finds a term, a vote or a role of Raft in a line of a node's log. Only in modules. */
+  readonly raftEvent?: (line: string) => unknown;
   /** Stops everything that the client itself has started. */
   close(): void;
 }

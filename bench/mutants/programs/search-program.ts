@@ -1,0 +1,32 @@
+/**
+ * `node search-program.js FILE SECONDS`: runs a program with one seed after another and default
+ * options. It is a process of its own, so that its CPU time includes the start and all threads.
+ */
+import { planRun } from '../../../src/run/plan/plan.ts';
+import { simulate } from '../../../src/run/simulate/simulate.ts';
+import { evidenceIn } from '../../../src/run/verdict/evidence.ts';
+import { loadProgram } from '../../../src/systems/maelstrom/index.ts';
+
+export interface ProgramSearch {
+  readonly seeds: number;
+  readonly cpuSeconds: number;
+  /** What showed the violation; empty if there was none within the time. */
+  readonly evidence: readonly string[];
+}
+
+const [file = '', budgetSeconds] = process.argv.slice(2);
+const system = await loadProgram(file);
+for (let seed = 1; ; seed++) {
+  const verdict = await simulate(planRun({ seed, system }));
+  const { user, system: kernel } = process.cpuUsage();
+  const cpuSeconds = (user + kernel) / 1e6;
+  const isLate = cpuSeconds > Number(budgetSeconds);
+  if (verdict.verdict !== 'violation' && !isLate) continue;
+  const result: ProgramSearch = {
+    seeds: seed,
+    cpuSeconds,
+    evidence: isLate ? [] : evidenceIn(verdict),
+  };
+  process.stdout.write(JSON.stringify(result));
+  break;
+}
