@@ -20,6 +20,8 @@ const CLIENTS_PER_NODE = [1, 2, 2, 3, 4];
 /** From here on, each node gets two clients. With fewer, half of the nodes would have none. */
 const MANY_NODES = 10;
 const RATES = [50, 100, 200, 200, 400];
+/** Raft's rules need few operations, and these take most of the time to simulate a program. */
+const RAFT_RATES = [20, 20, 20, 20, 20, 50, 50, 100];
 const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients sometimes only read for 150 operations. They must also write after the faults. */
 const MIN_HEALED_OPERATIONS = 250;
@@ -77,15 +79,24 @@ export function drawPace(
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
 
-/** @param healedMs the time after the faults. If it is short, the rate is not low */
-export function drawLoad(random: Random, nodeCount: number, healedMs: number): Load {
+/**
+ * @param healedMs the time after the faults. If it is short, the rate is not low
+ * @param isSimulatedRaft whether the store is a program whose rules are checked in the simulator
+ */
+export function drawLoad(
+  random: Random,
+  nodeCount: number,
+  healedMs: number,
+  isSimulatedRaft = false,
+): Load {
+  const rates = isSimulatedRaft ? [...RAFT_RATES, ...RATES.slice(-2)] : RATES;
   const rateMin = (1000 * MIN_HEALED_OPERATIONS) / healedMs;
-  const drawn = random.fork('rate').pick(RATES);
+  const drawn = random.fork('rate').pick(isSimulatedRaft ? RAFT_RATES : RATES);
   const perNode = random.fork('concurrency').pick(CLIENTS_PER_NODE);
   return {
     concurrency: nodeCount * (nodeCount < MANY_NODES ? perNode : 2),
-    rate: RATES.find((rate) => rate >= Math.max(drawn, rateMin)) ?? drawn,
-    quietRate: RATES.find((rate) => rate >= rateMin) ?? drawn,
+    rate: rates.find((rate) => rate >= Math.max(drawn, rateMin)) ?? drawn,
+    quietRate: rates.find((rate) => rate >= rateMin) ?? drawn,
     keys: random.fork('keys').pick(KEYS),
   };
 }

@@ -59,8 +59,14 @@ export function planRun(given: PlanOptions): PlannedRun {
     chooseDurationMs(DURATION_MS, system.electionTimeoutMs, options.source ? [] : options.faults);
   const { healedMs } = planPhases(durationMs, nameOf('durationMs'));
   const work = chooseWorkload(options, system, random);
+  const isSimulatedRaft = getTraits(system).hasVirtualTime && system.evidence.has('raft');
   // Transactions need others to conflict with, also on a single node.
-  const load = drawLoad(random, Math.max(nodeCount, work.consistency ? 5 : 1), healedMs);
+  const load = drawLoad(
+    random,
+    Math.max(nodeCount, work.consistency ? 5 : 1),
+    healedMs,
+    isSimulatedRaft,
+  );
   // Operations take most of the simulator's time, and those before and after the faults hardly find
   // anything.
   const isQuiet =
