@@ -67,7 +67,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const seed = seedOf(args);
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
     if (count > 1) return await runSeeds(args, seed, count);
-    const done = await runOnce(args, seed, args.quiet || args.json);
+    const done = await runOnce(args, await chooseTarget(args), seed, args.quiet || args.json);
     const { outcome, report } = done;
     const repeat = commandOf(forReader, args, seed);
     if (args.json) printJsonOf(outcome, report, repeat);
@@ -82,8 +82,10 @@ const MAX_SEEDS = 10_000;
 async function runSeeds(args: RunArguments, first: number, count: number): Promise<void> {
   const results: SeedResult[] = [];
   let hasShrunk = false;
+  // Loading a program compiles it and tries it out, so all seeds share that.
+  const program = args.node === undefined ? null : await chooseTarget(args);
   for (let seed = first; seed < first + count; seed++) {
-    const done = await runOnce(args, seed, true);
+    const done = await runOnce(args, program ?? (await chooseTarget(args)), seed, true);
     const result = { seed, ...done };
     results.push(result);
     if (args.json) printJsonOf(result.outcome, result.report, commandOf(forReader, args, seed));
@@ -124,8 +126,13 @@ async function shrinkOnce(args: RunArguments, { planned, outcome }: FinishedRun)
   await shrinkFailure({ folder, plan: planned, verdict, target, startedAt: new Date() });
 }
 
-async function runOnce(args: RunArguments, seed: number, isSilent: boolean): Promise<FinishedRun> {
-  const planned = planRun(runOptionsOf(args, seed, await chooseTarget(args)));
+async function runOnce(
+  args: RunArguments,
+  chosen: Awaited<ReturnType<typeof chooseTarget>>,
+  seed: number,
+  isSilent: boolean,
+): Promise<FinishedRun> {
+  const planned = planRun(runOptionsOf(args, seed, chosen));
   const { system } = planned;
   const view = progressView(isSilent, process.stderr);
   const interrupt = new Interrupt(() => view.end());

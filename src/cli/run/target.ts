@@ -37,7 +37,7 @@ export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = 
     type: 'string',
     requiresArg: true,
     describe:
-      "Test a program that speaks Maelstrom's protocol, instead of --system: give the command that starts one node, or a .wasm file to run in the simulator",
+      "Test a program that speaks Maelstrom's protocol, instead of --system: give the command that starts one node, or a .wasm, .js or .ts file to run in the simulator",
   },
   latency: {
     type: 'string',

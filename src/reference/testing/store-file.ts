@@ -25,7 +25,7 @@ const COMPOSE = {
 };
 
 const PROGRAM = {
-  node: 'A command that starts one node, or a `.wasm` file to run in the simulator.',
+  node: 'A command that starts one node, or a `.wasm`, `.js` or `.ts` file to run in the simulator.',
   nodes: 'The number of nodes, from 1 to 50. Default: 3',
   latency: 'The delay of each message between nodes, as in `run --latency`: `100ms`. Default: none',
   raft: '`off`, or the names that the program has for fields of Figure 2, such as `{ term: epoch }`. See [Check the rules of Raft](../check-raft-rules.md).',

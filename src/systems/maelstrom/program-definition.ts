@@ -39,7 +39,7 @@ export const ELECTION_TIMEOUT_MS = 1000;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
-  node: 'a command that starts one node, such as ./my-raft, or a .wasm file',
+  node: 'a command that starts one node, such as ./my-raft, or a .wasm, .js or .ts file',
   nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
@@ -125,7 +125,7 @@ function rebaseCommand(folder: string, command: string): string {
 function formatDefinition(name: string, command: string): string {
   const inline = (value: string) => stringify(value, { lineWidth: 0 }).trim();
   return `name: ${inline(name)}
-# Starts one node, in this folder. A .wasm file runs in the simulator, where each seed repeats exactly.
+# Starts one node, in this folder. A .wasm, .js or .ts file runs in the simulator, where each seed repeats exactly.
 node: ${inline(command)}
 # nodes: 3
 
