@@ -27,7 +27,13 @@ import {
   summarizeScenario,
 } from './run/output.ts';
 import { shrinkFailure } from './run/shrink-failure.ts';
-import { chooseTarget, TARGET_OPTIONS, type TargetArguments, targetWords } from './run/target.ts';
+import {
+  chooseTarget,
+  TARGET_OPTIONS,
+  type Target,
+  type TargetArguments,
+  targetWords,
+} from './run/target.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
@@ -128,7 +134,7 @@ async function shrinkOnce(args: RunArguments, { planned, outcome }: FinishedRun)
 
 async function runOnce(
   args: RunArguments,
-  chosen: Awaited<ReturnType<typeof chooseTarget>>,
+  chosen: Target,
   seed: number,
   isSilent: boolean,
 ): Promise<FinishedRun> {

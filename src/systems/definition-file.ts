@@ -74,7 +74,9 @@ export function problemIn(
   keys: readonly string[],
 ): UsageError {
   // Reported first, because a key may be missing only because it is misspelled.
-  const unknown = issues.find((issue) => issue.code === 'unrecognized_keys')?.keys[0];
+  const unknown = issues
+    .filter(({ path }) => path.length === 0)
+    .find((issue) => issue.code === 'unrecognized_keys')?.keys[0];
   if (unknown !== undefined) {
     return yaml.error([unknown], `there is no key '${unknown}'. The keys are: ${keys.join(', ')}`);
   }

@@ -74,9 +74,52 @@ describe('init --github', () => {
   });
 
   it("is what writes this repository's own workflow", () => {
-    const own = readFileSync(join(packageFolder(), WORKFLOW), 'utf8');
-    const [generated] = own.split('  # Added by hand');
-    expect(workflowText({ folder: '', target: [], machines: 1 })).toBe(generated);
+    const own = parse(readFileSync(join(packageFolder(), WORKFLOW), 'utf8'));
+    // The file has another job, for the long tests.
+    const written = { ...own, jobs: { night: own.jobs.night } };
+    expect(parse(workflowText({ folder: '', target: [], machines: 1 }))).toEqual(written);
+  });
+
+  it.each([
+    ['raft.wasm', 'store/main.go', 'GOOS=wasip1 GOARCH=wasm go build -C store -o raft.wasm .'],
+    ['../cmd/raft --fast', 'cmd/main.go', 'go build -C cmd -o raft .'],
+    ['../target/release/raft', 'Cargo.toml', 'cargo build --manifest-path Cargo.toml --release'],
+    [
+      'target/wasm32-wasip1/debug/raft.wasm',
+      'store/Cargo.toml',
+      'rustup target add wasm32-wasip1 && cargo build --manifest-path store/Cargo.toml --target wasm32-wasip1',
+    ],
+    ['python3 raft.py', 'store/raft.py', null],
+    ['./raft.py', 'store/raft.py', null],
+  ])('finds out how to build %s', (node, source, build) => {
+    install('^1.0.0');
+    write('store/splitbrain.yaml', `node: ${node}`);
+    write(source, 'package main');
+    expect(initGitHub(project, 1).build).toBe(build);
+  });
+
+  it('builds a lab on every machine, after it has installed Go', () => {
+    install('^1.0.0');
+    write('src/raft/raft.go', 'func Make() {}');
+    prepareLab(join(project, 'my-raft'), join(project, 'src'));
+    initGitHub(project, 2);
+    const { shard, night } = parse(workflow()).jobs;
+    for (const { steps } of [shard, night]) {
+      expect(steps.slice(2, 5)).toMatchObject([
+        { run: 'npm ci' },
+        { uses: expect.stringContaining('setup-go') },
+        { run: 'npx splitbrain init my-raft --lab src' },
+      ]);
+    }
+  });
+
+  it('asks how to build a program that a checkout would lack', () => {
+    install('^1.0.0');
+    write('splitbrain.yaml', 'node: ./raft');
+    write('raft', '\0ELF');
+    expect(() => initGitHub(project, 1)).toThrow(/^raft is not in Git.* --build 'make'$/);
+    initGitHub(project, 1, '.', 'make raft');
+    expect(parse(workflow()).jobs.night.steps[3].run).toBe('make raft');
   });
 
   it('never overwrites a workflow', () => {

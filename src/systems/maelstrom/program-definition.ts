@@ -60,7 +60,7 @@ const file = z.strictObject({
   latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
   raft: z
     .union(
-      [z.literal('off'), z.partialRecord(z.enum(FIELDS), textField(EXPECTED.raft))],
+      [z.literal('off'), z.partialRecord(z.enum(FIELDS), textField(EXPECTED.raft), EXPECTED.raft)],
       EXPECTED.raft,
     )
     .optional(),

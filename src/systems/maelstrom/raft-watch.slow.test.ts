@@ -1,0 +1,95 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import { readRecords } from '../../run/records/run-records.ts';
+import { executeRun } from '../../run/run.ts';
+import { simulate } from '../../run/simulate/simulate.ts';
+import { conclude } from '../../run/verdict/conclude.ts';
+import { temporaryFolder } from '../../simulator/wasi/testing/go-programs.ts';
+import { loadProgramFrom } from './index.ts';
+
+const { folder, remove } = temporaryFolder();
+afterAll(remove);
+
+type Change = readonly [file: string, before: string, after: string];
+
+const SYNC = '    this.disk.sync();\n';
+const GUIDE = readFileSync(join(packageFolder(), 'docs', 'check-raft-rules.md'), 'utf8');
+const STATE_LINE: Change = ['server.ts', SYNC, SYNC + /```js\n(.*?)```/s.exec(GUIDE)?.[1]];
+const FORGETS_VOTE: Change = [
+  'disk.ts',
+  'JSON.stringify(change)',
+  'JSON.stringify({ ...change, votedFor: null })',
+];
+const COMMITS_ALONE: Change = [
+  'server.ts',
+  'indices[Math.floor(indices.length / 2)]',
+  'indices[0]',
+];
+
+let copies = 0;
+
+/** Plans a short run of examples/raft-ts with these changes, in which all nodes crash once. */
+async function plan(changes: readonly Change[], yaml = '') {
+  const copy = join(folder, String(++copies));
+  cpSync(join(packageFolder(), 'examples', 'raft-ts'), copy, { recursive: true });
+  for (const [file, before, after] of changes) {
+    const text = readFileSync(join(copy, file), 'utf8');
+    expect(text).toContain(before);
+    writeFileSync(
+      join(copy, file),
+      text.replace(before, () => after),
+    );
+  }
+  const [definition, scenario] = [join(copy, 'splitbrain.yaml'), join(copy, 'crash.yaml')];
+  writeFileSync(definition, `name: raft\nnode: raft.ts\n${yaml}`);
+  writeFileSync(scenario, 'name: crash\nsteps:\n  - { at: 1s, crash: all, for: 200ms }\n');
+  const system = await loadProgramFrom(definition);
+  return planRun({ seed: 1, system, scenario, durationMs: 10_000, rate: 30, keys: 2 });
+}
+
+test('the state line of the guide shows no mistake in a correct Raft', async () => {
+  const planned = await plan([STATE_LINE]);
+  expect(planned.system.raft).toMatch(/RequestVote and AppendEntries, and by its state lines/);
+  const { verdict, invariants } = await simulate(planned);
+  expect(verdict).toBe('valid');
+  expect(invariants?.rules?.messages).toHaveLength(10);
+  expect(invariants?.rules?.['state lines']).toHaveLength(9);
+});
+
+test('it shows a vote that is forgotten in a crash, though it is never given again', async () => {
+  const { sentence } = await simulate(await plan([STATE_LINE, FORGETS_VOTE]));
+  expect(sentence).toMatch(/'one vote per term': n\d restarted in term 1 without its vote for n\d/);
+});
+
+test('messages show a commit without a majority, also to a later reader of the folder', async () => {
+  const request = {
+    results: join(folder, 'results'),
+    command: '',
+    startedAt: new Date(),
+    stop: { stopped: false },
+    onProgress: () => {},
+  };
+  const outcome = await executeRun({ ...(await plan([COMMITS_ALONE])), ...request });
+  const { sentence } = outcome.verdict;
+  expect(sentence).toMatch(/'committed on a majority': n\d committed entry 1 in term 1/);
+  expect(conclude(await readRecords(outcome.folder, () => null)).sentence).toBe(sentence);
+});
+
+test('raft: off leaves a Raft unchecked', async () => {
+  const { system, config } = await plan([STATE_LINE], 'raft: off');
+  expect(system.raft).toBeUndefined();
+  expect(config.system.evidence).not.toContain('raft');
+});
+
+test('a wrong state line and a wrong name of a field are refused', async () => {
+  const wrong: Change = ['server.ts', SYNC, `${SYNC}console.error('raft-state {"term":"1"}');`];
+  await expect(plan([wrong])).rejects.toThrow(
+    /n\d printed a wrong state line: term is not a whole/,
+  );
+  await expect(plan([], 'raft: { trem: epoch }')).rejects.toThrow(
+    /splitbrain.yaml:3.*prevLogIndex/,
+  );
+});
