@@ -21,6 +21,9 @@ const LIMIT_S = 60;
 /** With processes and containers, most of the time is spent waiting. */
 const MIN_REAL_LIMIT = 20;
 
+/** The report lists all of them. */
+const MAX_LISTED_FAULTS = 5;
+
 const STOP_TEXTS = {
   first: 'Stopping. The simplest run so far counts.',
   second: 'Stopping without a result.',
@@ -100,6 +103,7 @@ function descriptionOf({ verdict, shrunk: { repeated } }: ShrunkOutcome): string
   const faults = verdict.faults.filter(({ state }) => state === 'done');
   const often = repeated ? `, in ${repeated.failed} of ${repeated.runs} repetitions` : '';
   if (faults.length === 0) return `it fails without any fault${often}`;
-  const what = faults.map((fault) => fault.what).join('; ');
+  const last = faults.slice(-MAX_LISTED_FAULTS).map((fault) => fault.what);
+  const what = [...(last.length < faults.length ? ['…'] : []), ...last].join('; ');
   return `${plural(faults.length, 'fault')} ${inflect(faults.length, 'is', 'are')} enough${often}: ${what}`;
 }

@@ -4,7 +4,7 @@ import type { Source } from './source.ts';
 const SHARED = {
   name: 'The name of the store: letters, digits, dots and dashes.',
   electionTimeout:
-    'How long the nodes wait before they replace a lost leader, from `50ms` to `60s`. Faults last several times as long. Default: `1s`',
+    'How long the nodes wait before they replace a lost leader, from `50ms` to `60s`. It does not configure your store: set it to the value that your store uses. Faults last several times as long. Default: `1s`',
   settings:
     'The [modes of the store](../test-your-store.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
   consistency:

@@ -1,6 +1,8 @@
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
 import { MIN_DURATION_MS, planPhases } from '../plan/phases.ts';
+import type { VerdictFile } from '../records/results.ts';
 
 /** A scenario that says everything about its run. */
 export interface WholeScenario extends Scenario {
@@ -21,6 +23,23 @@ const SOON_MS = 100;
 
 export function withRun(scenario: WholeScenario, changes: Partial<Needs>): WholeScenario {
   return { ...scenario, run: { ...scenario.run, ...changes } };
+}
+
+/**
+ * Without the steps that begin after the failure. They cannot have caused it, and in the simulator
+ * everything before it stays the same.
+ */
+export function untilFailure(scenario: WholeScenario, verdict: VerdictFile): WholeScenario {
+  const { invariants, check, phases } = verdict;
+  const times = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+  const known = times.filter((atNs) => typeof atNs === 'number');
+  const startNs = phases.find(({ name }) => name === 'faults')?.startNs;
+  if (known.length === 0 || startNs === undefined) return scenario;
+  const failedMs = (Math.min(...known) - startNs) / NS_PER_MS;
+  return {
+    ...scenario,
+    steps: scenario.steps.filter(({ atMs = 0 }) => atMs <= Math.max(0, failedMs)),
+  };
 }
 
 /** Shorter runs, without the steps that would come too late. */

@@ -11,6 +11,7 @@ import {
   plainer,
   type Reduction,
   shorter,
+  untilFailure,
   type WholeScenario,
   withRun,
 } from './reductions.ts';
@@ -60,6 +61,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   // Many failures need no fault. Where each run takes its real time, finding that out first saves
   // most of the search.
   let best = repeater.isExact ? null : await attempts.fail({ ...whole, steps: [] }, 1);
+  if (repeater.isExact) best = await attempts.fail(untilFailure(whole, request.verdict), 1);
   best ??= await attempts.fail(whole, 1);
   if (best === null) return null;
   const reductions = [shorter, fewerSteps, earlier, lessLoad, plainer(system.plainSettings ?? {})];
