@@ -33,8 +33,8 @@ export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a
 
 /** Missing if the source of the event does not show the node's log. */
 interface MaybeLogEnd {
-  readonly lastIndex?: number;
-  readonly lastTerm?: number;
+  readonly lastIndex?: number | undefined;
+  readonly lastTerm?: number | undefined;
 }
 
 interface StateAt {
@@ -83,7 +83,7 @@ type LogEndEvent =
       /** The entry before those of the request, if the node cannot have it. */
       readonly lacks?: LogEnd;
     }
-  /** Some votes or acknowledgements of this term may be missing from the events. */
+  /** The leader of this term, or some of its votes or acknowledgements, may have no events. */
   | { readonly ev: 'gap' };
 
 /** Events of a store that traces every change of its log. */

@@ -12,7 +12,11 @@ export class VoteFacts {
   readonly #findings: Findings;
   /** By term and node. */
   readonly #candidates = new Map<string, RoleChange>();
-  readonly #votes: { readonly line: Vote; readonly end: LogEnd }[] = [];
+  readonly #votes: {
+    readonly line: Vote;
+    readonly end: LogEnd;
+    readonly shown: TraceLine | null;
+  }[] = [];
 
   constructor(findings: Findings) {
     this.#findings = findings;
@@ -22,21 +26,28 @@ export class VoteFacts {
     this.#candidates.set(`${line.term} ${line.node}`, line);
   }
 
-  /** @param end of the voter's log when it voted, or an earlier end */
-  addVote(line: Vote, end: LogEnd): void {
-    if (line.votedFor !== line.node) this.#votes.push({ line, end });
+  /**
+   * @param end of the voter's log when it voted, or an earlier end
+   * @param shown the event that showed this log, if a single one did
+   */
+  addVote(line: Vote, end: LogEnd, shown: TraceLine | null = null): void {
+    if (line.votedFor !== line.node) this.#votes.push({ line, end, shown });
   }
 
   /** Does the checks that need the traces of all nodes. */
   finish(): void {
-    for (const { line, end } of this.#votes) {
+    for (const { line, end, shown } of this.#votes) {
       const candidate = this.#candidates.get(`${line.voteTerm} ${line.votedFor}`);
-      const offered = candidate && findLogEnd(candidate);
+      if (candidate === undefined) continue;
+      // The requests of one campaign may differ, so the one that got this vote counts.
+      const { index: lastIndex = candidate.lastIndex, entryTerm: lastTerm = candidate.lastTerm } =
+        line.source === 'messages' ? { ...line.cause } : {};
+      const offered = findLogEnd({ lastIndex, lastTerm });
       if (!offered || !isBehind(offered, end)) continue;
       const { node } = candidate;
       const own = line.source === undefined ? 'its own with' : 'its own had';
       const message = `${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, although that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;
-      this.#findings.add('election restriction', message, candidate, line);
+      this.#findings.add('election restriction', message, shown, candidate, line);
     }
   }
 }

@@ -39,6 +39,7 @@ export class ObservedReplay {
   readonly #shared: Observations;
   #terms: NodeTerms;
   #held: HeldLog | null = null;
+  readonly #votedTerms = new Set<number>();
   readonly #campaigns = new Set<number>();
   readonly #commits: { readonly line: Line<'commit'>; readonly since: TraceLine }[] = [];
 
@@ -112,8 +113,11 @@ export class ObservedReplay {
     // Many Rafts record the leader of a term as their vote. That elects nobody.
     if (line.votedFor !== line.node && this.#isLeading(line.votedFor, line.voteTerm, line)) return;
     this.#terms.vote(line);
+    // A vote may be repeated when the log has grown.
+    if (this.#votedTerms.has(line.voteTerm)) return;
+    this.#votedTerms.add(line.voteTerm);
     const kept = this.#findKept(line.voteTerm - 1, line);
-    if (kept !== null) facts.votes.addVote(line, kept);
+    if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line);
   }
 
   #role(line: Line<'role'>): void {
@@ -168,7 +172,9 @@ export class ObservedReplay {
   #commit(line: Line<'commit'>): void {
     const { facts, lineage } = this.#shared;
     const { index } = line;
-    const since = this.#terms.leadingSince;
+    // A thread may send a leader's request after the node has stepped down.
+    const since =
+      line.source === 'messages' ? lineage.findLeader(line.term)?.line : this.#terms.leadingSince;
     const end = this.#held?.end;
     const isLeading = since?.term === line.term;
     const logTerm = isLeading ? line.term : end && index <= end.index ? end.term : undefined;
@@ -202,8 +208,11 @@ export class ObservedReplay {
     // A thread may send a vote after another thread has answered a later leader.
     if (held === null || (held.line.ev === 'acknowledge' && held.line.term > lastLeaderTerm))
       return null;
+    const { lineage, gaps } = this.#shared;
+    // A leader without events may have replaced anything.
+    for (const term of gaps) if (term > held.end.term && !lineage.findLeader(term)) return null;
     const couldReach = ({ line }: Leader) => line.term <= lastLeaderTerm || line.time < time;
-    return this.#shared.lineage.findKept(held.end, couldReach);
+    return lineage.findKept(held.end, couldReach);
   }
 
   /** Whether the node was elected in this term before an event. */

@@ -162,6 +162,13 @@ const CORRECT: Readonly<Record<string, Play>> = {
     for (const to of [2, 3]) script.append(1, to, 2, [2, 1], [1], 2)();
     script.append(1, 2, 2, [3, 1], [], 3);
   },
+  'a leader appends entries, but sends them only when it is elected again': (script) => {
+    script.askVote(2, 3, 2, [2, 1])();
+    script.askVote(2, 3, 3, [3, 2])();
+    script.append(2, 3, 3, [2, 1], [2], 2)();
+    script.askVote(3, 2, 4, [3, 2])();
+    script.append(3, 2, 4, [3, 2], [4], 2)();
+  },
   'a follower accepts a heartbeat unchecked': (script) => {
     script.append(1, 2, 1, [7, 1], [], 2)();
     script.askVote(2, 3, 2, [2, 1]);

@@ -99,12 +99,12 @@ export class MessageSource {
   }
 
   #campaign(node: SeenNode, request: ReadMessage): void {
-    const { log } = this.#dialect;
     const { incarnation } = node;
     const term = getNumber(request, 'term');
     if (node.campaigns.get(term)?.incarnation === incarnation) return;
-    const index = getNumber(request, 'lastLogIndex') - (log?.lastIndexOffset ?? 0);
-    const end = log && { index, term: getNumber(request, 'lastLogTerm') };
+    const end = this.#readCandidateEnd(request);
+    // It may win and append entries, but lose its leadership before it sends any.
+    node.possibleLog.lead(term);
     node.campaigns.set(term, { incarnation, end });
     if (term < node.startTerm) this.#goBack(node, term);
     // It is a late message of a campaign that is over.
@@ -160,7 +160,11 @@ export class MessageSource {
   #vote(node: SeenNode, candidate: NodeId, { message, promisedTerm }: OpenRequest): void {
     const term = getNumber(message, 'term');
     this.#follow(node, term, promisedTerm);
-    this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: candidate });
+    const end = this.#readCandidateEnd(message);
+    const cause: Cause | undefined = end
+      ? { from: candidate, type: 'voteRequest', term, index: end.index, entryTerm: end.term }
+      : undefined;
+    this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: candidate }, cause);
   }
 
   #acknowledge(
@@ -196,11 +200,20 @@ export class MessageSource {
   #sendOther(node: SeenNode, to: SeenNode, message: ReadMessage): void {
     const term = getNumber(message, 'term');
     // It may be a snapshot.
-    if (node.commits.has(term))
+    if (node.commits.has(term) || node.campaigns.has(term))
       to.possibleLog.allowAnyUpTo(Math.max(this.#lastIndex, getLastIndex(message)));
     if (this.#dialect.labels.has(message.label) || isPreVote(message)) return;
     const mayAskForVote = hasNumber(message, 'lastLogIndex') && !node.commits.has(term);
-    if (mayAskForVote || getEntries(message).length > 0) this.#add(node, term, { ev: 'gap' });
+    if (mayAskForVote) node.possibleLog.lead(term);
+    const mayLeadUnseen = node.campaigns.has(term) && !node.commits.has(term);
+    if (mayAskForVote || mayLeadUnseen || getEntries(message).length > 0)
+      this.#add(node, term, { ev: 'gap' });
+  }
+
+  #readCandidateEnd(request: ReadMessage): LogEnd | null {
+    const { log } = this.#dialect;
+    const index = getNumber(request, 'lastLogIndex') - (log?.lastIndexOffset ?? 0);
+    return log && { index, term: getNumber(request, 'lastLogTerm') };
   }
 
   #readOffer(request: ReadMessage, receiver: SeenNode): Offer | null {

@@ -27,7 +27,7 @@ export class PossibleLog {
     this.#anyUpTo = Math.max(this.#anyUpTo, index);
   }
 
-  /** The node leads this term, so it creates the term's entries. */
+  /** The node may lead this term, and so create the term's entries. */
   lead(term: number): void {
     this.#byTerm.set(term, Number.POSITIVE_INFINITY);
   }

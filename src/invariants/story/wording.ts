@@ -21,6 +21,8 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
     case 'gap':
       return null;
     case 'vote':
+      // Messages show a node's own vote only when it begins to lead.
+      if (line.source === 'messages' && line.votedFor === line.node && !isNeeded) return null;
       return `votes for ${line.votedFor === line.node ? 'itself' : name(line.votedFor)} in term ${line.voteTerm}`;
     case 'role':
       return roleText(line);

@@ -6,7 +6,7 @@ import { countNoun, moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { repeatCommand } from '../shown-commands.ts';
 import { headline } from './headline.ts';
-import { command } from './parts.ts';
+import { command, details } from './parts.ts';
 import { storyTable } from './story.ts';
 
 /** The simplest run that fails like this one. */
@@ -15,6 +15,9 @@ export interface SimplestRun extends ShrunkFile {
   readonly config: Pick<RunFile['config'], 'nodes'>;
   readonly verdict: Pick<VerdictFile, 'verdict' | 'sentence' | 'faults' | 'story' | 'advice'>;
 }
+
+/** A longer list is folded, so that it does not push the failure off the screen. */
+const MAX_OPEN_FAULTS = 5;
 
 /** What the violation takes. This is no guess: without any of it, it did not happen again. */
 export function simplestRun(simplest: SimplestRun, nodeNames: readonly string[] | undefined): Html {
@@ -30,7 +33,9 @@ export function simplestRun(simplest: SimplestRun, nodeNames: readonly string[] 
       `It has ${nodes}. ${needText(simplest, done.length)} `,
       h('a', { href: `${run}/report.html` }, 'Open its report'),
     ]),
-    faults.length > 0 && h('ol', null, faults),
+    faults.length > MAX_OPEN_FAULTS
+      ? details('The faults', h('ol', null, faults))
+      : faults.length > 0 && h('ol', null, faults),
     h('p', null, headline(verdict)),
     storyTable(verdict, (node) => nodeName(node, nodeNames), false),
     command('Repeat the simplest run', repeatCommand(simplest)),

@@ -16,6 +16,7 @@ interface Row {
 
 /** During these faults, a node does nothing. */
 const STOPPING: readonly string[] = ['crash', 'power-cut', 'pause'];
+const MAX_EARLIER_FAULTS = 5;
 /** Nodes that do the same within this time share a row. */
 const TOGETHER_NS = 20e6;
 
@@ -41,7 +42,7 @@ export function storyTable(
     ...story.map(
       (line): Row => ({ atNs: line.atNs, group: [line], fault: '', stopped: [], back: [] }),
     ),
-    ...faults.flatMap((fault) => listFaultRows(fault, last.atNs)),
+    ...chooseFaults(faults, story).flatMap((fault) => listFaultRows(fault, last.atNs)),
   ]);
   const [leading, away] = [new Set<number>(), new Set<number>()];
   const detailed = rows.filter(({ group }) => group?.[0].states !== undefined);
@@ -85,6 +86,15 @@ export function storyTable(
       '.',
     ]),
   ]);
+}
+
+/** If many faults came before the failure, only those that were in force during the story. */
+function chooseFaults(faults: readonly Fault[], story: readonly StoryLine[]): readonly Fault[] {
+  const [fromNs = 0, toNs = 0] = [story[0]?.atNs, story.at(-1)?.atNs];
+  const before = faults.filter(({ startNs }) => startNs !== null && startNs <= toNs);
+  return before.filter(
+    ({ endNs }) => before.length <= MAX_EARLIER_FAULTS || (endNs ?? toNs) >= fromNs,
+  );
 }
 
 /** In the order of time. Nodes that do the same at about the same time share a row. */

@@ -200,10 +200,10 @@ export function verdictSection(
           ),
         ),
       ),
+    advice(simplest?.verdict.advice ?? verdict.advice, verdict.advice?.contrast),
     simplest === null
       ? storyTable(verdict, (node) => nodeName(node, run.config.system.nodeNames), true)
       : simplestRun(simplest, run.config.system.nodeNames),
-    advice(simplest?.verdict.advice ?? verdict.advice, verdict.advice?.contrast),
     reasonList(verdict),
     !isViolation && numbers(run, verdict),
     nextSteps(run, verdict, violation, simplest),
