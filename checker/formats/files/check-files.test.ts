@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { check } from '../../index.ts';
 import { randomHistory } from '../../testing/histories/random-run.ts';
 import { type CheckFilesOptions, checkHistoryFiles, FileFormatError } from '../index.ts';
@@ -11,11 +11,11 @@ import {
   getVerdicts,
   type Line,
   parseLines,
-  removeFiles,
+  useFolder,
   writeHistory,
 } from '../testing/history-files.ts';
 
-afterAll(removeFiles);
+useFolder();
 
 test('a violation counts even if every operation failed', async () => {
   const lines = parseLines('0 1 2 acquire fail').map((line) =>

@@ -1,17 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   folder,
   getResults,
   getVerdicts,
   type Line,
   parseLines,
-  removeFiles,
+  useFolder,
   writeHistory,
 } from '../testing/history-files.ts';
 
-afterAll(removeFiles);
+useFolder();
 
 /** Together these two clients are a violation: the second read misses a completed write. */
 const WRITER = '0 1 9 write 7';

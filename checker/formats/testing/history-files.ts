@@ -1,21 +1,21 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { afterAll } from 'vitest';
 import type { HistoryEvent } from '../../index.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import { checkFile } from '../files/check-file.ts';
 import { checkEachFile } from '../files/check-files.ts';
 import type { CheckFilesOptions, FileResult } from '../index.ts';
 
-/** A temporary folder. Each test file that uses it must call `afterAll(removeFiles)`. */
-export const folder: string = mkdtempSync(join(tmpdir(), 'splitbrain-check-files-'));
+/** A temporary folder. It exists while the tests of a file run that has called `useFolder`. */
+export const folder: string = join(tmpdir(), `splitbrain-check-files-${randomUUID()}`);
 
-/**
- * Deletes `folder`. Each test file must call `afterAll(removeFiles)` itself. Test files may share
- * one instance of this module, so an `afterAll` here would run only for the first file.
- */
-export function removeFiles(): void {
-  rmSync(folder, { recursive: true, force: true });
+/** Test files may share one instance of this module, so each must create and delete the folder. */
+export function useFolder(): void {
+  mkdirSync(folder, { recursive: true });
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
 }
 
 /** A line of a file, as a logger writes it. */

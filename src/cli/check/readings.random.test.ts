@@ -1,12 +1,12 @@
-import { afterAll, expect, test } from 'vitest';
-import { removeFiles } from '../../../checker/formats/testing/history-files.ts';
+import { expect, test } from 'vitest';
+import { useFolder } from '../../../checker/formats/testing/history-files.ts';
 import { check, type HistoryEvent, toOperations } from '../../../checker/index.ts';
 import { Chance } from '../../../checker/testing/histories/chance.ts';
 import { randomRun, smallPlan } from '../../../checker/testing/histories/random-run.ts';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { checkText, jsonl, type Row, tsv } from '../testing/check-text.ts';
 
-afterAll(removeFiles);
+useFolder();
 
 const { seed: SEED, runs: SEEDS, title } = randomCases(600, 20_261_226);
 /** Field names that look harmless, and one that no list contains. */

@@ -1,8 +1,8 @@
-import { afterAll, expect, test } from 'vitest';
-import { removeFiles } from '../../../checker/formats/testing/history-files.ts';
+import { expect, test } from 'vitest';
+import { useFolder } from '../../../checker/formats/testing/history-files.ts';
 import { checkText, jsonl, type Row, tsv } from '../testing/check-text.ts';
 
-afterAll(removeFiles);
+useFolder();
 
 const pair = (
   process: number,

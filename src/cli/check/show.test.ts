@@ -1,8 +1,8 @@
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { checkHistoryFiles, type FileResult } from '../../../checker/formats/index.ts';
 import {
   parseLines,
-  removeFiles,
+  useFolder,
   writeHistory,
 } from '../../../checker/formats/testing/history-files.ts';
 import {
@@ -17,7 +17,7 @@ import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { formatResult, suggestInitialValue } from './show.ts';
 import { formatTable } from './table.ts';
 
-afterAll(removeFiles);
+useFolder();
 
 test.each([
   ['cas-register', '0 1 2 cas 4 5', '4'],

@@ -11,6 +11,7 @@ const { path, remove } = temporaryFolder();
 afterAll(remove);
 // If npm started the tests, messages would suggest `npx splitbrain` instead of `node`.
 vi.stubEnv('npm_execpath', undefined);
+afterAll(() => void vi.unstubAllEnvs());
 
 type Event = Readonly<Record<string, unknown>>;
 
