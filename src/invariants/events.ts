@@ -56,7 +56,13 @@ type CommonEvent =
   /** The node shows that it is in this term, and must never be in a lower one again. */
   | { readonly ev: 'term' }
   /** The node sent its vote in `voteTerm`. By then it may know a later term. */
-  | { readonly ev: 'vote'; readonly voteTerm: number; readonly votedFor: NodeId }
+  | {
+      readonly ev: 'vote';
+      readonly voteTerm: number;
+      readonly votedFor: NodeId;
+      /** Whether it may be the vote of an earlier term, which the node has not cleared. */
+      readonly isCarried?: true;
+    }
   | ({
       readonly ev: 'role';
       readonly role: Role;

@@ -129,7 +129,11 @@ export class ClusterFacts {
 
   /** Does the checks that need the traces of all nodes. */
   finish({ hasTrueTime, isComplete }: TraceContext): void {
-    for (const election of this.#elections.values()) this.#checkCompleteness(election);
+    // An observed log is known only by its end, so the last commit of a term stands for all of them.
+    const commits = this.#leaderCommits.filter(
+      ({ line }, i, all) => line.source === undefined || all[i + 1]?.line.term !== line.term,
+    );
+    for (const election of this.#elections.values()) this.#checkCompleteness(election, commits);
     const elections = [...this.#elections.values()].map(({ line }) => line);
     this.leases.finish(elections, hasTrueTime);
     this.votes.finish();
@@ -144,8 +148,8 @@ export class ClusterFacts {
   }
 
   /** Every leader's log has all entries that leaders of earlier terms committed (§5.4). */
-  #checkCompleteness({ line, mayHave }: Election): void {
-    const missing = this.#leaderCommits.find(
+  #checkCompleteness({ line, mayHave }: Election, commits: readonly LeaderCommit[]): void {
+    const missing = commits.find(
       ({ index, entryTerm: term, line: commit }) =>
         commit.term < line.term && !mayHave({ index, term }),
     );

@@ -74,7 +74,9 @@ export class NodeTerms {
   /** A leader may step down, but becomes a candidate again only in a later term (Figure 4). */
   role(line: RoleChange): void {
     const { node, role, term } = line;
-    if (role === 'candidate' && this.#lastElection?.term === term) {
+    // A node may call itself a candidate while it asks for pre-votes.
+    const isCertain = line.source === undefined || line.source === 'messages';
+    if (role === 'candidate' && isCertain && this.#lastElection?.term === term) {
       const message = `${this.#findings.name(node)} became a candidate in term ${term} after leading it`;
       this.#findings.add('election safety', message, this.#lastElection, line);
     }

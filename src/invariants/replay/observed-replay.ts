@@ -114,7 +114,7 @@ export class ObservedReplay {
     if (line.votedFor !== line.node && this.#isLeading(line.votedFor, line.voteTerm, line)) return;
     this.#terms.vote(line);
     // A vote may be repeated when the log has grown.
-    if (this.#votedTerms.has(line.voteTerm)) return;
+    if (line.isCarried || this.#votedTerms.has(line.voteTerm)) return;
     this.#votedTerms.add(line.voteTerm);
     const kept = this.#findKept(line.voteTerm - 1, line);
     if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line);
@@ -188,8 +188,9 @@ export class ObservedReplay {
   #checkLog(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
     const { lineage, findings } = this.#shared;
     const [held, shown] = [this.#held, findLogEnd(line)];
+    if (held === null || shown === null || lineage.mayHave(shown, held.end)) return;
     const kept = this.#findKept(lastLeaderTerm, line);
-    if (held === null || shown === null || kept === null || lineage.mayHave(shown, kept)) return;
+    if (kept === null || lineage.mayHave(shown, kept)) return;
     const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
     const when = held.line.incarnation === line.incarnation ? 'later' : 'after a restart';
     const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';

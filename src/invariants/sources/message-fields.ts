@@ -29,6 +29,8 @@ export interface ReadMessage {
   readonly ids: Readonly<Record<string, string>>;
   /** Whether it grants a vote or accepts entries. */
   readonly isYes: boolean;
+  /** Some programs send snapshots inside of AppendEntries. */
+  readonly hasSnapshot: boolean;
 }
 
 const KIND = /^(type|kind|method|rpc|(msg|message|rpc)type|phase|mode|stage)$/;
@@ -84,9 +86,10 @@ export class MessageReader {
       else if (KIND.test(name)) kinds.push(String(value));
       else if (ID.test(name)) ids[name] = String(value);
     }
+    const hasSnapshot = [...values].some(([name, value]) => value && name.includes('snap'));
     const kind = kinds.sort().join(' ');
     const isYes = fields.voteGranted === true || fields.success === true;
-    return { fields, kind, label: [kind, ...flags.sort()].join(' '), ids, isYes };
+    return { fields, kind, label: [kind, ...flags.sort()].join(' '), ids, isYes, hasSnapshot };
   }
 
   /** The term of an entry; undefined if it has none. */

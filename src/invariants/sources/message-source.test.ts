@@ -169,6 +169,24 @@ const CORRECT: Readonly<Record<string, Play>> = {
     script.askVote(3, 2, 4, [3, 2])();
     script.append(3, 2, 4, [3, 2], [4], 2)();
   },
+  'a thread sends its old term with the commit index of a later leader': (script) => {
+    script.askVote(2, 3, 2, [2, 1])();
+    for (const to of [1, 3]) script.append(2, to, 2, [2, 1], [2], 2)();
+    script.append(2, 1, 2, [3, 2], [], 3)();
+    script.append(1, 3, 1, [2, 1], [], 3);
+  },
+  'a snapshot is inside a request': (script) => {
+    script.append(1, 2, 1, [2, 1], [1, 1], 2)();
+    const request = {
+      type: 'AppendEntries',
+      term: 1,
+      prevLogIndex: 4,
+      prevLogTerm: 1,
+      snapshot: 'AA==',
+    };
+    script.call(1, 3, request, { success: true, matchIndex: 4 })();
+    script.append(1, 3, 1, [4, 1], [1], 4)();
+  },
   'a follower accepts a heartbeat unchecked': (script) => {
     script.append(1, 2, 1, [7, 1], [], 2)();
     script.askVote(2, 3, 2, [2, 1]);
@@ -242,6 +260,19 @@ test('if replies do not say what they acknowledge, only the rules of elections a
   expect(rules).toEqual({
     messages: ['terms never decrease', 'one vote per term', 'election safety'],
   });
+});
+
+test('a flag in the replies to heartbeats does not hide the other replies', () => {
+  let last: unknown;
+  const spell: Spelling = (body) => {
+    if ('entries' in body) last = body.entries;
+    return 'success' in body
+      ? { ...body, heartbeat: Array.isArray(last) && last.length === 0 }
+      : body;
+  };
+  const { findings, rules } = checkMessages(() => {}, { spell });
+  expect(findings).toEqual([]);
+  expect(rules?.messages).toContain('committed on a majority');
 });
 
 test('other names of fields are recognised only if the user gives them', () => {

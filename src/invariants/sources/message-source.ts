@@ -23,6 +23,8 @@ interface SeenNode {
   promisedTerm: number;
   /** `promisedTerm` when its process started. */
   startTerm: number;
+  /** The highest term of the AppendEntries requests that have reached it. */
+  receivedTerm: number;
   /** The term in which it was last seen as a candidate or a leader; null for a follower. */
   activeTerm: number | null;
   /** Where its log ended in each of its campaigns, by term; null if that is unknown. */
@@ -88,6 +90,8 @@ export class MessageSource {
       const offer = log && this.#readOffer(message, receiver);
       return () => {
         arrive(receiver.appendRequests);
+        receiver.receivedTerm = Math.max(receiver.receivedTerm, getNumber(message, 'term'));
+        if (message.hasSnapshot) receiver.possibleLog.allowAnyUpTo(this.#lastIndex);
         if (offer) receiver.possibleLog.receive(offer);
       };
     }
@@ -129,7 +133,8 @@ export class MessageSource {
       this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: node.id });
     }
     this.#lastIndex = Math.max(this.#lastIndex, getLastIndex(request));
-    if (commitOffset === null) return;
+    // A thread may combine its old term with a commit index that a later leader has sent.
+    if (commitOffset === null || term < node.receivedTerm) return;
     const index = getNumber(request, 'leaderCommit') - commitOffset;
     if (index <= Math.max(0, node.commits.get(term) ?? 0)) return;
     node.commits.set(term, index);
@@ -145,12 +150,16 @@ export class MessageSource {
     const append = forms.includes(log?.reply) ? node.appendRequests?.take(to.id, reply) : null;
     if (!reply.isYes) return true;
     const isGrant = vote && reply.label === voteReply.label;
-    const isAck = append && log && reply.label === log.reply.label;
+    const isAck = append && log && (forms.length === 1 || reply.label === log.reply.label);
     if (isGrant && !isAck) {
       if (vote.message.label === voteLabel) this.#vote(node, to.id, vote);
     } else if (isAck && !isGrant) {
       this.#acknowledge(node, to.id, append, reply, log);
-    } else if (forms.some((form) => form?.label === reply.label) || !labels.has(reply.label)) {
+    } else if (
+      append ||
+      forms.some((form) => form?.label === reply.label) ||
+      !labels.has(reply.label)
+    ) {
       const terms = [getNumber(reply, 'term'), [...to.campaigns.keys()].at(-1) ?? 0];
       for (const term of new Set(terms)) this.#add(node, term, { ev: 'gap' });
     }
@@ -264,6 +273,7 @@ export class MessageSource {
     const { voteReply, log } = this.#dialect;
     const node = {
       ...{ id, incarnation: 0, promisedTerm: NO_TERM, startTerm: NO_TERM, activeTerm: null },
+      receivedTerm: NO_TERM,
       campaigns: new Map(),
       commits: new Map(),
       voteRequests: new OpenRequests(voteReply, false),

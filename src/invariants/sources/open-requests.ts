@@ -54,7 +54,8 @@ export class OpenRequests {
     const key = `${to} ${ids === null ? `${getNumber(reply, 'term')} ${index}` : reply.ids[ids.reply]}`;
     const slot = this.#slots.get(key);
     if (slot === undefined) return null;
-    if (ids !== null && --slot.count === 0) this.#slots.delete(key);
+    // Without ids, a reply may repeat the `matchIndex` of an earlier one.
+    if ((ids !== null || !this.#hasIndex) && --slot.count === 0) this.#slots.delete(key);
     return slot.isAmbiguous ? null : slot;
   }
 

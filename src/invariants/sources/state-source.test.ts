@@ -98,6 +98,17 @@ test.each<[string, ...Step[]]>([
     [3, {}],
   ],
   [
+    'calls itself a candidate while it asks for pre-votes',
+    [1, { role: 'follower' }],
+    [1, { role: 'candidate' }],
+  ],
+  [
+    'keeps its old vote in a new term',
+    [2, { lastIndex: 3 }],
+    [1, { term: 2, votedFor: 1, role: 'candidate' }],
+    [2, { term: 2 }],
+  ],
+  [
     'removes an entry that the next leader does not have',
     [1, { lastIndex: 3 }],
     [2, { term: 2, votedFor: 2, role: 'candidate' }],

@@ -58,7 +58,9 @@ export function readState(
   const { term, role, votedFor } = state;
   if (typeof term !== 'number') return 'it has no term';
   if (role !== undefined) {
-    state.role = String(role).toLowerCase();
+    state.role = String(role)
+      .toLowerCase()
+      .replace(/^pre.?candidate$/, 'follower');
     if (!ROLES.includes(String(state.role))) return `role is none of ${ROLES.join(', ')}`;
   }
   if (votedFor === '' || votedFor === -1) state.votedFor = null;
@@ -106,7 +108,9 @@ export class StateSource {
     if (inTerm === null) add({ ev: 'term' });
     if (votedFor !== undefined && votedFor !== inTerm?.votedFor) {
       if (typeof inTerm?.votedFor === 'number') this.#overwrittenTerm = term;
-      if (votedFor !== null) add({ ev: 'vote', voteTerm: term, votedFor });
+      const isCarried = this.#last?.term !== term && this.#last?.votedFor === votedFor;
+      if (votedFor !== null)
+        add({ ev: 'vote', voteTerm: term, votedFor, ...(isCarried && { isCarried }) });
     }
     if (
       role !== undefined &&
