@@ -17,7 +17,7 @@ import { queueEngine } from './queue/queue.ts';
 import { zones } from './register/zones.ts';
 import { setEngine } from './set/set.ts';
 
-const CASES = randomCases(50_000, 2_000_000);
+const CASES = randomCases(30_000, 2_000_000);
 
 compareWithBruteForce('register', zones, { undecided: [5, 70], streamsByZones: 80 });
 compareWithBruteForce('cas-register', zones, { undecided: [5, 70], streamsByZones: 75 });

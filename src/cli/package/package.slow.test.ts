@@ -111,7 +111,8 @@ describe('the commands in the documents', () => {
 
   it('work, and print what is shown', async () => {
     const commands = project.snippets
-      .filter(({ name }) => /^docs-(check|choose)/.test(name))
+      // The page on Raft's rules shows a program with a mistake, which has tests of its own.
+      .filter(({ name }) => /^docs-(check(?!-raft)|choose)/.test(name))
       .flatMap(commandsIn)
       // `tail` would never end.
       .filter(({ command }) => !command.startsWith('tail'));

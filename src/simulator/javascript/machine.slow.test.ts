@@ -176,6 +176,7 @@ describe('the end of a program', () => {
     await restart(test);
     expect(listTexts(test)).toEqual(['up', 'up']);
     expect(test.ends).toEqual(Array(2).fill('exited with code 3'));
+    await test.machine.close();
   });
 
   test('an endless loop of promises that reads the clock is shown with its line', async () => {

@@ -19,6 +19,9 @@ import { type SharedMemory, SIMULATOR, THREAD_ID, TURN } from './shared-memory.t
 /** Programs in JavaScript get a simulated `Atomics.wait`. */
 const { wait: waitForChange } = Atomics;
 
+/** A program that makes this many calls after its end catches `Stopped` in a loop. */
+const MAX_LATE_CALLS = 1000;
+
 /** Thrown through a program to end it. */
 export class Stopped extends Error {}
 
@@ -39,6 +42,7 @@ export class ProgramHost {
   readonly #shared: SharedMemory;
   readonly #output: OutputWriter;
   #isStopped = false;
+  #lateCalls = 0;
 
   constructor(shared: SharedMemory) {
     this.#shared = shared;
@@ -78,7 +82,7 @@ export class ProgramHost {
   }
 
   write(stream: 1 | 2, bytes: Uint8Array): void {
-    if (this.#isStopped) throw new Stopped();
+    if (this.#isStopped) this.#refuseLateCall();
     const { nowNs: atNs } = this.clock;
     for (let done = 0; done < bytes.length; ) {
       const length = this.#output.write({ stream, atNs, bytes: bytes.subarray(done) });
@@ -94,11 +98,21 @@ export class ProgramHost {
 
   #ask(request: Request): Completion | null {
     // A program may catch what was thrown to stop it, and go on.
-    if (this.#isStopped) throw new Stopped();
+    if (this.#isStopped) this.#refuseLateCall();
     this.#giveTurn(request);
     const order = this.#takeTurn();
     if (order.kind === 'continue') return order.answer;
     this.#isStopped = true;
+    throw new Stopped();
+  }
+
+  /**
+   * A program that never stops would use a core, and at last all memory. So its thread sleeps until
+   * the pool ends it.
+   */
+  #refuseLateCall(): never {
+    if (++this.#lateCalls > MAX_LATE_CALLS)
+      waitForChange(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
     throw new Stopped();
   }
 
