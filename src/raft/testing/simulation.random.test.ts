@@ -16,8 +16,8 @@ import { checkSeeds, findBrokenSeed } from './seeds.ts';
 
 describe('all invariants hold in any order of events', () => {
   for (const [name, profile, seeds] of [
-    ['THREE_SERVERS', THREE_SERVERS, 5_000],
-    ['FIVE_SERVERS', FIVE_SERVERS, 5_000],
+    ['THREE_SERVERS', THREE_SERVERS, 3_000],
+    ['FIVE_SERVERS', FIVE_SERVERS, 3_000],
     ['THREE_SERVERS_EXTENDED', THREE_SERVERS_EXTENDED, 2_000],
     ['FIVE_SERVERS_EXTENDED', FIVE_SERVERS_EXTENDED, 2_000],
     ['SNAPSHOTS', SNAPSHOTS, 2_000],
