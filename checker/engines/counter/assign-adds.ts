@@ -2,8 +2,8 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * A violation: too few or too many adds for a range of the counter's increments. For example, a
- * read returned 5, but only four adds of 1 had been called.
+ * A violation: there are too few or too many adds to take the counter through the steps `first` to
+ * `last`. For example, a read returned 5, but only four adds of 1 had been called.
  */
 export interface WrongCount {
   readonly kind: 'too few' | 'too many';

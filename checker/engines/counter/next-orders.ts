@@ -38,8 +38,8 @@ export interface Path {
 }
 
 /**
- * Extends a partial linearization with adds that raise the counter to the value of
- * `levels[number]`. Returns several alternative extensions, or none at a dead end.
+ * Extends a partial linearization with adds that raise the counter to the next value that a read
+ * returned. Returns several alternative extensions, or none at a dead end.
  */
 export function extendOrder(
   order: PrefixOrder,

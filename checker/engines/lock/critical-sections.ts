@@ -69,7 +69,7 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 
 /**
  * A critical section, and the time span in which it certainly held the lock. The span runs from the
- * acquire's return to the release's call, unless the two operations overlap or are swapped.
+ * first return to the last call of its two operations: usually from acquire to release.
  */
 export interface SectionTimes {
   readonly section: CriticalSection;

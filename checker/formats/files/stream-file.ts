@@ -142,8 +142,9 @@ function createUnsortedError(file: string, cause?: unknown): FileFormatError {
 
 /** The input that follows a violation. */
 interface RemainingInput {
-  /** The rest of the current batch. */
+  /** The events that follow in the current batch. */
   readonly next: readonly HistoryEvent[];
+  /** All later batches. */
   readonly rest: AsyncIterable<readonly HistoryEvent[]>;
   /** A function that stops reading standard input, which may never end. Null for a file. */
   readonly end: (() => void) | null;

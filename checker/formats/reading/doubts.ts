@@ -12,8 +12,8 @@ export interface Doubt {
   /** The `--fields` entries that select the alternative. */
   readonly fields: string;
   /**
-   * The `--fields` entries with which the user can reject this alternative, such as `ignore=id`.
-   * Undefined if the alternative is unlikely: a different verdict is then a note, not an error.
+   * The `--fields` entries that keep the current reading, such as `ignore=id`. A refusal suggests
+   * them. An unlikely alternative has none, because it only adds a note and refuses nothing.
    */
   readonly otherwise?: string | undefined;
   /** The only verdict that this alternative can change. Undefined if it can change any verdict. */

@@ -29,8 +29,8 @@ export function interpretLock(operation: Operation): Meaning {
 }
 
 /**
- * Returns an error message if a lock operation is malformed, or else null. An argument is usually a
- * mistake: it is probably the lock's name, which belongs in `key`.
+ * Returns an error message if a lock operation is malformed, or else null. An acquire or a release
+ * takes no value. If it has one, that is probably the lock's name, which belongs in `key`.
  */
 export function validateLockOperation(operation: Operation): string | null {
   const { f, input, output, outcome } = operation;
