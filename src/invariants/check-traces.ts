@@ -114,7 +114,7 @@ function replayObserved(
     ...{ findings, facts, hasTrueTime },
     lineage: new Lineage(elections),
     configuration: allVoting(nodes),
-    gaps: new Set(gaps.map(({ term }) => term)),
+    gaps: new Map(gaps.toReversed().map(({ term, time }) => [term, time])),
   };
   const replays = new Map(nodes.map((node) => [node, new ObservedReplay(shared)]));
   for (const line of lines) replays.get(line.node)?.next(line);

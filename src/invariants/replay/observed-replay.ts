@@ -19,8 +19,8 @@ export interface Observations {
   readonly facts: ClusterFacts;
   readonly lineage: Lineage;
   readonly configuration: Configuration;
-  /** The terms of which some votes or acknowledgements may be missing. */
-  readonly gaps: ReadonlySet<number>;
+  /** The terms of which some events may be missing, each with the time from which that is so. */
+  readonly gaps: ReadonlyMap<number, number>;
   /** Whether the times of different nodes give the order of their events. */
   readonly hasTrueTime: boolean;
 }
@@ -210,10 +210,14 @@ export class ObservedReplay {
     if (held === null || (held.line.ev === 'acknowledge' && held.line.term > lastLeaderTerm))
       return null;
     const { lineage, gaps } = this.#shared;
+    const couldReach = (term: number, fromTime: number) =>
+      term <= lastLeaderTerm || fromTime < time;
     // A leader without events may have replaced anything.
-    for (const term of gaps) if (term > held.end.term && !lineage.findLeader(term)) return null;
-    const couldReach = ({ line }: Leader) => line.term <= lastLeaderTerm || line.time < time;
-    return lineage.findKept(held.end, couldReach);
+    for (const [term, fromTime] of gaps) {
+      if (term > held.end.term && !lineage.findLeader(term) && couldReach(term, fromTime))
+        return null;
+    }
+    return lineage.findKept(held.end, ({ line }) => couldReach(line.term, line.time));
   }
 
   /** Whether the node was elected in this term before an event. */

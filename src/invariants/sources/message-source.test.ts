@@ -92,6 +92,8 @@ const MISTAKES: readonly (readonly [invariant: string, message: string, play: Pl
     (script, restart) => {
       restart(2);
       script.askVote(2, 3, 2, [1, 1]);
+      // What is unclear in a later term changes nothing.
+      script.askVote(1, 3, 3, [2, 1], { transfer: true });
     },
   ],
   [
