@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { NS_PER_S } from '../../src/base/time.ts';
 import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
@@ -17,6 +18,8 @@ const SECONDS = { whole: 60, quick: 26 };
 /** One simulated minute in 15 s of CPU time, at the usual rate. */
 const SPEED_TARGET = 4;
 const START_TARGET_S = 2;
+/** By then the threads of the row before have ended, and no longer count as memory in use. */
+const IDLE_THREADS_END_MS = 7000;
 
 /** What one runtime does with the same program and the same clients. */
 interface Row {
@@ -93,6 +96,7 @@ async function measureSimulated(
   seconds: number,
   load: keyof typeof RATES,
 ): Promise<Row> {
+  await sleep(IDLE_THREADS_END_MS);
   const beforeMb = process.memoryUsage.rss() / 2 ** 20;
   const { system, plan, loadSeconds } = await planFor(program, seconds, RATES[load]);
   let memoryMb = 0;
