@@ -18,7 +18,7 @@ const SECONDS = { whole: 60, quick: 26 };
 /** One simulated minute in 15 s of CPU time, at the usual rate. */
 const SPEED_TARGET = 4;
 const START_TARGET_S = 2;
-/** By then the threads of the row before have ended, and no longer count as memory in use. */
+/** Idle threads end within this time. Until then, they would count as memory of the next row. */
 const IDLE_THREADS_END_MS = 7000;
 
 /** What one runtime does with the same program and the same clients. */

@@ -6,7 +6,7 @@ import type { ProgramMutant } from './catalogue.ts';
 /**
  * Copies an example into `folder`, and plants a mistake in it.
  *
- * @throws Error if the example no longer has the text that the mistake replaces
+ * @throws Error if the example lacks the text that the mistake replaces
  */
 export function plant(root: string, folder: string, { id, example, changes }: ProgramMutant): void {
   cpSync(join(root, 'examples', example), folder, { recursive: true });
