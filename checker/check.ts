@@ -18,8 +18,9 @@ export interface CheckOptions {
    */
   readonly memoryLimitBytes?: number;
   /**
-   * The fast engines to try before the search, in this order. Default: all. With an empty list the
-   * search decides alone.
+   * The engines to try first, in this order. An engine is a fast algorithm for one kind of object,
+   * such as a register. If no engine can decide, the general search over orders of operations does.
+   * Default: all engines. Pass an empty list to use only the search.
    */
   readonly engines?: readonly Engine[];
   /**
@@ -53,12 +54,15 @@ export const DEFAULT_MINIMIZING_MS = 2_000;
 const TURN_MS = 10;
 
 /**
- * Checks whether a history is linearizable. Each object is decided separately, by the first engine
- * that can decide it, or else by the search. The objects take turns, so one hard object does not
- * hide a violation in another.
+ * Checks whether a history is linearizable.
  *
- * Every linearization is verified by `replay`. Every violation that an engine finds is verified by
- * the search.
+ * Each object (usually one key) is checked separately. The checker first tries the engines: fast
+ * algorithms for one kind of object, such as a register. If no engine can decide, it searches the
+ * possible orders of operations. The objects take turns, so one hard object does not hide a
+ * violation in another.
+ *
+ * Every linearization is verified by replaying it on the model. Every violation that an engine
+ * finds is verified by the search.
  *
  * @param model a model or the name of one
  * @throws HistoryError if the history contradicts itself, the format or the model
@@ -100,8 +104,8 @@ export async function checkAsync(
 }
 
 /**
- * Divides a history into objects. The caller then runs `steps()` and calls `combineResults`. Throws
- * the same errors as `check`.
+ * Splits a history into objects (usually one per key), without checking them yet. The caller then
+ * runs `steps()` on the result, and calls `combineResults`. Throws the same errors as `check`.
  */
 export function beginCheck(
   history: History,
@@ -126,11 +130,7 @@ export function beginCheck(
 /** A history without answers is trivially linearizable, but that must not count as a pass. */
 export const NOTHING_ANSWERED = 'no operation was answered, so the history proves nothing';
 
-/**
- * Combines the results of the objects.
- *
- * @param elsewhere the results of objects that worker threads decided
- */
+/** @param elsewhere the results of the objects that were checked in worker threads */
 export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults): CheckResult {
   const results = objects.results(elsewhere);
   const { model, limits, isStopped } = objects;
@@ -169,8 +169,8 @@ function findWorstVerdict(results: readonly PartitionResult[]): CheckVerdict {
 }
 
 /**
- * Names the engines that decided the objects. If one engine decided all of them, it returns that
- * name, such as `zones`. Otherwise it adds how many objects each decided: `zones 30, search 2`.
+ * Names the algorithms that reached the verdicts. Returns a single name, such as `zones`, if all
+ * objects used the same algorithm. Otherwise it counts the objects of each: `zones 30, search 2`.
  */
 export function summarizeEngines(results: readonly { readonly engine: string }[]): string {
   const first = results[0]?.engine ?? 'none';

@@ -11,12 +11,13 @@ export type MustContain = (rows: Rows, position: number) => boolean;
 
 /**
  * Verifies an order of operations. This function is an independent check: it shares no code with
- * the search or the engines. The order is correct if:
+ * the algorithms that find orders. The order is correct if:
  *
  * - it contains every operation that `mustContain` selects
  * - it contains no operation twice, and no failed operation
- * - it respects real time, and the order of sub-operations
- * - every answer is right
+ * - it respects real time
+ * - it keeps sub-operations in sequence, such as the dequeues that a drain was split into
+ * - the model, run in this order, accepts every operation's result
  *
  * @param operations all operations on the object
  * @param order ids of operations
@@ -72,7 +73,7 @@ function findFirstMissing(rows: Rows, isInOrder: Uint8Array, mustContain: MustCo
   return -1;
 }
 
-/** Says which sub-operations are in the wrong order, or returns null. */
+/** Returns a message if sub-operations, such as a drain's dequeues, are out of order, or null. */
 function findSequenceProblem(ordered: Iterable<Operation>): string | null {
   const last = new Map<number, number>();
   for (const operation of ordered) {

@@ -7,8 +7,9 @@ export type CheckVerdict = 'valid' | 'violation' | 'inconclusive';
 /**
  * Why an object has no linearization. An operation's id is the index of its `invoke` event.
  *
- * A fast engine reports a violation as a subset of the operations. In that case `linearizedPrefix`
- * and `violatingOperation` describe only that subset, not the whole history.
+ * An engine (a fast algorithm for one kind of object) reports a violation as a subset of the
+ * operations. If an engine found this violation, `linearizedPrefix` and `violatingOperation`
+ * describe only that subset, not the whole history.
  */
 export interface Counterexample {
   /** The object's key; null if the events have no keys. */
@@ -33,8 +34,8 @@ export interface Counterexample {
    */
   readonly culprits: readonly number[];
   /**
-   * True if every culprit is necessary: removing any read, or all operations on one value, makes
-   * this violation disappear. False if minimizing ran out of time.
+   * True if every culprit is necessary: without any one read, or without all operations on any one
+   * value, this violation disappears. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
@@ -45,7 +46,7 @@ export interface Counterexample {
 export interface PartitionResult {
   readonly key: string | null;
   readonly verdict: CheckVerdict;
-  /** The name of the engine that decided the object, or `search`. */
+  /** The algorithm that reached the verdict: a fast engine such as `zones`, or else `search`. */
   readonly engine: string;
   /** The number of operations, without failed ones. */
   readonly operations: number;
@@ -56,8 +57,8 @@ export interface PartitionResult {
   /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
   /**
-   * How many answers the checker had explained when it stopped. A fast engine reports a violation
-   * as a subset of the operations; in that case only the subset is counted.
+   * How many answered operations the checker had put into a valid order when it stopped. A fast
+   * engine reports a violation as a subset of the operations; then only that subset is counted.
    */
   readonly explained: number;
   /** The number of operations with an answer. */

@@ -25,8 +25,8 @@ import type { ClockStart, EventTimes } from './values/event-times.ts';
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
 /**
- * The maximum number of skipped records per event. A file with more is refused, because the reader
- * has probably missed most of its events.
+ * A file is refused if it has more than this many skipped log entries per event. The reader has
+ * then probably failed to recognize most of the events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
 
@@ -35,9 +35,9 @@ export interface HistoryFileOptions {
   /** The file's format. Default: detected from its first lines. */
   readonly format?: FormatName;
   /**
-   * How to read the records, in the syntax of `--fields`. For example, `f=op,write=SET` says that
-   * `op` holds the operation name, and that `SET` means `write`. Records that lack the named fields
-   * are skipped.
+   * How to find the events in the file, in the syntax of `--fields`. For example, `f=op,write=SET`
+   * says that the field `op` holds the operation name, and that `SET` means `write`. Log entries
+   * that lack the named fields are skipped.
    */
   readonly fields?: string;
   /**
@@ -54,8 +54,9 @@ export interface HistoryFileOptions {
 /** Internal options, for a file that is one of several or that is read a second time. */
 export interface EventStreamOptions extends HistoryFileOptions {
   /**
-   * The start times of all files that may belong to this history. They help to guess the time unit
-   * of a file that has few events.
+   * The start times of all files that may belong to this history. A file with few events may not
+   * reveal its time unit. The reader then prefers a unit that puts the file's start near these
+   * times.
    */
   readonly clockStarts?: readonly ClockStart[];
   /**
@@ -66,7 +67,7 @@ export interface EventStreamOptions extends HistoryFileOptions {
   readonly hasFloats?: boolean;
   /** A copy of the bytes read from a pipe, so that the input can be read a second time. */
   readonly copy?: PipeCopy;
-  /** Called before each piece of the file is parsed. It may throw to stop reading. */
+  /** Called before each block of lines is parsed. It may throw to stop reading. */
   readonly beforeParse?: (file: string, bytes: number) => void;
 }
 
@@ -78,9 +79,11 @@ export interface FileFacts {
   readonly truncated: boolean;
   /** Whether the keys were taken from the `[key value]` tuples of `jepsen.independent`. */
   readonly independent: boolean;
-  /** The number of log records that were skipped because they are not events. */
+  /** The number of log entries that were skipped because they are not events. */
   readonly skipped: number;
-  /** The fields that the `fields` option names, but that no record contains. */
+  /**
+   * The event fields whose path was never found: `key`, if `--fields` has a typo like `key=idd`.
+   */
   readonly missing: readonly string[];
   /**
    * Whether the file has integers like `5` in one column and like `5.0` in another. To treat both
@@ -92,9 +95,12 @@ export interface FileFacts {
 }
 
 /**
- * Reads a history from a file or standard input without keeping it in memory. Bytes are split into
- * lines, a `RecordReader` parses lines into records, and an `Interpreter` turns records into
- * events.
+ * Reads a history from a file or standard input without keeping it in memory, in three stages:
+ *
+ * - The bytes are split into lines.
+ * - A `RecordReader` parses the lines into records. A record is one JSON object, EDN map, log entry
+ *   or table row, with the field names that the file uses.
+ * - An `Interpreter` turns the records into standard events.
  */
 export class EventStream {
   /** The file's format, or null until it is detected. */
@@ -155,7 +161,7 @@ export class EventStream {
       missing: [...interpreter.finder.missing],
       hasFloats: this.#cells.hasFloats,
       notes: interpreter.notes(this.#cells.remarks),
-      // If the keys come from `[key value]` tuples, no unused field can be the key.
+      // Drop guesses like "the unused field `id` is the key" if `[key value]` tuples gave the keys.
       doubts: interpreter
         .doubts(this.#options.clockStarts !== undefined)
         .filter(({ role }) => role !== 'key' || this.#independent.isOn !== true),
@@ -191,8 +197,8 @@ export class EventStream {
     } catch (error) {
       if (!(error instanceof FileFormatError)) throw error;
       error.beginning = this.#beginning;
-      // If no event was read, the file may be in an unsupported format. Try to name that format in
-      // the error, unless the caller passed `format` or `fields`.
+      // If no event was read, the file may be in an unsupported format, such as YAML. Try to name
+      // that format in the error, unless the caller passed `format` or `fields`.
       const isChosen = (this.#options.format ?? this.#options.fields) !== undefined;
       const isOther = this.#list.count === 0 && !isChosen && !hasKind(error, 'over limit');
       const form = isOther ? describeUnsupportedForm(this.#beginning) : null;
@@ -314,10 +320,10 @@ export class EventStream {
 }
 
 /**
- * Refuses a history if `--fields` names a path that none of its files contains. The path is
- * probably misspelled, and the verdict would be wrong without its values.
+ * Refuses a history if `--fields` names a path that is in none of the files, as the typo `key=idd`
+ * does. Reading on without that field would give a wrong verdict.
  *
- * @throws FileFormatError if there is such a path
+ * @throws FileFormatError if a path is missing from every file
  */
 export function refuseMissingFields([first, ...others]: readonly FileFacts[]): void {
   const name = first?.missing.find((one) => others.every(({ missing }) => missing.includes(one)));

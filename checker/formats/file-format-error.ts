@@ -17,7 +17,7 @@ type ErrorFacts =
   | { readonly kind: 'corrupted' }
   /** The events are not in time order, which a streaming check requires. */
   | { readonly kind: 'unsorted' }
-  /** The file can be read in two ways that give different verdicts. */
+  /** The verdict depends on a guess, such as whether the field `id` is the key. */
   | { readonly kind: 'ambiguous' }
   /** Reading the file would exhaust the heap. */
   | { readonly kind: 'out of memory' }

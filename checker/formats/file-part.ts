@@ -6,7 +6,7 @@ import { EventStream, type EventStreamOptions, type FileFacts } from './event-st
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import type { EventTimes } from './values/event-times.ts';
 
-/** The operations in one file, which holds a whole history or a part of one. */
+/** The operations read from one file. A history may consist of several files, one per client. */
 export interface FilePart extends FileFacts {
   readonly history: Paired;
   /** The moment that the file's times count from, in nanoseconds. */
@@ -25,7 +25,10 @@ export interface FilePart extends FileFacts {
   readonly readAgain: (fields: string) => Promise<FilePart>;
 }
 
-/** Adds an empty `copy` buffer to the options if the file is a pipe, so it can be read twice. */
+/**
+ * A pipe can be read only once. For a pipe, this adds the option `copy`, which keeps the bytes in
+ * memory for a second read.
+ */
 export function addPipeCopy(file: string, options: EventStreamOptions): EventStreamOptions {
   const isNeeded =
     options.copy === undefined && options.continuedBy === undefined && !isRegularFile(file);
@@ -33,8 +36,11 @@ export function addPipeCopy(file: string, options: EventStreamOptions): EventStr
 }
 
 /**
- * Reads a file and pairs its events into operations. The result lists other ways to read the file
- * in `doubts`. Before trusting a verdict, the caller must try them with `settleDoubts`.
+ * Reads a file and pairs its events into operations.
+ *
+ * The reader may have guessed wrong, for example by ignoring a field `id` that is really the key.
+ * The result lists these possibilities in `doubts`. Before trusting a verdict, the caller must pass
+ * them to `settleDoubts`, which checks the history again for each.
  */
 export async function readPart(file: string, given: EventStreamOptions = {}): Promise<FilePart> {
   const options = addPipeCopy(file, given);

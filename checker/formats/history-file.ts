@@ -88,10 +88,11 @@ async function readEvents(file: string, options: EventStreamOptions): Promise<Ev
 type EventsWithStream = { readonly events: HistoryEvent[]; readonly stream: EventStream };
 
 /**
- * Returns the file's format and notes. An ambiguous file is first checked once for each way to read
- * it. These checks use `options.model`, or else the first built-in model that fits.
+ * Returns the file's format and notes, after testing the reader's guesses. For example, if an
+ * unused field `id` may be the key, the history is checked both with and without that key. These
+ * checks use `options.model`, or else the first built-in model that accepts the operations.
  *
- * @throws FileFormatError if two plausible ways give different verdicts
+ * @throws FileFormatError if the verdict depends on a guess
  */
 async function finishReading(
   facts: FileFacts & ReadFile,

@@ -2,7 +2,7 @@ import type { HistoryEvent } from './event.ts';
 import { findShapeProblem, readValidIndex } from './event-shape.ts';
 import { HistoryError } from './history-error.ts';
 
-/** The time that counts as "just after 0", in nanoseconds. It breaks a tie at time 0. */
+/** A call that follows a return at time 0 is moved to this time, in nanoseconds. */
 const STEP_AFTER_ZERO = 1e-9;
 
 /**
@@ -16,11 +16,12 @@ export class EventOrder {
   isUnsorted = false;
   /** Whether events have a time; null before the first event. */
   hasTimes: boolean | null = null;
-  /** The line of the last event, from 1. */
+  /** The position of the last event, from 1. In a JSON Lines file, this is the event's line. */
   line = 0;
   /**
-   * The time of the last event, or its index if the history has no times. A call's time may be
-   * increased very slightly, to break a tie with the return before it.
+   * The time of the last event, or its index if the history has no times. If a call follows a
+   * return with the same time, say 20, the call may get 20.000000000000004. That keeps the two
+   * operations from counting as concurrent.
    */
   at = 0;
   #lastReturnAt = -1;
@@ -47,7 +48,7 @@ export class EventOrder {
     this.checkShaped(event);
   }
 
-  /** Like `check`, for an event that is known to have the right shape. */
+  /** Like `check`, but does not validate the types of the event's fields. */
   checkShaped(event: HistoryEvent): void {
     this.line += 1;
     this.#checkIndex(event);

@@ -33,7 +33,7 @@ export abstract class EventPairing {
   /** Stores the completion of the operation in `row`. `outcome` is an index into `OUTCOMES`. */
   protected abstract complete(row: number, event: HistoryEvent, outcome: number): void;
 
-  /** Handles a nemesis event. Does nothing by default. */
+  /** Called for each nemesis event. */
   protected note(_event: HistoryEvent): void {}
 
   protected abstract operationAt(row: number): Operation;
@@ -52,12 +52,12 @@ export abstract class EventPairing {
     return this.#order.isUnsorted;
   }
 
-  /** The line of the last event, from 1. */
+  /** The position of the last event, from 1. In a JSON Lines file, this is the event's line. */
   protected get line(): number {
     return this.#order.line;
   }
 
-  /** The names of all processes that have a name instead of a number. */
+  /** The processes that are strings, such as `alice`, and not numbers. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }

@@ -21,8 +21,8 @@ export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
  *
  * - If one program recorded the history, the order of events decides wherever times are equal or
  *   missing.
- * - If several programs did, a return and a call with the same time are concurrent. The checker
- *   assumes this case if events have a `recorder`, or if times decrease.
+ * - If several programs recorded it, a return and a call with the same time are concurrent. The
+ *   checker assumes several programs if events have a `recorder`, or if times decrease.
  *
  * How to record the operations of a register, which starts as `null`:
  *

@@ -6,7 +6,10 @@ import { NameNumbers } from './table/name-numbers.ts';
 import { outcomeNumber } from './table/outcomes.ts';
 import { OperationTable } from './table/table.ts';
 
-/** The time that counts as "just after 0", in nanoseconds. Must match `event-order.ts`. */
+/**
+ * Must equal the constant in `event-order.ts`, which moves a call that follows a return at time 0
+ * to this time, in nanoseconds.
+ */
 const STEP_AFTER_ZERO = 1e-9;
 /** A double preserves this many significant decimal digits. */
 const EXACT_DIGITS = 15;
@@ -14,9 +17,9 @@ const EXACT_DIGITS = 15;
 /** One of the histories to merge, such as the file of one client. */
 export interface HistoryPart {
   readonly history: Paired;
-  /** The nanoseconds to add to this part's times when merging. Default: 0. */
+  /** The nanoseconds to add to this history's times when merging. Default: 0. */
   readonly startsAt?: number;
-  /** The number of events in all earlier parts. Default: 0. */
+  /** The total number of events in the histories before this one. Default: 0. */
   readonly eventsBefore?: number;
   /**
    * This history's name, used to keep process names unique. If an earlier history also has a
@@ -71,8 +74,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
 }
 
 /**
- * Returns an event's original time. `EventOrder` may have increased the time very slightly, to
- * break a tie between a return and a call.
+ * Returns the time that was recorded: 20.000000000000004 becomes 20. `EventOrder` adds this tiny
+ * amount to a call that has the same time as the return before it.
  */
 function restoreTime(at: number): number {
   const whole = Math.floor(at);
@@ -97,9 +100,9 @@ function copyAnswer(operation: Operation, columns: Columns, row: number): void {
 /** Numbers the processes of the merged history, and checks that no process goes back in time. */
 class Clients {
   readonly #names = new NameNumbers<string>();
-  /** The processes of earlier parts. */
+  /** The processes of the histories that have been merged so far. */
   readonly #taken = new Set<number | string>();
-  /** Maps each process of the current part to its number in the merged history. */
+  /** Maps each process of the current input history to its number in the merged history. */
   #numbers = new Map<number | string, number>();
   #part: string | undefined;
   /** When the last operation of each process returned. */

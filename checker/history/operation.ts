@@ -30,13 +30,13 @@ export type Outcome = 'ok' | 'mismatch' | 'info' | 'fail';
  */
 export interface Operation {
   /**
-   * The index of the `invoke` event. A sub-operation (see `partOf`) may have a negative id instead.
-   * No two operations on the same object share an id.
+   * The index of the `invoke` event. If the checker splits an operation into sub-operations (see
+   * `partOf`), those may have negative ids. No two operations on the same object share an id.
    */
   readonly id: number;
   /**
-   * The parent of a sub-operation. For example, a queue's drain is the parent of several dequeues.
-   * `id` is the parent's id, and `index` numbers its sub-operations from 0.
+   * Set if the checker split a recorded operation into sub-operations, such as a queue's drain into
+   * several dequeues. `id` is the id of the drain, and `index` numbers the dequeues from 0.
    */
   readonly partOf?: { readonly id: number; readonly index: number };
   readonly process: number | string;
@@ -64,9 +64,9 @@ export interface Operation {
    */
   readonly error?: string | undefined;
   /**
-   * The operation's position in the replicated log, as reported by the node that answered. A read
-   * that is not in the log has the position of the entry that it waited for. The checker uses these
-   * positions only as a hint for which order to try.
+   * The operation's position in the replicated log, as reported by the node that answered. For a
+   * read that bypasses the log, this is the last entry that the node had to apply before answering.
+   * The checker uses these positions only as a hint for which order to try.
    */
   readonly logIndex?: number | undefined;
   /** The term of the log entry at `logIndex`. For a read, the term of the leader that answered. */

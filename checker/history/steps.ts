@@ -38,7 +38,8 @@ export function areSteps(value: unknown): value is readonly Step[] {
 
 /**
  * Whether a step in a transaction's completion matches `asked`, the same step in its invocation.
- * Two reads match if they have the same key, or if the invocation's key is null.
+ * Writes and appends must be equal. The read `["r","x",5]` matches `["r","x",null]`, and also
+ * `["r",null,null]`, which leaves the key open.
  */
 export function repeats(step: Step, kind: number, asked: Json): boolean {
   if (kind !== READ) return sameJson(asked, step);
@@ -52,8 +53,9 @@ export function stripAnswers(steps: readonly Step[]): readonly Step[] {
 }
 
 /**
- * Whether a transaction's input (`asked`) can be rebuilt from its output (`steps`) by setting each
- * read's result to null. Lists and objects inside a step are compared by reference.
+ * Whether a transaction's input (`asked`) equals its output (`steps`) with the result of each read
+ * set to null, as in `[["r","x",null]]` and `[["r","x",5]]`. Lists and objects inside a step are
+ * compared by reference.
  */
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;

@@ -19,9 +19,10 @@ export class SubOperationIds {
   #nextId = FIRST_EXTRA_ID;
 
   /**
-   * Returns `parts` as sub-operations of `recorded`, each with its own id.
+   * Gives each of `parts` an id, and marks it as a sub-operation of `recorded`.
    *
-   * @param parts in the order in which they take effect
+   * @param recorded the operation in the history, such as a drain
+   * @param parts what it was split into, such as dequeues, in the order in which they take effect
    */
   assign(recorded: Operation, parts: readonly Operation[]): Operation[] {
     return parts.map((part, index) => ({
@@ -33,8 +34,8 @@ export class SubOperationIds {
 }
 
 /**
- * Returns a copy of the operation, numbered as the next sub-operation of the same parent. The copy
- * has a new id, which no operation in `others` uses.
+ * Returns a copy of the operation that must take effect after the original: its `partOf.index` is
+ * higher by 1. The copy has a new id, which no operation in `others` uses.
  */
 export function createSuccessor(operation: Operation, others: readonly Operation[]): Operation {
   const id = others.reduce((unused, other) => Math.min(unused, other.id - 1), FIRST_EXTRA_ID);
@@ -50,7 +51,7 @@ export function isRecordedId(id: number): boolean {
   return id >= 0;
 }
 
-/** Returns the operation's id, or its parent's id if it is a sub-operation. */
+/** Returns the id in the recorded history: for a dequeue split off a drain, the drain's id. */
 export function recordedId(operation: Operation): number {
   return operation.partOf?.id ?? operation.id;
 }
@@ -66,8 +67,8 @@ export function compareRecorded(a: Operation, b: Operation): number {
 }
 
 /**
- * Replaces each sub-operation's id with its parent's id. Sub-operations of the same parent yield
- * that id only once.
+ * Converts ids to those of the recorded history. If drain 7 was split into the dequeues 7, -2 and
+ * -3, then `[4, 7, -2, -3]` becomes `[4, 7]`.
  *
  * @param operations must include every operation that `ids` refers to
  */

@@ -160,8 +160,9 @@ function toMoments(operation: TimedOperation, position: number): Moment[] {
 }
 
 /**
- * Sorts calls and returns by time. In a tie, running operations return before new ones are called,
- * because a process may make its next call at the instant of a return.
+ * Sorts calls and returns by time. At equal times, the returns of running operations come before
+ * new calls. Otherwise a process that returns at 20 and calls again at 20 would have two open
+ * operations.
  */
 function sortMoments(moments: Moment[]): Moment[] {
   return moments.sort(

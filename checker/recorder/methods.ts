@@ -35,7 +35,7 @@ export const builtInMethods: ReadonlyMap<string, Method> = new Map<string, Metho
   ['transact', transact],
 ]);
 
-/** The recording rule for methods of a custom model: record all arguments and the result. */
+/** For a custom model's methods, all arguments and the result are recorded. */
 export const ownMethod: Method = {
   values: Number.POSITIVE_INFINITY,
   returns: 'value',

@@ -95,8 +95,9 @@ export class Recorder implements Iterable<RecordedEvent> {
     };
     let isAnswered = false;
     const onError = (error: unknown): never => {
-      // A read whose result is not JSON is recorded as `ok` without a value, so that the check
-      // reports an error. A `fail` would hide the problem, because failed reads are ignored.
+      // If a read returned a value that is not JSON, record an `ok` without a value. The check then
+      // reports an error. Recording a `fail` would hide the problem, because the check ignores
+      // failed reads.
       end(isAnswered && method.isPure ? { type: 'ok' } : toFailure(method, error));
       throw error;
     };

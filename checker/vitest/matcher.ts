@@ -76,8 +76,8 @@ export function runningTask(): VitestTask | undefined {
 /**
  * Returns the time that a check may take before the test times out; undefined without a timeout.
  *
- * The result is at least `MIN_SHARE` of the timeout, because vitest's `startTime` can be too early:
- * it includes hooks and earlier retries.
+ * The time already used is measured from vitest's `startTime`. That overestimates it, because hooks
+ * and earlier retries are included. So the result is never below `MIN_SHARE` of the timeout.
  */
 export function timeLeftMs(
   task: VitestTask | undefined,

@@ -11,8 +11,8 @@ import type { CheckResult, PartitionResult } from '../result.ts';
 import type { Task } from './task.ts';
 
 /**
- * How long the calling thread works before it starts workers. A worker has a cold JIT and redoes
- * each object from scratch. So workers pay off only for objects that take longer than this.
+ * How long the calling thread works before it starts workers. A worker has a cold JIT, and must
+ * check its keys from scratch. So workers pay off only for keys that take longer than this.
  */
 const DEFAULT_ALONE_MS = 1_000;
 /** The workers' entry point. It is in `dist/bundle/`, even when this file runs from source. */
@@ -47,9 +47,9 @@ interface ThreadsOptions {
 }
 
 /**
- * Like `check`, but decides hard objects in worker threads. The calling thread first tries alone,
- * so an easy history never waits for a worker to start. If at least two objects are undecided after
- * `aloneMs`, workers check those objects from scratch.
+ * Like `check`, but uses worker threads for objects (usually keys) that take long to check. The
+ * calling thread starts alone, so an easy history never waits for a worker to start. If at least
+ * two objects have no verdict after `aloneMs`, workers check those objects from scratch.
  *
  * The time limit covers the whole check. The memory limit is divided equally among the workers. A
  * custom model cannot be sent to a worker, so it is always checked in the calling thread.
@@ -72,8 +72,8 @@ export async function checkWithWorkers(
 }
 
 /**
- * Decides objects in the calling thread for `aloneMs`, and returns the undecided ones for the
- * workers. If only one is left, it finishes that one too, because workers would be no faster.
+ * Checks objects in the calling thread for `aloneMs`, and returns those that have no verdict yet.
+ * If only one object is left, the calling thread finishes it, because a worker would be no faster.
  */
 function tryAlone(
   objects: ObjectChecks,
@@ -90,9 +90,7 @@ function tryAlone(
   return [];
 }
 
-/**
- * Chooses the worker settings. A custom model cannot be sent to a worker, so it gets one thread.
- */
+/** A custom model cannot be sent to a worker, so it gets `count: 1`: the calling thread. */
 function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model): ThreadsOptions {
   const count = isBuiltIn(model) ? (threads ?? availableParallelism()) : 1;
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };

@@ -8,8 +8,8 @@ import { Partition, selectCandidates } from '../partition/partition.ts';
 import type { Task, TaskResult } from './task.ts';
 
 /**
- * The entry point of a worker thread. It decides its objects in turn, and stops early once any
- * thread has found a violation.
+ * The entry point of a worker thread. It checks the task's objects (usually keys), taking turns
+ * between them. With `stopAtViolation`, it stops once any thread has found a violation.
  */
 export default function decideObjects(task: Task): TaskResult {
   const { clock, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;

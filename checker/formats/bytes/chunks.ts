@@ -24,7 +24,7 @@ export interface PipeCopy {
   isComplete: boolean;
 }
 
-/** Each entry has a description, the magic bytes as Latin-1, and a command that decompresses it. */
+/** Each entry: a description, the file's magic bytes as Latin-1, and the command to unpack it. */
 const UNSUPPORTED_COMPRESSIONS = [
   ['compressed with xz', '\xfd7zXZ\0', 'xz -dc'],
   ['compressed with lzma', ']\0\0', 'xz -dc'],

@@ -16,7 +16,7 @@ export interface Line {
   readonly ended: boolean;
 }
 
-/** A part of a file: either a block of complete lines, or a last line without a newline. */
+/** A block of complete lines from a file, or the file's last line if it has no newline. */
 interface Piece {
   /** The lines, without the newline after the last one. */
   readonly bytes: Buffer;
@@ -24,8 +24,7 @@ interface Piece {
 }
 
 /**
- * Reads files in large pieces that end at a line break. A line may begin in one file and end in the
- * next.
+ * Reads files in large blocks of complete lines. A line may begin in one file and end in the next.
  *
  * @param begin called before each file is read
  * @throws FileFormatError if a file cannot be read
@@ -89,9 +88,10 @@ function createLongLineError(file: string): FileFormatError {
 }
 
 /**
- * Decodes a piece as UTF-8, and removes record separators and a leading byte order mark.
+ * Decodes a block of lines as UTF-8. Removes the byte order mark at the start of the file, and the
+ * `\x1e` that `jq --seq` writes at the start of a line.
  *
- * @param before the number of lines before this piece
+ * @param before the number of lines before this block
  * @throws FileFormatError if a complete line is not valid UTF-8
  */
 export function decodePiece(piece: Piece, file: string, before: number): string {

@@ -189,9 +189,9 @@ function hasTransactions({ table }: Paired): boolean {
 
 /**
  * Returns the result to show to the user. `valid` becomes `inconclusive` if no operation was
- * answered or all events have the same time, because such a history proves nothing.
+ * answered or all events have the same time, because the history then proves nothing.
  *
- * @throws FileFormatError if another plausible way to read the file gives a different verdict
+ * @throws FileFormatError if the verdict depends on a guess, such as whether `id` is the key
  */
 async function decideVerdict(
   file: string,

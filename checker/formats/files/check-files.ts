@@ -17,8 +17,9 @@ const PIPED =
 /**
  * Checks history files and folders, and reaches the same verdicts as `splitbrain check`.
  *
- * Files that belong together are checked as one history: the files of different clients whose times
- * overlap, and the parts of a rotated log. A folder stands for the history files in it.
+ * Files that belong together are checked as one history. Examples are the files of different
+ * clients whose times overlap, and a rotated log such as `ops.log.1` and `ops.log`. A folder stands
+ * for the history files in it.
  *
  * @returns one result for each history, in the order of `paths`. A malformed file does not throw:
  *   its verdict is `refused`, and the other histories are still checked.

@@ -25,11 +25,11 @@ export interface Evidence {
    * - `one time`: all events have the same timestamp
    */
   readonly order: 'some' | 'none' | 'one time';
-  /** Whether some call has the same time as another operation's return, due to a coarse clock. */
+  /** Whether a coarse clock gave some call the same time as another operation's return. */
   readonly hasTies?: boolean;
   /**
-   * For each error text, how many `cas` operations failed with it and were left out of the check.
-   * The user should see these errors, because one may really mean "the comparison failed".
+   * Counts the failed `cas` operations that the check ignored, by error text: `{ E42: 3 }`. The
+   * user should see these texts, because `E42` may really mean "the comparison failed".
    */
   readonly ignoredCas?: Readonly<Record<string, number>>;
 }
@@ -65,7 +65,7 @@ export class EvidenceCounter {
     this.#defaultValue = INITIAL_VALUES[model] ?? null;
   }
 
-  /** Counts one answer. A failure such as "not found" is an answer too, with `isOk` false. */
+  /** Counts one answered operation. An error like "not found" is an answer too: `isOk` is false. */
   add(f: string, key: string | null, isOk: boolean, input?: Json, output?: Json): void {
     const { evidence } = this;
     evidence.answers += 1;

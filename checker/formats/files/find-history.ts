@@ -59,8 +59,9 @@ export function expandPath(path: string): readonly string[] {
 }
 
 /**
- * Whether a path can be merged with other files. Folders and the files of a splitbrain run cannot,
- * because they hold a whole history.
+ * Whether a path may be merged with other files into one history. A folder or a file of a
+ * splitbrain run may not, because it already holds a whole history. A pipe may not, because it can
+ * be read only once.
  */
 export function mayBePart(path: string): boolean {
   const isWhole = isFolder(path) || existsSync(join(dirname(path), RUN_MARKER));
@@ -105,8 +106,8 @@ function findClientFiles(folder: string, names: readonly string[]): string[] {
     files.some((file) => LIKELY_HISTORY.test(stripRotation(file))),
   );
   if (likely !== undefined) return likely;
-  // No file has a typical extension such as `.jsonl`. Choose text files or tables, from the folder
-  // or from its subfolders, whichever gives the most files.
+  // No file has a typical extension such as `.jsonl`. That leaves four candidate sets: text files
+  // or CSV/TSV tables, each in the folder itself or in its subfolders. Take the largest set.
   const sets = [...candidates, ...levels.map((folders) => listFiles(folders, TABLE))];
   return sets.reduce((largest, files) => (files.length > largest.length ? files : largest));
 }

@@ -56,8 +56,8 @@ const SEVERAL_CLIENTS =
   'checked alone, because each file has operations at the same time, like a whole test; if they are clients of one test, pass --merge';
 
 /**
- * Finds out which files belong to the same history, and yields them as a group, already read. The
- * caller must check any file that is in no group.
+ * Works out which files belong to the same history, reads them, and yields one group per history.
+ * Some files end up in no group. The caller must check those files separately.
  *
  * @param filesByPath one list per path that the user gave: a single file, or the files of a folder
  * @throws ArgumentError if files need to be merged, but `stream` is set
@@ -176,8 +176,8 @@ async function* groupByTime(
 }
 
 /**
- * Returns a copy of `options` in which `clockStarts` lists the start time of each log. These times
- * help to guess the time unit of a log that has few events.
+ * Returns a copy of `options` in which `clockStarts` lists the start time of each log. A log with
+ * few events may not reveal its time unit, and then the other logs' start times decide the unit.
  */
 async function addClockStarts(
   logs: readonly Log[],
@@ -228,11 +228,12 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Returns stand-in processes for a file that names none. They decide whether it can be merged,
- * because files with a common process are checked separately.
+ * Makes up the process names of a file that has none. The names only decide whether files are
+ * merged: two files that share a process are checked separately.
  *
- * - If no operations overlap, the file is probably from one client. Returns [], to allow merging.
- * - Otherwise the file may be a whole test. Returns one fixed process, common to all such files.
+ * - No operations overlap: the file is probably from one client. Returns [], so it can be merged.
+ * - Some overlap: the file may be a whole test. Returns a constant name, so that two files of this
+ *   kind share a process and are not merged.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));
@@ -249,8 +250,9 @@ function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary)
 }
 
 /**
- * Whether a log seems to be a test of its own: it has several processes, and some log in `others`
- * is in a different folder.
+ * Whether a log seems to come from another test than `others`, as `run2/ops.log` next to
+ * `run1/ops.log` may. That is assumed if the log has several processes, and any log in `others` is
+ * in a different folder.
  */
 function isOtherTest(others: readonly LogSummary[], { log, processes }: LogSummary): boolean {
   const [file] = log.files;
@@ -267,7 +269,6 @@ function groupAlone({ log: { files }, part, error }: LoadedLog, reason: string):
   return { files, reading, parts: part === null ? { error } : [part] };
 }
 
-/** Puts all logs into one group. Returns [] if there are no logs. */
 function groupTogether(logs: readonly LoadedLog[], reading: string): FileGroup[] {
   if (logs.length < 2) return logs.map((log) => groupAlone(log, OTHER_TIMES));
   const files = logs.flatMap(({ log }) => log.files);

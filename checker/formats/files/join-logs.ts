@@ -46,8 +46,8 @@ export async function joinLogs(
 }
 
 /**
- * Returns the parts of a split log, oldest first, or [] if `files` contains no such log. Reads only
- * the first events of each file.
+ * Looks for a log that was rotated or split into several files. Returns its files, oldest first, or
+ * [] if there is none. Reads only the first events of each file.
  */
 export async function findSplitLog(
   files: readonly string[],
@@ -109,7 +109,7 @@ async function tryToJoin(
   }
 }
 
-/** Sorts the parts of a split log, oldest first. Returns [] if the files seem unrelated. */
+/** Sorts the files of a rotated or split log, oldest first. Returns [] if they seem unrelated. */
 async function guessOrder(
   files: readonly string[],
   options: EventStreamOptions,
@@ -128,8 +128,9 @@ async function guessOrder(
 }
 
 function haveSameFormat(first: Preview, { format, isCut }: Preview): boolean {
-  // A file that begins in mid-line has an unknown format, so assume that it matches. Never assume
-  // this for `jepsen-log`: that parser would silently skip the lines of an unrelated file.
+  // The format of a file that begins in mid-line is unknown, so assume that the formats match. The
+  // exception is `jepsen-log`. Its parser skips lines that it does not know, so joining an
+  // unrelated file would cause no error.
   return format === first.format || (isCut && first.format !== 'jepsen-log');
 }
 

@@ -6,7 +6,7 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 import { ArgumentError } from './options.ts';
 
-/** The shortest plausible time per operation. A faster history probably has another time unit. */
+/** If a history averages less time per operation, its times are probably not nanoseconds. */
 const MIN_OPERATION_NS = 1_000;
 
 /** The result for one history. It has a `result` property only if the history was checked. */
@@ -47,11 +47,11 @@ export interface CheckedHistory {
   readonly truncated: boolean;
   /** Whether the keys were taken from the `[key value]` tuples of `jepsen.independent`. */
   readonly independent: boolean;
-  /** The number of log records that were skipped because they are not events. */
+  /** The number of log entries that were skipped because they are not events. */
   readonly skipped: number;
   /**
-   * The time unit that the user should verify, such as `milliseconds since 1970`. Null if the unit
-   * is not in doubt.
+   * The time unit that the reader assumed and the user should verify, such as
+   * `milliseconds since 1970`. Null if there is nothing to verify.
    */
   readonly timeUnit: string | null;
   /** What the reader guessed or ignored. Show this with the verdict. */
@@ -82,12 +82,15 @@ interface ViolationDetails {
   readonly anomalyLines: readonly string[];
 }
 
-/** The result of checking a history, before the other ways to read its files have been tried. */
+/**
+ * A provisional result. The reader may have guessed wrong, for example by ignoring a field `id`
+ * that is really the key. `doubts` lists these possibilities, which have not been checked yet.
+ */
 export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
   readonly doubts: readonly Doubt[];
   /**
-   * A function that returns the verdict for another `fields` option. It is null for a pipe that
-   * cannot be read twice.
+   * Reads and checks the history again with another `fields` option. Null for a pipe that cannot be
+   * read twice.
    */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
@@ -100,9 +103,11 @@ export function toFailure(file: string, error: unknown): HistorySource & Failure
 }
 
 /**
- * Returns the time unit that the user should verify, or null if there is no need. A guessed unit is
- * always returned. The default, nanoseconds, is returned only for a violation in a test that seems
- * impossibly short.
+ * Returns the time unit that the user should verify, or null if there is no need:
+ *
+ * - A unit that the reader guessed is always returned.
+ * - The default unit, nanoseconds, is returned only if there is a violation and the test seems
+ *   impossibly short, such as 1,000 operations in 5,000 ns.
  *
  * @param detected the unit, if it was guessed from the size of the numbers
  * @param lastNs the time from the test's start to its last call; null if times count from 1970

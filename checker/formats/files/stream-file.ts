@@ -20,8 +20,9 @@ const MAX_REREAD_EVENTS = 400_000;
 /** How often to test whether the reader has caught up with a live input. */
 const LIVE_TEST_INTERVAL_MS = 1_000;
 /**
- * The top speed of a live input, in seconds of history per real second. Anything faster is a
- * backlog. The limit is above 1 because delayed events can arrive in a burst.
+ * Distinguishes live input from a backlog. If one real second brings at least this many seconds of
+ * history, the reader is still working through a backlog. The limit is above 1 because delayed live
+ * events can arrive in a burst.
  */
 const MAX_LIVE_SPEED = 2;
 const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream';

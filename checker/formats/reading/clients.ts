@@ -4,9 +4,9 @@ import { ACQUIRES, LOCKS } from './vocabulary.ts';
 type Process = RecordedEvent['process'];
 
 /**
- * Renames a client after a timeout: `0` becomes `0.1`. A timed-out operation stays open forever,
- * and a process can have only one open operation, so the client must continue as a new process.
- * Most test programs do not do this themselves.
+ * Renames a client after a timeout: `0` becomes `0.1`. As in Jepsen, a timed-out operation stays
+ * open forever, so its client must continue as a new process. Most test programs keep the old
+ * process name, so the reader renames it for them.
  */
 export class ClientRenamer {
   /** The first name given to a renamed client, such as `0.1`, to show the user as an example. */
@@ -24,8 +24,8 @@ export class ClientRenamer {
   /**
    * Renames the event's process if it timed out earlier: after two timeouts, `0` becomes `0.2`.
    *
-   * @throws SyntaxError if a renamed client may still hold a lock, which only its old name can
-   *   release
+   * @throws SyntaxError if the client may have held a lock when it timed out. The model would not
+   *   let `0.1` release a lock that `0` acquired.
    */
   rename(event: RecordedEvent): void {
     const { process, type, f } = event;

@@ -3,24 +3,30 @@ import { appendArgument } from '../bytes/standard-input.ts';
 import { extendError, FileFormatError } from '../file-format-error.ts';
 import { addFields } from './reading.ts';
 
-/** A plausible alternative way to read a file, such as taking an unused field as the key. */
+/**
+ * A way in which the reader may have misread a file. For example, it ignored the field `id`, but
+ * `id` may be the key. `settleDoubts` tests whether this alternative would change the verdict.
+ */
 export interface Doubt {
   /** The event field that would be read differently, such as `key` or `time`. */
   readonly role: string;
   /** The alternative in words, for messages: `id is the key`. */
   readonly claim: string;
-  /** The `--fields` entries that select the alternative. */
+  /** The `--fields` entries that read the file in the alternative way: `key=id`. */
   readonly fields: string;
   /**
-   * The `--fields` entries that keep the current reading, such as `ignore=id`. A refusal suggests
-   * them. An unlikely alternative has none, because it only adds a note and refuses nothing.
+   * The `--fields` entries with which the user can reject the alternative: `ignore=id`.
+   *
+   * Suppose that the alternative turns `valid` into `violation`, or the reverse. If `otherwise` is
+   * set, the file is refused, and the error suggests these entries. An unlikely alternative has no
+   * `otherwise`, and the user only gets a note.
    */
   readonly otherwise?: string | undefined;
-  /** The only verdict that this alternative can change. Undefined if it can change any verdict. */
+  /** If set, the alternative is ignored unless the first check gave this verdict. */
   readonly only?: CheckVerdict;
 }
 
-/** A verdict, together with the alternative readings that might change it. */
+/** A verdict, and the ways in which the file may have been misread (`doubts`). */
 export interface DoubtfulVerdict {
   readonly file: string;
   readonly verdict: CheckVerdict;
@@ -28,22 +34,20 @@ export interface DoubtfulVerdict {
   /** The `--fields` value that the history was read with. */
   readonly fields: string | undefined;
   readonly doubts: readonly Doubt[];
-  /**
-   * A function that returns the verdict for another `--fields` value. It is null if the history
-   * cannot be checked again.
-   */
+  /** Reads and checks the history with another `--fields` value. Null if that is impossible. */
   readonly recheck: ((fields: string) => Promise<CheckVerdict>) | null;
 }
 
 /**
- * Limits for trying several alternative readings at once. Each combination checks the whole history
- * again, so 1,000 operations allow 100 combinations, and 10,000 operations allow 10.
+ * Limits on how many combinations, such as `key=id` together with `time=at`, are tried. Each checks
+ * the whole history again. So 1,000 operations allow 100 combinations, and 10,000 allow 10.
  */
 const [MAX_RECHECKED_OPERATIONS, MIN_COMBINATIONS, MAX_COMBINATIONS] = [100_000, 4, 200];
 
 /**
- * Tests whether the verdict still holds if the file is read in each alternative way. Skips
- * alternatives that make the file malformed.
+ * Tests whether the verdict depends on a guess. For example, if the unused field `id` may be the
+ * key, this checks the history again with `key=id`. An alternative is skipped if the file cannot be
+ * read that way.
  *
  * @returns notes for the user, such as `if id is the key, the verdict may differ`
  * @throws FileFormatError if a plausible alternative changes the verdict
@@ -80,7 +84,7 @@ export async function settleDoubts(doubted: DoubtfulVerdict): Promise<string[]> 
   throw new FileFormatError(file, null, `${problem}; ${fix}`, { facts: { kind: 'ambiguous' } });
 }
 
-/** Combines alternative readings, such as "`id` is the key" and "`at` is the time". */
+/** Builds combinations of two or more alternatives: "`id` is the key and `at` is the time". */
 function combine(doubts: readonly Doubt[], operations: number): Doubt[] {
   const limit = Math.max(
     MIN_COMBINATIONS,
@@ -105,8 +109,8 @@ function joinDistinct(fields: readonly (string | undefined)[]): string {
 }
 
 /**
- * Returns an error whose message also lists the file's unused fields. One of them may hold a value
- * that the error reports as missing.
+ * Appends the file's unused fields to an error message: `(not used: arg)`. If the error says that a
+ * value is missing, the user may find that value in one of these fields.
  */
 export function mentionUnusedFields(
   error: FileFormatError,

@@ -16,7 +16,8 @@ export interface Ending {
 }
 
 /**
- * Combines all fields of a record that say how its operation ended.
+ * Works out how an operation ended from its status and error fields, such as `status=503`,
+ * `success=false` or `error=timeout`. An operation may have several of them.
  *
  * @throws SyntaxError if a field has an unknown value, or if fields contradict each other
  */
@@ -57,8 +58,9 @@ export function readEnding(
 }
 
 /**
- * Returns how an operation ended if `--fields` declares its status a failure, as `fail=409` does.
- * This overrules the other fields of the record. Returns null if no such entry matches.
+ * Applies the `--fields` entries that declare a status to be a failure. For example, with
+ * `fail=409`, an operation with `status=409` has failed, whatever its other fields say. Returns
+ * null if no entry matches.
  */
 export function readDeclaredEnding(
   f: string,
@@ -70,8 +72,8 @@ export function readDeclaredEnding(
     if (meaning === 'ok' || meaning === 'invoke') continue;
     if (meaning !== 'fail' && meaning !== 'info')
       return { outcome: inferOutcome(f, meaning), error: meaning };
-    // Drop an error text such as "not found". The model would treat it as an answer, although the
-    // user declared this status to be `fail` or `info`.
+    // With `fail=NotFound`, the user says that this status is a plain failure. Drop the error text,
+    // or the model would take it as the answer "there is no such key". The same goes for `info`.
     const text = toText(field.value);
     return { outcome: meaning, error: findingIn(text) === null ? text : undefined };
   }
@@ -132,7 +134,10 @@ function readSpanError({
   return readError(message ?? description) ?? (hasFailed ? 'error' : undefined);
 }
 
-/** Maps a status word or an HTTP code to an outcome. Returns null if the value is unknown. */
+/**
+ * Maps a status word or an HTTP code to an outcome: 200 gives `ok`. 503 gives `unclear`, which
+ * means that something went wrong and the error text decides. Returns null for an unknown value.
+ */
 export function classifyStatus(value: unknown): Outcome | 'unclear' | null {
   if (typeof value === 'number') {
     if (value >= 200 && value < 300) return 'ok';

@@ -6,13 +6,13 @@ import type { Doubt } from './doubts.ts';
 type Timed = { time?: number };
 
 /**
- * The maximum number of calls to buffer while waiting for the file's first completion. A guessed
- * time field is trusted only once a completion has it too.
+ * The maximum number of calls to buffer before the file's first completion. The reader waits for a
+ * completion to confirm a guess like "`ts` is the time": the completion must have `ts` too.
  */
 const MAX_WAITING_CALLS = 1_000;
 /**
- * The highest plausible value of a counter. If a guessed time field is still below this limit when
- * it first decreases, it may be a counter and not a clock.
+ * A field that was guessed to be the time may really be a counter. The reader suspects this if the
+ * field's value first decreases while it is below this limit.
  */
 const MAX_COUNTER_VALUE = 1_000_000;
 
@@ -46,8 +46,6 @@ export class EventList {
   }
 
   /**
-   * Adds an event to the list.
-   *
    * @param isGuessed whether the reader guessed which field holds the time
    * @returns false if that guess was wrong, because one of the first events lacks the field
    */
@@ -80,12 +78,16 @@ export class EventList {
   }
 
   /**
-   * Returns another plausible way to order the file's events, or [] if there is none. For example,
-   * if times go backwards, a clock may have been reset, and the line order may be the real one.
+   * Returns an alternative order of the events that may change the verdict, or [] if there is none:
+   *
+   * - If times go backwards, the order of the lines may be the real one. A clock may have been set
+   *   back, or the time field may be a counter.
+   * - Otherwise, a return and a call with the same time may be concurrent, although the lines put
+   *   the return first. Different programs may have recorded them.
    *
    * @param guessed the path of the time field, if it was guessed
-   * @param isOneRecorder whether the file has an `index` or `recorder` field, which says how to
-   *   order events with equal times
+   * @param isOneRecorder whether the file has an `index` or `recorder` field. Either field settles
+   *   the order of events with equal times.
    */
   doubts(guessed: string | null, isOneRecorder: boolean): Doubt[] {
     if (this.#fellFrom === null) {
@@ -111,8 +113,9 @@ export class EventList {
     this.events.push(event);
     const { time, type, process, recorder } = event;
     if (time === undefined || process === 'nemesis' || type === 'info') return;
-    // The clock went backwards if a return has an earlier time than a call above it in the file.
-    // The same goes for a call and the last return above it, unless the call names a `recorder`.
+    // Detect a clock that went backwards. A return must not be earlier than any call above it in
+    // the file. A call must not be earlier than the last return above it, unless the call has a
+    // `recorder` field.
     const before =
       type !== 'invoke' ? this.#lastCall : recorder === undefined ? this.#lastReturn : null;
     if (before !== null && time < before) this.#fellFrom ??= before;

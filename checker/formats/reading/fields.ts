@@ -16,19 +16,19 @@ import {
 export type Draft = Record<string, unknown>;
 
 /**
- * The properties of a record, sorted into event fields, status or error fields, and unused fields.
- * Records with the same property names share one layout.
+ * Says what each property of a parsed object or row is for: an event field, a status or error, or
+ * nothing. Objects with the same property names share one layout.
  */
 interface RecordLayout {
   readonly names: readonly string[];
   /** Pairs of an event field and its name in the record, such as `['process', 'Process']`. */
   readonly fields: readonly (readonly [field: string, name: string])[];
   /**
-   * The properties that say how an operation ended, such as `status`. `isFlag` marks a property
-   * like `acked`, whose value must be a boolean to count.
+   * The properties that say how an operation ended, such as `status`. If `isFlag` is set, only a
+   * boolean value counts: `acked=true` is a status, but `acked=3` is an unused field.
    */
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
-  /** The unused properties, plus flags like `acked`. A flag is unused if it is not a boolean. */
+  /** The unused properties. Flags like `acked` are listed too, in case they hold no boolean. */
   readonly others: readonly string[];
   /** Whether all event fields in the record already have their standard names. */
   readonly isDraft: boolean;
@@ -39,26 +39,29 @@ interface RecordLayout {
 /** The values of a record's unused properties, by path. */
 export type UnusedValues = Map<string, unknown>;
 
-/** A field that says how an operation ended. */
+/** A status or error field of an operation, such as `status=503` or `error=timeout`. */
 export interface EndingField {
   readonly name: string;
   readonly kind: EndingKind;
   readonly value: unknown;
   /**
-   * How the reader understood this field, as a `--fields` entry for the file's notes:
-   * `outcome=status`. Undefined if nothing was guessed.
+   * The reader's guess about this field, to be shown to the user. It has the form of a `--fields`
+   * entry: `outcome=status`. Undefined if nothing was guessed.
    */
   readonly guess?: string;
 }
 
-/** A record, split into event fields, status or error fields, and unused fields. */
+/**
+ * A parsed object or row, split up. In `{"f":"read","status":503,"host":"a"}`, `f` goes into
+ * `draft`, `status` into `endingFields`, and the unused `host` into `others`.
+ */
 export interface ParsedRecord {
   readonly draft: Draft;
   readonly endingFields: EndingField[];
   readonly others: UnusedValues;
 }
 
-/** The name shown for the time field if times come from the text before each log record. */
+/** Shown in place of a field name if the times come from the date in each line's log prefix. */
 const LINE_DATE = 'the date of each line';
 /** Extra integer fields in the events that splitbrain itself writes. */
 const DETAIL_FIELDS = ['index', 'node', 'logIndex', 'term'];
@@ -69,12 +72,15 @@ const ALL_NAMES = [...FIELD_NAMES, ...DETAIL_FIELDS];
 const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
 /** Nested objects are flattened into paths such as `a.b.c`, down to this depth. */
 const MAX_PATH_LENGTH = 5;
-/** How many `RecordLayout`s are cached. Few files have more kinds of records than this. */
+/** How many `RecordLayout`s are cached. Few files have more distinct sets of property names. */
 const MAX_LAYOUTS = 8;
 
-/** Finds the event fields in records: at the paths from `--fields`, or else by standard names. */
+/**
+ * Finds the event fields (`process`, `f`, `value`, …) in a parsed object or row. It looks at the
+ * path that `--fields` gives for a field, or else under the field's standard name.
+ */
 export class FieldFinder {
-  /** The fields named in `--fields` that no record has contained so far. */
+  /** The event fields whose path from `--fields` has not been found in the file so far. */
   readonly missing: Set<string>;
   /**
    * The reader's guess for the path of the time field, such as `ts`. Null if there is no guess, and
@@ -157,8 +163,8 @@ export class FieldFinder {
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
       const given = properties[name] ?? '';
-      // `ok=1` means true and `ok=0` means false, except in the completion of a read. There the
-      // number may be the value that was read.
+      // `ok=1` means true and `ok=0` means false. The completion event of a read is an exception:
+      // there, `ok=1` may mean that the read returned 1.
       const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
       const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
       const value = isTruth ? (parseBoolean(given) ?? given) : given;
@@ -174,7 +180,7 @@ export class FieldFinder {
     return { draft, endingFields, others };
   }
 
-  /** Returns the layout of a record. Layouts are cached, because classifying names is slow. */
+  /** Layouts are cached, because classifying the property names is slow. */
   findLayout(properties: Properties): RecordLayout {
     for (const layout of this.#layouts) if (hasNames(properties, layout.names)) return layout;
     const layout = this.#createLayout(Object.keys(properties));
@@ -205,8 +211,8 @@ export class FieldFinder {
   }
 
   /**
-   * Returns `value` as a nested object, or null if it is not one. A string is parsed as JSON if
-   * `--fields` names a path inside it.
+   * Returns `value` if it is a nested object, and null if not. A string that holds JSON counts as
+   * an object if `--fields` has a path into it: `f=log.f` parses the string in the field `log`.
    */
   #open(path: string, value: unknown): Properties | null {
     if (typeof value !== 'string') return isObject(value) && !Array.isArray(value) ? value : null;
@@ -248,8 +254,8 @@ export class FieldFinder {
   }
 
   /**
-   * Guesses the path of the time field. The field nearest to the operation name wins, so `op.ts`
-   * beats `ts` if the name is in `op.kind`.
+   * Guesses the path of the time field. If there are several candidates, the one nested closest to
+   * the operation's name wins. For example, with `f=op.kind`, `op.ts` is preferred to `ts`.
    *
    * @returns the path; else `LINE_DATE` if `text` has a date; else null
    */

@@ -13,8 +13,9 @@ const WITHOUT_ARGUMENT: ReadonlySet<string> = new Set([
 /**
  * Splits the `[key value]` tuples of `jepsen.independent` into key and value.
  *
- * A tuple looks like the `[from to]` of a cas. So events are buffered until one of them shows
- * whether the file uses tuples. For example, a read invoked with `[key nil]` shows that it does.
+ * A value like `[1 2]` may be a tuple, or the `[from to]` of a cas. So events are buffered until
+ * some event settles the question. For example, a read invoked with `[key nil]` shows that the file
+ * uses tuples.
  */
 export class IndependentKeys {
   /** Whether values are tuples; null while undecided. */

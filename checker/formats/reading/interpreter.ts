@@ -31,13 +31,17 @@ const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 /** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
 const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
 
-/** Turns the records of any format into events, and remembers what it guessed or ignored. */
+/**
+ * Turns records into standard events. A record is one parsed JSON object, EDN map, log entry or
+ * table row. It holds either one event, or a whole operation with `callAt` and `returnAt`. This
+ * class also remembers what it guessed or ignored.
+ */
 export class Interpreter {
-  /** The number of log records that were skipped because they are not events. */
+  /** The number of log entries that were skipped because they are not events. */
   skipped = 0;
   /**
-   * Whether the file's operations have no process names. Null until a record with both a call and
-   * its completion is read, because only such records may omit the name.
+   * Whether the file's operations have no process names. Only an entry that holds a whole operation
+   * (call and completion) may omit the name. Null until the first entry of that kind is read.
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
@@ -125,7 +129,12 @@ export class Interpreter {
     };
   }
 
-  /** Lists other plausible ways to read the file. Call this after the last record. */
+  /**
+   * Lists how the file may have been misread, such as "the unused field `id` is the key". Call this
+   * after the last record.
+   *
+   * @param isPart whether the file may be one of several files of a history
+   */
   doubts(isPart: boolean): Doubt[] {
     const { guessedTime = null, assumedUnit } = this.finder;
     const { time, doubted } = assumedUnit ?? {};
@@ -160,10 +169,10 @@ export class Interpreter {
   }
 
   /**
-   * Whether a log record is an event or an operation, as opposed to other log output.
+   * Whether a log entry is an event or an operation, as opposed to other log output.
    *
-   * @throws SyntaxError if it seems to be an event with a missing field, because skipping it could
-   *   change the verdict
+   * @throws SyntaxError if the entry looks like an event but lacks a field, as `process=1 type=ok`
+   *   lacks `f`. Skipping that entry could change the verdict.
    */
   #isEvent(draft: Draft): boolean {
     const { f = null, type = null, callAt = null, returnAt = null, process = null } = draft;
@@ -269,8 +278,8 @@ export class Interpreter {
     const outcome = isNever ? ending.outcome : this.#decide(f, ending);
     if (isNever && outcome === undefined) countError(this.#timeouts, ending.error ?? 'no returnAt');
     const found = outcome === 'fail' ? this.#findError(endingFields, others) : undefined;
-    // If a failed operation has no return time, drop its error text. Otherwise the model would take
-    // a text such as "not found" as an answer, although none arrived.
+    // A failed operation without a return time never got an answer. Drop its error text, or the
+    // model would take a text like "not found" for an answer.
     const error = isNever && outcome === 'fail' ? undefined : (ending.error ?? found);
     const [process, returnAt] = [draft.process ?? undefined, isNever ? undefined : draft.returnAt];
     this.isUnnamed = process === undefined && this.isUnnamed !== false;
@@ -280,7 +289,7 @@ export class Interpreter {
     return events;
   }
 
-  /** Derives a missing outcome from the error. An unknown error counts as a timeout. */
+  /** Returns the outcome, inferring it from the error if needed. An unknown error is a timeout. */
   #decide(f: string, { outcome, error }: Ending) {
     if (outcome !== undefined) return outcome;
     const decided = inferOutcome(f, error);
@@ -312,7 +321,7 @@ export class Interpreter {
     const event = draft as unknown as HistoryEvent;
     this.#clients.rename(event);
     const isGuessed = typeof this.finder.guessedTime === 'string';
-    // Drop the guessed time field if `add` returns false: one of the first events lacks it.
+    // `add` returns false if one of the first events lacks the guessed time field. Drop the guess.
     if (!this.#list.add(event, line, isGuessed) || !isGuessed) this.finder.guessedTime = null;
   }
 }

@@ -7,7 +7,7 @@ export interface ReadingNotes {
   readonly fields: readonly string[];
   /** The fields that were not used. */
   readonly unused: readonly string[];
-  /** Further notes for the user, such as `spaces around cells do not count`. */
+  /** Other assumptions, as sentences for the user: `values like 5.0 are read as 5`. */
   readonly remarks: readonly string[];
   /** For each error text that was treated as a timeout, the number of operations that had it. */
   readonly timeouts: Readonly<Record<string, number>>;
@@ -24,7 +24,6 @@ export function countError(counts: Map<string, number>, text: string, count = 1)
   counts.set(word, (counts.get(word) ?? 0) + count);
 }
 
-/** Combines the notes of several files. */
 export function mergeNotes(all: readonly ReadingNotes[]): ReadingNotes {
   const join = (name: 'fields' | 'unused' | 'remarks') => [
     ...new Set(all.flatMap((notes) => notes[name])),

@@ -1,7 +1,7 @@
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 
-/** The parsed `--fields` option, which says how to turn a file's records into events. */
+/** The parsed `--fields` option, which says how to turn a file's objects or rows into events. */
 export interface Reading {
   /**
    * Maps an event field to its path in a record, such as `value` to `args.new`. An empty path means
@@ -81,8 +81,8 @@ export function addFields(text: string | undefined, more: string): string {
 }
 
 /**
- * Lists the paths that a `--fields` entry may refer to. `start+took` may be one field or the sum of
- * two, so it gives `['start+took', 'start', 'took']`.
+ * Lists the paths that a `--fields` entry may refer to. `start+took` may be a single field with
+ * that name, or the sum of two fields. So the result is `['start+took', 'start', 'took']`.
  */
 export function splitExpression(expression: string): string[] {
   const paths = expression.replace(/:(?:ns|us|ms|s)$/, '');

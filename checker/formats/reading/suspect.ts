@@ -18,7 +18,7 @@ export class ColumnStats {
   falls = false;
   /** The number of `ok` operations that have this field. */
   answers = 0;
-  /** How often each value occurs in `ok` operations. Only the first few values are tracked. */
+  /** How often each value occurs in `ok` operations. Only the first few distinct values count. */
   readonly words: Map<string, number> = new Map();
   readonly errorWords: Set<string> = new Set();
 }
@@ -32,7 +32,7 @@ interface Row {
   readonly end: HistoryEvent | undefined;
   readonly atCall: string;
   readonly atEnd: string;
-  /** Whether the call and the completion are one record. */
+  /** Whether the file has the call and the completion in a single object or row. */
   readonly isWhole: boolean;
 }
 
@@ -53,8 +53,8 @@ export const MAX_OUTCOME_WORDS = 8;
 const MIN_CONVINCING_OPERATIONS = 20;
 
 /**
- * Guesses what an unused field may be, such as the key or the time. Only the field's values are
- * considered, not its name.
+ * Lists the roles that an unused field may have, such as the key or the time. The caller checks the
+ * history again for each guess. The guesses depend on the field's values, not on its name.
  */
 export function suspectField(
   name: string,
@@ -90,8 +90,8 @@ export function suspectField(
 }
 
 /**
- * Proposes an unused field as the key. Returns [] if its values rule that out, for example because
- * a call and its completion have different ones.
+ * Returns the guess that an unused field is the key. Returns [] if the field cannot be the key, for
+ * example because a call has `id=1` and its completion has `id=2`.
  */
 function suspectKey(
   name: string,
@@ -120,7 +120,8 @@ function suspectKey(
     if (crossings > 0 || size === rows.length) return [];
     return [rows.length < MIN_CONVINCING_OPERATIONS ? { ...part, otherwise: undefined } : part];
   }
-  // An unlikely key, such as a request id that never repeats, is tried only after a violation.
+  // Some fields are unlikely to be the key, such as a request id that never repeats. Try those only
+  // if the first check found a violation.
   const turns = rows.filter(({ atCall }, at) => atCall !== rows[at - 1]?.atCall).length - size;
   const isLong = rows.length >= MIN_CONVINCING_OPERATIONS && turns >= MIN_CONVINCING_OPERATIONS / 2;
   const isUnlikely = !varies || isLong || crossings > 3 || (size === rows.length && size > 2);
@@ -128,8 +129,8 @@ function suspectKey(
 }
 
 /**
- * Counts the reads that would cross keys if the unused field were the key. For example, 7 is
- * written only with `id=1`, but a read with `id=2` returns it.
+ * Counts the reads that suggest that an unused field, say `id`, is not the key. For example, 7 is
+ * written only with `id=1`, but a read with `id=2` returns 7.
  */
 function countCrossings(rows: readonly Row[]): number {
   const writers = new Map<string, Set<string>>();
@@ -163,8 +164,8 @@ function isLikeTime(rows: readonly Row[]): boolean {
 }
 
 /**
- * Whether an unused field seems to hold the results of reads, for example because it contains a
- * written value when a read completes.
+ * Whether an unused field seems to hold the results of reads. For example, a client wrote 7, and
+ * the completion of a read has `got=7`.
  */
 function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
   const written = new Set(writes.map(({ call, atCall }) => toText(call.value ?? atCall)));
@@ -181,8 +182,8 @@ function isLikeAnswer(rows: readonly Row[], writes: readonly Row[]): boolean {
 }
 
 /**
- * Returns the ways to read an unused field as an operation's status, or [] if it does not look like
- * one. A status is a boolean, a code, one of a few words, or an error text.
+ * Guesses how an unused field may be an operation's status, such as "`code=E7` means a timeout".
+ * Returns [] unless the field holds booleans, codes, a few distinct words, or error texts.
  */
 function suspectOutcome(
   doubt: Doubt,
@@ -217,8 +218,8 @@ function suspectOutcome(
     ) {
       return [declareFailures(doubt, bad, hit[0]?.call.f === 'cas' ? 'mismatch' : 'fail')];
     }
-    // Treat the values in `bad` as timeouts only if they are rare: many timeouts make almost any
-    // history valid. A value that appears in every write, say, is just a label.
+    // Guess that the values in `bad` mean "timeout" only if they are rare. With many timeouts,
+    // almost any history is valid. Also, a value that every write has is a label and not a status.
     const share = bad.reduce((sum, word) => sum + (words.get(word) ?? 0), 0) / history.answers;
     const isRare =
       share <= (history.answers < MIN_CONVINCING_OPERATIONS ? 0.5 : 0.2) || history.answers < 2;
@@ -230,7 +231,10 @@ function suspectOutcome(
   });
 }
 
-/** Guesses which of a field's values mean failure. Each returned list is a separate guess. */
+/**
+ * Guesses which of a field's values mean failure. Each returned list is a separate guess:
+ * `['200', '503']` gives `[['503']]`, and `['red', 'green']` gives `[['red'], ['green']]`.
+ */
 function listFailures(all: readonly string[], isSparse: boolean): string[][] {
   const areBits = all.every((word) => parseBoolean(word) !== undefined);
   const success = all.includes('200') ? /^2\d\d$/ : /^0+$/;
@@ -243,10 +247,11 @@ function listFailures(all: readonly string[], isSparse: boolean): string[][] {
 }
 
 /**
- * Adds `--fields` entries to a copy of `doubt`, so that the values in `bad` mean failure and all
- * other values mean `ok`. For example, `outcome=code` becomes `outcome=code,info=E7,ok=*`.
+ * Extends the guess that a field is the status: the values in `bad` mean failure, and all other
+ * values mean `ok`. For example, `outcome=code` becomes `outcome=code,info=E7,ok=*`.
  *
- * @param usual the kind of failure, such as `info`. Known errors like "not found" keep their own.
+ * @param usual what the values in `bad` mean, such as `info`. A known error keeps its own meaning:
+ *   404 gives `not-found=404`.
  */
 function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): Doubt {
   const meanings = bad.map((word) => {
@@ -254,7 +259,8 @@ function declareFailures(doubt: Doubt, bad: readonly string[], usual: string): D
     return `${finding === null ? usual : ERRORS[finding]}=${word.replaceAll(/[,\n]/g, '*')}`;
   });
   const fields = [doubt.fields, ...meanings, 'ok=*'].join(',');
-  // A valid history stays valid if answers become timeouts, so only a violation needs a recheck.
+  // Turning answers into timeouts cannot make a valid history invalid. So a guess that only adds
+  // timeouts is tried only if the first check found a violation.
   const areTimeouts = bad.every((word) => usual === 'info' && findingIn(word) === null);
   return { ...doubt, fields, ...(areTimeouts && { only: 'violation' }) };
 }

@@ -17,15 +17,15 @@ const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
 
 /**
- * A time field and a duration field that were added or subtracted as if they had the same unit, as
- * in `start+took`. `time` and `duration` are their paths.
+ * Notes the assumption that a time and a duration have the same unit. It is made for a `--fields`
+ * path like `start+took`. `time` is then `start`, and `duration` is `took`.
  */
 export interface AssumedUnit {
   readonly time: string;
   readonly duration: string;
   /**
-   * The unit in the duration's name: `ms` for `took_ms`. Set only if the time has a fraction, like
-   * 12.5, and so may be in seconds instead.
+   * Set if the assumption may be wrong. With `start=12.5 took_ms=3`, the fraction suggests that
+   * `start` is in seconds. The value is the unit in the duration's name, here `ms`.
    */
   readonly doubted: Unit | undefined;
 }
@@ -88,8 +88,8 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const [text, timeUnit] = [String(time), units.get(start) ?? unit];
       let own = stated === undefined ? units.get(length) : toUnit(stated);
-      // If the duration is named like `took_ns`, a 10-digit time is probably nanoseconds too, and
-      // not Unix seconds. Forget the unit, so that neither number is converted.
+      // In `start=1500000000 took_ns=20`, `start` looks like Unix seconds, but is probably in
+      // nanoseconds too. Forget the duration's unit, so that neither number is converted.
       if (stated === undefined && own === 'ns' && /^\d{10}$/.test(text)) own = undefined;
       const since1970 = detectEpochUnit(text, timeUnit);
       const factor = sign === '+' ? 1n : -1n;
@@ -112,8 +112,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // Add the numbers as bigints, to avoid rounding errors. Whatever their real unit is, passing
-      // 's' multiplies both by 10^9 and so keeps nine decimal places.
+      // Add the numbers as bigints, to avoid rounding errors. The 's' is not their real unit. It
+      // only multiplies both numbers by 10^9, which keeps nine decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);

@@ -91,9 +91,7 @@ export class UnusedFields {
     if (errorWord !== undefined && !isNoError(text)) errorWords.add(errorWord);
   }
 
-  /**
-   * Lists other ways to read the file. Each gives a role, such as key or time, to an unused field.
-   */
+  /** Lists guesses about what the unused fields may be, such as "`id` is the key". */
   doubts({ paths }: Reading, isUnnamed: boolean, isJepsen: boolean, isPart: boolean): Doubt[] {
     const history: HistoryFacts = {
       ...this.#history,
@@ -111,8 +109,9 @@ export class UnusedFields {
         ];
         return { call, end, atCall, atEnd, isWhole: callValues === endValues };
       });
-      // In a Jepsen file, the order of the lines counts. If ordering by `time` gives another
-      // verdict, the user gets a note and not an error.
+      // The events of a Jepsen file are ordered by line, and `time` is unused. If ordering by
+      // `time` gives another verdict, the user should get a note and not an error. An undefined
+      // `otherwise` has that effect.
       const otherwise = isJepsen && name === 'time' ? undefined : `ignore=${name}`;
       const found = suspectField(name, this.#columns.get(name) as ColumnStats, rows, history);
       return found.map((doubt) => ({ otherwise, ...doubt }));

@@ -19,8 +19,8 @@ const CAPITALS = /^[A-Z_-]+$/;
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
   /**
-   * Alternative readings in which a placeholder such as `NA` is a real value instead of null. A
-   * client in another file may have written it.
+   * For each placeholder like `NA` that was read as null, the guess that it is a real value. A
+   * client in another file may have written the string `NA`.
    */
   readonly doubts: Doubt[] = [];
   readonly #reading: Reading;
@@ -38,8 +38,8 @@ export class ValueReader {
   }
 
   /**
-   * Fills in the draft's `f`, `key` and `value`. If the record holds both a call and its
-   * completion, fills in `input` and `output` instead of `value`.
+   * Sets `f`, `key` and `value` in `draft`, the event being built. For a whole operation (a call
+   * and its completion in one object or row), it sets `input` and `output` instead of `value`.
    */
   read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;

@@ -1,9 +1,9 @@
 import { type Finding, findingIn } from '../../models/failures.ts';
 
 /**
- * The words and field names that are understood in every format without `--fields`. Each guess
- * based on them is reported to the user. The lists need not be complete, because `suspect.ts`
- * judges any other field by its values.
+ * The words and field names that the reader understands in every format without `--fields`. Each
+ * guess based on these lists is reported to the user. The lists need not be complete: for a field
+ * with an unknown name, `suspect.ts` guesses the role from the field's values.
  */
 
 /**

@@ -1,6 +1,9 @@
 import type { Line } from '../bytes/lines.ts';
 
-/** One parsed object or row of a file, before its fields are interpreted. */
+/**
+ * One entry of a file: a JSON object, an EDN map, a log line or a table row. It is parsed, but is
+ * not an event yet: it still has the file's own field names, such as `{ op: 'SET', client: 3 }`.
+ */
 export interface FileRecord {
   /** The parsed fields, or null if the line is only plain text. */
   readonly object: object | null;
@@ -24,7 +27,7 @@ export interface Truncation {
   readonly problem: string;
 }
 
-/** Parses the lines of one file format into records. */
+/** Parses the lines of one file format into objects, such as one object per CSV row. */
 export interface RecordReader {
   /** A description of this format's records, for error messages. */
   readonly expected: string;

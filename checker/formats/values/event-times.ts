@@ -34,9 +34,9 @@ export interface ClockStart {
 /**
  * Detects the unit of a file's times, and converts the times to nanoseconds.
  *
- * Dates and large numbers count from 1970. The first event's time is subtracted from them, so that
- * JavaScript does not round the nanoseconds. Small numbers count from the start of the test: in
- * seconds if they have a fraction, and otherwise in nanoseconds.
+ * - Dates and large numbers count from 1970. Nanoseconds since 1970 are too large for an exact
+ *   JavaScript number, so the first event's time is subtracted from every time.
+ * - Small numbers count from the start of the test: 12.5 is in seconds, and 12500 in nanoseconds.
  *
  * Some numbers are ambiguous: 1,500,000,000 may be 1.5 s in nanoseconds, or a date in 2017 in
  * seconds. Then the unit is guessed from the gaps between the first events, or from the start times

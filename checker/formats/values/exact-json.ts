@@ -1,8 +1,8 @@
 import { normalizeDecimal } from './decimal.ts';
 
 /**
- * Matches a JSON timestamp that `JSON.parse` may round: `"time":1790000000123456789`. These are
- * common, so they have their own pattern for speed.
+ * Matches a JSON timestamp that `JSON.parse` may round: `"time":1790000000123456789`. Long
+ * timestamps are common, and this pattern is faster than the general search for long numbers.
  */
 const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;

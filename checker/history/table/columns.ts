@@ -3,8 +3,8 @@ import type { Operation } from '../operation.ts';
 import { type Step, stripAnswers } from '../steps.ts';
 
 /**
- * A placeholder for a transaction's input, to save memory. The real input can be rebuilt from the
- * output, by setting each read's result to null.
+ * Stored in place of a transaction's input, to save memory. `readInput` rebuilds the input from the
+ * output: `[["r","x",5]]` gives `[["r","x",null]]`.
  */
 export const IN_OUTPUT: unique symbol = Symbol('the output without its answers');
 
@@ -101,7 +101,6 @@ export function readInput({ inputs, outputs }: Columns, row: number): Json | und
   return input === IN_OUTPUT ? stripAnswers(outputs[row] as readonly Step[]) : input;
 }
 
-/** Stores the log index and the term, if the node reported them. */
 export function setLogPosition(
   { logIndices, terms }: Columns,
   row: number,

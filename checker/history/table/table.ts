@@ -54,14 +54,14 @@ export class OperationTable implements Rows {
     return new TableRow(this.#columns, this.#names, this.#row(position));
   }
 
-  /** The line of the operation's invocation, from 1. */
+  /** The position of the `invoke` event, from 1. In a JSON Lines file, this is its line. */
   lineOf(position: number): number {
     return (this.#columns.eventPositions[this.#row(position)] as number) + 1;
   }
 
   /**
-   * Whether the operation is a transaction whose input is not stored. Such an input is rebuilt from
-   * the output, by setting each read's result to null.
+   * Whether the operation is a transaction whose input equals its output, except that reads have no
+   * results. The table then stores only the output (see `IN_OUTPUT`).
    */
   repeatsInput(position: number): boolean {
     return this.#columns.inputs[this.#row(position)] === IN_OUTPUT;
@@ -74,7 +74,8 @@ export class OperationTable implements Rows {
   }
 
   /**
-   * Applies a model's `interpret` function to each operation, and returns the resulting table.
+   * Returns a table with each operation rewritten by a model's `interpret` function. For example, a
+   * dequeue that failed with the error `empty` becomes a dequeue that returned null.
    *
    * @param onlyErrors if true, an operation is rewritten only if it failed, or if its answer is
    *   `false` or 0

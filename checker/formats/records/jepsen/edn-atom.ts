@@ -37,9 +37,9 @@ export type EdnKind =
   `a ${'string' | 'keyword' | 'symbol' | 'number' | 'character' | 'regular expression'}`;
 
 /**
- * Detects EDN values that would collide in JSON. The string `":x"` and the keyword `:x` both become
- * the JSON string `":x"`, which could give a wrong verdict. So this class remembers the EDN type of
- * each string, and refuses a file that uses one string with two types.
+ * Detects different EDN values that become equal in JSON, which could give a wrong verdict. For
+ * example, the string `":x"` and the keyword `:x` both become the JSON string `":x"`. This class
+ * remembers the EDN type behind each JSON string, and refuses a file that has both forms.
  */
 export class EdnKinds {
   readonly #kinds = new Map<string, EdnKind>();

@@ -39,7 +39,10 @@ export class EdnRecords implements RecordReader {
   }
 }
 
-/** Converts Jepsen's map to a record. Keywords lose their colon, except in `value` and `key`. */
+/**
+ * Converts a Jepsen map to a plain object: `{:f :read, :value :a}` becomes
+ * `{f: 'read', value: ':a'}`. Keywords keep their colon only in `value` and `key`.
+ */
 export function toRecord(map: Json): object {
   const record: Record<string, Json | undefined> = {};
   for (const [keyword, value] of Object.entries(map as Readonly<Record<string, Json>>)) {

@@ -150,7 +150,7 @@ class Parser {
     }
   }
 
-  /** Parses the next form and throws it away. Its strings are not checked for type collisions. */
+  /** Skips the next form. It is never compared, so it may contain both `:x` and `":x"`. */
   #discard(): void {
     const kinds = this.#kinds;
     this.#kinds = null;

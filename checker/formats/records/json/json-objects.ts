@@ -22,7 +22,7 @@ export class JsonObjects {
   #depth = 0;
   /**
    * The number of brackets around each event: 0 in JSON Lines, 1 in `[…]`, 2 in `{"events":[…]}`.
-   * It is null in the part of a wrapper object that comes after the events.
+   * Null between the `]` and the last `}` of `{"events":[…],"seed":7}`.
    */
   #outside: number | null = 0;
   #listLine = 0;
@@ -69,7 +69,6 @@ export class JsonObjects {
     return complete;
   }
 
-  /** Reads a bracket between objects. */
   #readBetween(token: string, before: string, line: number): void {
     this.#expectBlank(before);
     const isOpening = token === '{' || token === '[';
@@ -100,7 +99,6 @@ export class JsonObjects {
     return true;
   }
 
-  /** Checks that the text between two objects is only commas and whitespace, or else throws. */
   #expectBlank(text: string): void {
     if (this.#outside === null || /^[\s,]*$/.test(text)) return;
     throw new SyntaxError(text.trim().slice(0, MAX_SHOWN_LENGTH));

@@ -66,7 +66,7 @@ export class CellParser {
 
   /**
    * Whether the file writes integers as `5.0` in one column and as `5` in another. pandas does
-   * that: it adds `.0` in any column that has empty cells. Valid only after the last row.
+   * that: it adds `.0` in any column that has empty cells. Read this only after the last row.
    */
   get hasFloats(): boolean {
     const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;

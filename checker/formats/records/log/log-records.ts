@@ -40,8 +40,8 @@ export class LogRecords implements RecordReader {
 
   /**
    * @param isHeader decides whether a row of column names starts a table of events
-   * @param paths this file's names for the fields `f`, `type` and `callAt`, in that order. They are
-   *   used to distinguish a damaged event from plain text.
+   * @param paths this file's names for the fields `f`, `type` and `callAt`, in that order. A line
+   *   that cannot be parsed but contains these names is a damaged event, and not plain text.
    */
   constructor(
     isHeader: (header: Header) => boolean,
@@ -133,7 +133,7 @@ export class LogRecords implements RecordReader {
   }
 
   /**
-   * Returns a plain-text record for a line that could not be parsed.
+   * Marks a line that could not be parsed as plain text, so that the caller skips it.
    *
    * @throws SyntaxError if the line looks like a damaged event: it has a field name such as `"f"`
    */

@@ -119,9 +119,7 @@ class Parser {
     return value;
   }
 
-  /**
-   * Parses a value that starts with a word: a constant, a symbol, or an object with a class name.
-   */
+  /** Parses a value that starts with a word, such as `None`, `:read` or `Event(f='read')`. */
   #named(word: string, depth: number): unknown {
     const [next, afterNext] = [this.#text.charAt(this.at), this.#text.charAt(this.at + 1)];
     if (next === '{' || (next === ' ' && afterNext === '{')) {

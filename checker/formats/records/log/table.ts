@@ -43,7 +43,6 @@ export function parseHeader(line: string): Header | null {
   return null;
 }
 
-/** Reads the rows of CSV or TSV. */
 export class Table {
   /** The line on which an unfinished row began, or null. A quoted cell can span several lines. */
   openLine: number | null = null;

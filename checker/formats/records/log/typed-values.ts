@@ -43,8 +43,9 @@ export function hasTypedValues(text: string): boolean {
 }
 
 function unwrap(value: unknown, depth = 0): unknown {
-  // Stop at values that are nested too deeply; a later check refuses them. Allow 3 times the usual
-  // depth, because a wrapped list takes three levels: `{"arrayValue":{"values":[…]}}`.
+  // Stop at values that are nested too deeply; a later check refuses them. The limit here is 3
+  // times `MAX_DEPTH`, because each wrapped list takes three levels:
+  // `{"arrayValue":{"values":[…]}}`.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
   const inner = (one: unknown) => unwrap(one, depth + 1);
   if (Array.isArray(value)) {
@@ -102,8 +103,8 @@ function parseNumber(value: unknown): unknown {
 }
 
 /**
- * Flattens a Rust enum: `"op":{"Write":{"key":"x"}}` becomes `"op":"Write","key":"x"`. Positional
- * arguments are left alone, because it is unknown which one is the key.
+ * Flattens a Rust enum: `"op":{"Write":{"key":"x"}}` becomes `"op":"Write","key":"x"`.
+ * `"op":{"Write":["x",7]}` stays as it is, because it does not say which argument is the key.
  */
 export function flattenEnum(record: object, text: string): object {
   if (!TAGGED.test(text)) return record;
