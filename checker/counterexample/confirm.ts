@@ -11,8 +11,9 @@ export interface ConfirmedCulprits extends Culprits {
 }
 
 /**
- * Checks again that the minimized operations (`smallest`) have no linearization. If they are few,
- * it uses brute force. Otherwise it prefers a method other than the one that found the violation.
+ * Checks again that the minimized operations (`smallest`) have no linearization. A few operations
+ * are checked by brute force. More operations get a second opinion where possible: if the general
+ * search found the violation, an engine (a fast checker for one model) confirms it, and vice versa.
  *
  * @param among the operations before minimizing. They are returned instead if time runs out.
  * @param foundBy the method that found the violation: `search` or the name of an engine

@@ -65,14 +65,15 @@ export function buildCounterexample(
   const refutation = findRefutation(partition, phase, createContext(objectModel, 1), budget);
   const { operations, search, violation, window } = refutation;
 
-  // A shortcut may have found the violation in a window: a short run of operations in the middle of
-  // the history. A window has its own model, because its start state is different.
+  // The violation may have been found in a window: a short run of operations in the middle of the
+  // history. A window need not start in the object's initial state, so it has its own model.
   const model = window === undefined ? objectModel : acceptPendingAnswers(window.model);
   const cache = new StepCache(model, operations, memoryLimitBytes);
   const context = createContext(model, 1, cache);
 
-  // A shortcut may have found the violation in a simplified history (see `Model.simplify`). That
-  // history lacks detail, so look for the first wrong answer in the original operations.
+  // The violation may have been found in a simplified history, where `append(3)` has become
+  // `cas([2], [3])` (see `Model.simplify`). That history lacks detail, so look for the first wrong
+  // answer in the original operations.
   const recorded =
     window?.isSimplified === true ? takeRecordedPrefix(partition, window.culprits) : null;
   const firstContext = recorded === null ? context : createContext(objectModel, 1, cache);
@@ -117,7 +118,7 @@ function takeRecordedPrefix(
   );
 }
 
-/** Replays `prefix`, and throws unless it explains every answer before the first wrong one. */
+/** Throws unless the order `prefix` explains every answer before the first wrong answer. */
 function expectOrder(
   { prefix, violatingOperation }: FirstViolation,
   rows: Rows | readonly Operation[],

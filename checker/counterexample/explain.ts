@@ -26,7 +26,6 @@ const MAX_LISTED_OPERATIONS = 8;
 /** The step limit of each search that an explanation needs. Reaching it takes under a second. */
 const MAX_STEPS = 200_000;
 
-/** What is known about a violation. */
 export interface Findings {
   readonly history: ObjectHistory;
   /** The verdict and evidence of the engine that found the violation, if an engine did. */
@@ -49,7 +48,10 @@ interface Reason {
   readonly isRange?: boolean;
 }
 
-/** Explains why the culprits have no linearization, and adds any caveats. */
+/**
+ * Explains why the culprits (the operations of the counterexample) have no linearization. The text
+ * may end with a caveat, such as `unless write(1) by process 2 took effect`.
+ */
 export function explainViolation(findings: Findings, context: RefuteContext): string {
   const { history, culprits, isEarliest, hasTime } = findings;
   const { text, end = '.', isRange = false } = findReason(findings, context);
@@ -64,8 +66,12 @@ export function explainViolation(findings: Findings, context: RefuteContext): st
 }
 
 /**
- * Returns the best available reason. In order of preference: an engine's explanation, the model's
- * explanation, a list of the culprits, or how far the search got.
+ * Returns the first of these reasons that is available:
+ *
+ * 1. the explanation of the engine (a fast checker for one model) that found the violation
+ * 2. the model's explanation
+ * 3. a list of the counterexample's operations, if they are few
+ * 4. how far the search got
  */
 function findReason(findings: Findings, context: RefuteContext): Reason {
   const { history, decision, culprits, first } = findings;
@@ -75,7 +81,7 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
   if (found !== null)
     return found.endsWith('.') ? { text: found.slice(0, -1) } : { text: found, end: '' };
   const { operations, clock } = history;
-  // The search may have used simplified values, so look up the recorded operation.
+  // The search may have seen `append(3)` as `cas([2], [3])`, so look up the recorded operation.
   const recorded = (operation: Operation) =>
     operations.find(({ id }) => id === operation.id) ?? operation;
   const violatingOperation = recorded(findViolatingAmong(culprits, first, context));
@@ -94,8 +100,9 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
 /**
  * Returns an engine's explanation of the violation; null if there is none.
  *
- * It runs the engines again, so that the explanation mentions only the culprits. Lists and similar
- * objects keep the original explanation: their culprits may include a read without its writes.
+ * The original explanation may mention operations that minimizing has removed. So the engines run
+ * again, on only the remaining operations. Lists and similar objects keep the original explanation,
+ * because a read of `[1, 2]` may remain without `append(1)`.
  */
 function chooseEngineExplanation(
   { decision, culprits }: Findings,
@@ -140,7 +147,7 @@ function listCulprits(
   culprits: Culprits,
   relevant: readonly JsonKey[],
 ): string {
-  // Minimizing may have turned operations into `info`, so list them as they were recorded.
+  // Cutting the history short marks running operations as `info`. List them as they were recorded.
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));
   const say = createWording(history, 'the object', listed);
@@ -153,8 +160,8 @@ function listCulprits(
 function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): string {
   const { f, process, input, output, outcome, error } = operation;
   if (error !== undefined) {
-    // A model may rewrite a failure such as `not-found` into a successful operation with another
-    // `f`. The user never recorded that `f`, so say "an operation" instead.
+    // The model may have renamed the operation: a delete that failed with `not-found` becomes a get
+    // of null. The user never recorded that get, so say "an operation" instead.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return `${name} by process ${process} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }

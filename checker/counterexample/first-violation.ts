@@ -13,15 +13,15 @@ export interface FirstViolation {
   /** An order (as operation ids) that explains every answer before the first wrong one. */
   readonly prefix: readonly number[];
   /**
-   * The latest time at which the first wrong answer can have arrived. It is set only if the budget
-   * ran out before that answer was found. `violatingOperation` is then the earliest candidate.
+   * Set only if the budget ran out before the first wrong answer was found. That answer arrived
+   * between the return of `violatingOperation` and this time, inclusive.
    */
   readonly latestAt?: number;
 }
 
 /**
- * Finds the first wrong answer, by bisecting over prefixes of the history. The answer at which the
- * search got stuck is only a lower bound, because the search looks ahead and may stop early.
+ * Finds the first wrong answer, by bisecting over prefixes of the history. One search is not
+ * enough, because the search looks ahead: a wrong 9th answer can make it get stuck at the 5th.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where the search got stuck. If null, the violation is assumed to be near the end.

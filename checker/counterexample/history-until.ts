@@ -33,8 +33,9 @@ export function toPending(operation: Operation): Operation {
 }
 
 /**
- * Returns a model that treats an `info` operation as `ok` if it has an output. `takePrefix` creates
- * such operations, and custom models do not expect them.
+ * Adapts a custom model to histories that `takePrefix` has cut short. There, a write that was still
+ * running is `info` but has an output. Custom models do not expect that, so the adapter passes the
+ * write on as `ok`.
  */
 export function acceptPendingAnswers(model: Model): Model {
   if (isBuiltIn(model)) return model;

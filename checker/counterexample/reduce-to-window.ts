@@ -36,8 +36,9 @@ export function reduceToWindow(
 }
 
 /**
- * Returns the operations in `window`, plus those that use the same values. It also keeps any
- * operation whose removal could create a false violation.
+ * Returns the operations in `window`, plus all operations on the same values. Operations that are
+ * unsafe to remove stay too. For example, without `add(1)` a correct read of a counter would look
+ * wrong.
  */
 function keepOnly(
   operations: readonly Operation[],

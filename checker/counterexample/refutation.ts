@@ -28,9 +28,9 @@ interface Refutation {
   readonly operations: readonly Operation[];
   /** The search that proved that the operations have no linearization. */
   readonly search: Search;
-  /** The violation as an engine reported it; absent if another method found it. */
+  /** Set only if an engine (a fast checker for one model) found the violation. */
   readonly violation?: EngineViolation;
-  /** The short run of operations in which a shortcut found the violation, if one did. */
+  /** Set only if the violation was found in a window: a short run of consecutive operations. */
   readonly window?: RefutedWindow;
   /** True if this violation may not be the earliest one in the history. */
   readonly mayBeLate?: boolean;
@@ -59,15 +59,15 @@ export function findRefutation(
   }
   const { window, orderedUntil } = phase;
   const found = { operations: window.operations, search, window };
-  // A shortcut can skip over an earlier violation, because the history is known to be linearizable
-  // only up to the time `orderedUntil`.
+  // The history is known to be linearizable only up to the time `orderedUntil`. If the known
+  // violation comes after that time, another violation may lie in between.
   const mayHaveSkipped = window.isSimplified !== true && search.refutedAt > orderedUntil;
   return mayHaveSkipped ? findEarliest(partition, found, context, budget) : found;
 }
 
 /**
- * Returns the earliest violation, by checking prefixes of the history. The known violation is
- * usually the earliest, so the first prefix to be checked ends just before it.
+ * Returns the earliest violation, by checking prefixes of the history. `found` is usually the
+ * earliest violation already. So the first prefix to be checked ends just before `found`.
  */
 function findEarliest(
   { subject, rows }: Partition,
@@ -88,8 +88,8 @@ function findEarliest(
   const answers = all.map(({ returnAt }) => returnAt).filter((at) => at < endAt);
   const moments = Float64Array.from(answers).sort();
   let earliest = found;
-  // Binary search over the return times. The history is linearizable up to the lower bound
-  // (`right`, as in "correct"), but not up to the upper bound (`wrong`).
+  // Binary search. The history is linearizable up to the time `moments[right]`, but not up to
+  // `moments[wrong]`. Both indexes start just outside the array.
   let [right, wrong] = [-1, moments.length];
   let mayTryLast = true;
   while (wrong - right > 1) {

@@ -13,7 +13,7 @@ export interface RefuteContext {
   readonly engines: readonly Engine[];
   readonly subject: Subject;
   readonly memoryLimitBytes: number;
-  /** True if the search or a shortcut found the violation, because no engine could. */
+  /** If true, no engine (a fast checker for one model) could decide the whole object. */
   readonly isSearched?: boolean;
   readonly cache?: StepCache | undefined;
   /** Returns true while there is time left. */
@@ -21,8 +21,8 @@ export interface RefuteContext {
 }
 
 /**
- * The size limit for skipping the engines. If they could not decide the whole object, a subset of
- * up to this many operations goes straight to the search.
+ * A subset of at most this many operations goes straight to the general search, if the engines
+ * (fast checkers for one model each) could not decide the whole object.
  */
 const MAX_OPERATIONS_WITHOUT_ENGINES = 48;
 /** The time is checked after this many steps of a search. */

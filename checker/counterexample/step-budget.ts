@@ -40,7 +40,7 @@ export class StepBudget {
 
   /** Runs the search until it ends or the budget is used up. */
   run(search: Search): Search {
-    // The search runs in batches of steps. Its final batch is free, because it is usually short.
+    // The last batch of steps is not deducted, because the search usually ends early in that batch.
     while (search.run(STEPS_PER_SLICE) === 'running' && this.take(STEPS_PER_SLICE));
     search.abandon();
     return search;

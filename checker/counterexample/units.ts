@@ -5,9 +5,13 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { createValueLookup, type ValueLookup } from './values-used.ts';
 
 /**
- * A group of operations that minimizing removes together: a read-only operation, a write that
- * nobody read, or all operations on one value. Removing such a group never turns a linearizable
- * history into a violation.
+ * A group of operations that minimizing removes together. A group is one of these:
+ *
+ * - a read-only operation
+ * - a write that nobody read
+ * - all operations on one value, such as `write(5)` and every read of 5
+ *
+ * Removing a whole group never turns a linearizable history into a violation.
  */
 export type Unit =
   | { readonly kind: 'operation'; readonly operation: Operation }
@@ -84,8 +88,9 @@ function dropOnValues(
 }
 
 /**
- * Adds to `dropped` each failed cas that might succeed once the dropped writes are gone. Keeping
- * such a cas could create a false violation.
+ * Adds to `dropped` each failed cas that might succeed once the dropped writes are gone. For
+ * example, take `write(1)`, `write(2)`, and then a failed `cas(1→3)`. Without `write(2)`, the
+ * failure of the cas would be a false violation.
  */
 function dropMismatches(
   operations: readonly Operation[],

@@ -9,11 +9,14 @@ import { isRefuted, type RefuteContext } from './refute.ts';
 
 /** The explanation names at most this many failed operations. */
 const MAX_NAMED_OPERATIONS = 3;
-/** The maximum number of failed cas operations that are tested as possible client retries. */
+/**
+ * A cas may have failed only because the client retried it after a successful first attempt. At
+ * most this many failed cas operations are tested for that.
+ */
 const MAX_RETRY_CANDIDATES = 16;
 /**
- * The longest history that is rechecked in full to see if a failed operation explains the
- * violation. In a longer one, only the culprits are rechecked, and client retries are ignored.
+ * The history is checked again as if a failed operation had taken effect. With more operations than
+ * this, only the counterexample is checked again, and a cas is never suspected of being a retry.
  */
 const MAX_OPERATIONS = 20_000;
 /** The budget of one search in a short history, in batches of steps. It lasts under a second. */

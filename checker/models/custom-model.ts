@@ -18,8 +18,12 @@ export class ModelError extends Error {
 }
 
 /**
- * Wraps a custom model in runtime checks. They throw a `ModelError` if the model mutates a state,
- * gives two different states the same key, or throws in `init` or `step`.
+ * Wraps a custom model in runtime checks. They throw a `ModelError` if the model:
+ *
+ * - mutates a state
+ * - returns a state that is not a JSON value
+ * - changes the state in an operation that `isPure` declares read-only
+ * - throws in `init` or `step`
  *
  * To detect mutation, `step` gets a copy of the state, which is then compared with the original.
  * `Object.freeze` would be slower (20 times for `slice` in V8), and sloppy-mode code ignores writes

@@ -7,8 +7,8 @@ import type { StateOperations } from './state-operations.ts';
  * Optional hints that make a model faster to check, or enable extra features. A custom model needs
  * none of them. A wrong hint can cause a wrong verdict.
  *
- * A built-in model must have `firstWrong`. It also needs `states` if its `testing.ts` lists any
- * state besides the initial one.
+ * Every built-in model must have `firstWrong`. The `testing.ts` in the model's folder lists example
+ * states. If that list has more than the initial state, the model must also have `states`.
  */
 export interface ModelHints<S = Json> {
   // Reading a history
@@ -44,9 +44,9 @@ export interface ModelHints<S = Json> {
   firstWrong?(order: Iterable<Operation>, value?: Json): Operation | null;
 
   /**
-   * Creates synthetic operations that set or test the object's state. The streaming check needs
-   * them to replay an order that starts in the middle of the history. Only built-in models have
-   * this hint.
+   * Creates synthetic operations that set or test the object's state: for a register that holds 5,
+   * `write(5)` and a read of 5. The streaming check needs these operations to replay an order that
+   * starts in the middle of the history. Only built-in models have this hint.
    */
   readonly states?: StateOperations;
 
@@ -67,8 +67,9 @@ export interface ModelHints<S = Json> {
   relevant?(operations: readonly Operation[]): readonly Operation[];
 
   /**
-   * Rewrites the operations so that they are easier to search. The rewrite may change their values,
-   * but must keep their ids. It must not change which orders are valid.
+   * Rewrites the operations so that they are easier to search. For example, `kv` turns appends into
+   * cas operations. The rewrite may change an operation's values, but must keep its id. It must not
+   * change which orders are valid.
    *
    * @param operations the operations on one object, except failed operations and unanswered reads
    * @param initial the state before the first operation
@@ -93,8 +94,8 @@ export interface ModelHints<S = Json> {
   restrict?(operation: Operation, values: ReadonlySet<JsonKey>): Operation | null;
 
   /**
-   * Describes the operations as reads and writes of a single value. Returns null if that is
-   * impossible, for example because one of them is an append.
+   * Lets the checker treat the object as a register: the result says which value each operation
+   * reads and writes. Returns null if an operation, such as an append, does not fit a register.
    */
   holding?(operations: readonly Operation[]): Holding | null;
 
@@ -178,7 +179,10 @@ export interface Holding {
 /** Operations in a form that is easier to search: see `ModelHints.simplify`. */
 export interface Simplified {
   readonly operations: readonly Operation[];
-  /** The latest return time of any operation whose answer was used for the rewrite. */
+  /**
+   * The return time of the latest answer that the rewrite relies on. For example, rewriting
+   * `append(2)` relies on the first read that saw 2.
+   */
   readonly knownAt: number;
   /** All states that the operations may lead to. */
   readonly states: readonly Json[];
@@ -194,7 +198,10 @@ export interface Simplified {
  * would leave the remaining operations without a valid order. Used only if a search is slow.
  */
 export interface Outlook<S = Json> {
-  /** The latest return time of any operation that made the look-ahead refuse a step. */
+  /**
+   * The return time of the latest answer that made `allows` return false. For example, if `add(2)`
+   * was refused because of a read that returned at time 90, this is at least 90.
+   */
   readonly refusedForAt: number;
   /** True if the look-ahead has proven that no valid order exists. Default: false. */
   readonly isHopeless?: boolean;

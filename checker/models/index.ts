@@ -16,7 +16,10 @@ import { set } from './set/set.ts';
 import { withUnknownInitialValue } from './unknown-start.ts';
 import { versionedKv } from './versioned-kv/versioned-kv.ts';
 
-/** The built-in models, such as `register`, `set` and `lock`. `namedModels` adds the presets. */
+/**
+ * The built-in models, such as `register`, `set` and `lock`. `namedModels` also has the models that
+ * imitate other checkers, such as `knossos-mutex`.
+ */
 export const models: readonly Model[] = [
   register,
   casRegister,
@@ -129,9 +132,9 @@ export function modelOfKey(model: Model, key: string | null): Model {
 /**
  * Returns the built-in model that `model` is based on, with its default initial value.
  *
- * @param needed the hint that the model must have
+ * @param needed the optional property that the model must have, such as `objectionToInitial`
  * @param lack what is missing, for the error message: `model 'x' has <lack>`
- * @throws RangeError if the model is not built in, or lacks the hint
+ * @throws RangeError if the model is not built in, or lacks that property
  */
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;

@@ -2,8 +2,9 @@ import type { Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 
 /**
- * Creates synthetic operations that set or test an object's state. To verify that an order changes
- * state `a` into state `b`, replay it between `reach(a)` and `confirm(b)`.
+ * Creates synthetic operations that set or test an object's state. For example, to verify that an
+ * order changes a register from 1 to 2, replay the order between `reach(1)` and `confirm(2)`. Here
+ * `reach(1)` is `write(1)`, and `confirm(2)` is a read of 2.
  */
 export interface StateOperations {
   /** Returns operations that take a newly created object to `state`. */
@@ -19,7 +20,6 @@ export function operation(f: string, input?: Json, output?: Json): Operation {
   return { id, process: 0, f, key: null, input, output, outcome: 'ok', callAt: at, returnAt: at };
 }
 
-/** Returns the `StateOperations` of a register-like object, given the names of its operations. */
 export function createSingleValueStates(write: string, read: string): StateOperations {
   return {
     reach: (state) => [operation(write, state)],

@@ -69,8 +69,8 @@ function explainFromAnyValue(model: Model, violation: Violation): string | null 
   const holding = model.holding?.(operations) ?? null;
   if (holding === null) return null;
   const asked = holding.asksFor(violatingOperation);
-  // For a failed cas, assume an initial value that differs from the expected one. The cas's own
-  // input, wrapped in a list, always differs.
+  // If `cas(1, 2)` failed, assume any initial value other than 1. The cas's own input in a list,
+  // `[[1, 2]]`, always differs from the expected value.
   const initialValue = asked === undefined ? [violatingOperation.input ?? null] : asked;
   return model.explain?.({ ...violation, initialValue }) ?? null;
 }

@@ -46,7 +46,7 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
   let [answered, happened] = [0, 0];
   for (let position = 0; position < rows.length; position++) {
     const outcome = outcomes[position];
-    // An operation with several sub-operations counts once.
+    // An operation that was split into parts counts once, such as a drain split into dequeues.
     if (outcome === FAIL || !isRecordedId(ids[position] as number)) continue;
     happened += 1;
     if (outcome === OK || outcome === MISMATCH) answered += 1;
@@ -88,7 +88,7 @@ function findLinearization({ subject, phase }: Partition): readonly number[] | n
   throw new Error(`internal error: ${what} that have the order ${phase.search.order.join(', ')}`);
 }
 
-/** Returns how far the search got: the most answers that any order has explained. */
+/** Returns how far the search got: the largest number of answers that one order explained. */
 function countOrdered(phase: Phase): number {
   return hasSearch(phase) ? phase.search.furthest.event : 0;
 }

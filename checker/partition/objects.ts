@@ -18,7 +18,6 @@ interface ObjectRows {
   readonly candidates: Rows;
 }
 
-/** Assigns each operation to its object, and marks those that a linearization may need. */
 interface Classification {
   /** The keys of the objects, in the order of their first operations. */
   readonly keys: readonly (string | null)[];
@@ -118,9 +117,11 @@ function classify(table: OperationTable, model: Model): Classification {
 }
 
 /**
- * Applies the model's `interpret` to every operation. A custom model gets each operation as a plain
- * object, because it may keep or copy the operation. A built-in model gets a view of the table's
- * row, which is cheaper.
+ * Applies the model's `interpret` to every operation. For example, a read that failed with
+ * `not-found` becomes a read of null.
+ *
+ * A built-in model gets each operation as a view into the table, which is cheap. A custom model
+ * gets a plain object instead, because that model may keep or copy the operation.
  */
 function interpretAll(model: Model, table: OperationTable): Rows {
   if (!isBuiltIn(model)) {

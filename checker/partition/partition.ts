@@ -20,8 +20,9 @@ import type { RefutedWindow } from '../shortcuts/windows.ts';
 import { isCandidate, splitIntoObjects } from './objects.ts';
 
 /**
- * When a search confirms an engine's violation, each time slice has at least this many steps. One
- * slice is then usually enough, so the report does not depend on the machine's speed.
+ * The minimum number of steps per time slice, while a search double-checks a violation that an
+ * engine (a fast checker for one model) reported. The search then usually ends within one slice, so
+ * the report does not depend on the machine's speed.
  */
 const MIN_VERIFYING_STEPS = 10_000;
 
@@ -34,7 +35,13 @@ interface CheckContext {
 }
 
 /**
- * How far the check of one object has got. Each arrow is a possible change of `kind`:
+ * How far the check of one object has got. Three methods can decide an object:
+ *
+ * - An *engine* is a fast checker for one model. Engines are tried first.
+ * - The *search* tries orders of the operations, as Porcupine does.
+ * - A *shortcut* interrupts a slow search to check small parts of the history on their own.
+ *
+ * Each arrow is a possible change of `kind`:
  *
  *     waiting ──an engine decides──▶ ordered or verifying
  *        │
@@ -57,7 +64,7 @@ interface Searching {
   readonly shortcuts: Shortcuts;
 }
 
-/** An engine found a violation. The search must confirm that the culprits have no valid order. */
+/** An engine found a violation. The search must confirm that `culprits` have no valid order. */
 interface Verifying {
   readonly kind: 'verifying';
   readonly search: Search;
@@ -67,8 +74,8 @@ interface Verifying {
 }
 
 /**
- * A shortcut found a window: a short run of operations that has no linearization from any start
- * state. `search` is the finished search that confirmed this.
+ * The violation was found in a window: a short run of operations that has no linearization from any
+ * start state. `search` is the finished search that confirmed this.
  */
 interface InWindow {
   readonly kind: 'window';
@@ -99,7 +106,6 @@ export class Partition {
     return this.#phase;
   }
 
-  /** The operations of `rows`, as an array. */
   get operations(): readonly Operation[] {
     return this.rows.list;
   }
@@ -154,8 +160,8 @@ export class Partition {
   }
 
   /**
-   * Switches to the shortcut's proof of the violation, because it has fewer operations. A new
-   * search must confirm that proof first.
+   * Replaces the search's proof of the violation with a proof that has fewer operations, if
+   * `shortcut` holds one. A new search must first confirm the smaller proof.
    */
   #preferSmallerProof(shortcut: Shortcut | null): void {
     if (shortcut === null) return;
@@ -212,8 +218,8 @@ class RowSubject implements Subject {
     this.#rows = rows;
   }
 
-  // `rows` is a getter so that `{ ...subject, operations }` does not copy it. Otherwise the copy
-  // would have new operations but the old rows.
+  // `rows` is a getter because a spread skips the getters of a class. With a plain field,
+  // `{ ...subject, operations }` would have the new operations but the old rows.
   get rows(): Rows {
     return this.#rows;
   }

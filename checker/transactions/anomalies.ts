@@ -4,7 +4,7 @@ import type { Anomaly, Dependency } from './result.ts';
 export interface Edge extends Omit<Dependency, 'reason'> {
   /** The key's index in `Transactions.keys`; -1 for a real-time or process edge. */
   readonly key: number;
-  /** True if this edge comes from a write order that the search chose, rather than from a read. */
+  /** True if no read proves this edge: the search assumed that one write came before another. */
   readonly isInferred?: boolean;
 }
 
@@ -20,8 +20,9 @@ export interface WrongRead {
 export interface Cycle {
   readonly edges: readonly Edge[];
   /**
-   * The edges of all cycles in the proof. The search may try several orders of the writes, and each
-   * fails with its own cycle. Empty if no search was needed.
+   * The edges of all cycles that the proof needs. If no read shows whether write A or write B came
+   * first, the search tries both orders, and each order has its own cycle. Empty if no search was
+   * needed.
    */
   readonly support: readonly Edge[];
 }

@@ -28,8 +28,9 @@ const OUT_OF_TIME =
   'the time limit ran out in the search for an order of writes that no read shows; appends to lists that are read at the end need no search';
 
 /**
- * The maximum number of optimistic attempts, which assume that writers commit in real-time order.
- * If an attempt finds a cycle, the next one drops that assumption for the transactions involved.
+ * The maximum number of attempts that assume that writers commit in real-time order, although the
+ * consistency level does not promise that. If an attempt finds a cycle, the next attempt drops the
+ * assumption for the transactions in the cycle. A final attempt assumes nothing.
  */
 const MAX_RELAXATIONS = 6;
 
@@ -114,8 +115,9 @@ function decideWith(
 }
 
 /**
- * Adds the dependency edges of every key to the graph. Skips a key if the same value was written to
- * it twice. `replay` still verifies the reads of such a key.
+ * Adds the dependency edges of every key to the graph. A key is skipped if it got the same value
+ * twice, because a read of that value does not identify the writer. `replay` still verifies the
+ * reads of a skipped key.
  */
 function addKeys(
   graph: Graph,
@@ -135,8 +137,8 @@ function addKeys(
     const finding = addReads(writes, hasSnapshots);
     if (finding !== null) return { finding, unordered, doubt };
     const chains = addKeyEdges(graph, writes, committed, hasSnapshots);
-    // Collect the keys whose writes the search must order. A list needs the search only under
-    // snapshot isolation, which forbids concurrent appends to one key.
+    // Collect the keys with writes whose order no read reveals. The search must order those writes.
+    // For a list, that matters only under snapshot isolation, which forbids concurrent appends.
     const mayOverlap = writes.isList ? consistency === 'snapshot-isolation' : hasSnapshots;
     if (mayOverlap && chains.length > 1) unordered.push(chains);
   }

@@ -156,8 +156,8 @@ export class Explainer {
     const version =
       kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
-    // Add the writers of this version and of the earlier ones. They prove the order of the
-    // versions, because each writer read the value that it overwrote.
+    // Add the transactions that wrote this value and the earlier values of the register. Each of
+    // these writers read the value that it overwrote, which proves the order of the values.
     const rows = [from, to];
     for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);

@@ -166,8 +166,8 @@ class Database {
   }
 
   /**
-   * True if index `at` of `#values` is a boundary between transactions. A list read must end at
-   * one, because it sees all appends of a transaction or none.
+   * True if index `at` of `#values` is a boundary between two transactions' writes. A list read
+   * must end at a boundary: if one transaction appended 1 and 2, no other may read `[1]`.
    */
   #isState(key: number, at: number): boolean {
     return at === this.#starts[key] || this.#commits[at - 1] !== this.#commits[at];

@@ -83,8 +83,9 @@ export class Transactions {
   }
 
   /**
-   * True if an event's `key` field is only a label that repeats a key from its steps. False for
-   * `jepsen.independent` histories, where each `key` names a separate set of objects.
+   * True if an event's `key` field only repeats a key from its steps, as in `"key":"x"` with
+   * `[["r","x",null]]`. False for `jepsen.independent` histories. There, x in an event with
+   * `"key":1` and x in an event with `"key":2` are different objects.
    */
   #areKeysLabels(): boolean {
     for (let row = 0; row < this.table.length; row++) {

@@ -76,8 +76,8 @@ function listInitialSums(operations: readonly Operation[], max: number): number[
   for (const { f, input, callAt, returnAt } of operations) {
     if (f !== 'add' || callAt > first.returnAt) continue;
     if (returnAt < first.callAt) left -= Number(input);
-    // This add overlaps the first read, so keep each sum with and without it. If there is no other
-    // read, one start value is enough.
+    // This add overlaps the first read, so keep each sum with and without the add. A history with
+    // only one read can skip that: any start value that explains the read will do.
     else if (reads.length > 1) for (const sum of [...sums]) sums.add(sum + Number(input));
     if (sums.size > max) return null;
   }

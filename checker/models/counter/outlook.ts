@@ -3,13 +3,14 @@ import type { Operation } from '../../history/operation.ts';
 import type { Outlook } from '../hints.ts';
 import { SingleReadOutlook } from './possible-sums.ts';
 
-/** The maximum number of sums of adds to track. Beyond that, the look-ahead allows the step. */
+/** `#canAddUpTo` tracks at most this many sums. With more, it assumes the target is reachable. */
 const MAX_SUBSET_SUMS = 8;
 
 /**
- * Creates the search's look-ahead for a counter. If all adds have the same sign, the reads must
- * take effect in the order of their results, so the next read is known. The look-ahead refuses an
- * add that makes the result of that read unreachable.
+ * Creates a look-ahead that keeps the search out of dead ends. If all adds have the same sign, the
+ * reads must take effect in the order of their results. So the next read is known, and an add must
+ * leave its result reachable. For example, if the counter is 4 and the next read saw 5, then
+ * `add(2)` is refused.
  *
  * @returns null for a history with adds of both signs, unless it has exactly one read
  */

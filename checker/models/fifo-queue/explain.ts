@@ -56,8 +56,9 @@ export interface NeverEmpty<Item = QueueItem> {
   /** At each moment of the dequeue, at least one of these items was certainly in the queue. */
   readonly cover: readonly Item[];
   /**
-   * An item that the same drain removed earlier, or null. The drain cannot have found the queue
-   * empty before this item was enqueued, so `cover` leaves out that time.
+   * An item that the same drain took before it found the queue empty, or null. For example, a drain
+   * that returned `[5]` can have found the queue empty only after 5 was enqueued. So `cover` leaves
+   * out the time before that enqueue.
    */
   readonly after: Item | null;
 }

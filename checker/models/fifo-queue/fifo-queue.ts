@@ -66,8 +66,8 @@ function stepQueue(state: Json, operation: Operation): Json | typeof REFUSED {
   if (foundEmpty(operation)) return queue.length === 0 ? state : REFUSED;
   const [first, ...rest] = queue;
   if (first === undefined) return REFUSED;
-  // A dequeue without an output may take any value. Even a crashed dequeue can have an output:
-  // cutting a history short marks the running operations as crashed, but keeps their outputs.
+  // A dequeue without an output may take any value. An `info` dequeue can have an output: when
+  // `takePrefix` cuts a history short, a running dequeue becomes `info` but keeps its output.
   const isTaken = operation.output === undefined || sameJson(first, operation.output);
   return isTaken ? rest : REFUSED;
 }
@@ -117,7 +117,7 @@ function dropUnseenEnqueues(operations: readonly Operation[]): readonly Operatio
   if (!operations.some(({ outcome }) => outcome === 'info')) return operations;
   const taken = new Set<JsonKey>();
   for (const { f, outcome, output } of operations) {
-    // A crashed dequeue can have an output too, if the history was cut short while it ran.
+    // An `info` dequeue has an output if it was running where `takePrefix` cut the history short.
     if (f === 'dequeue' && (outcome === 'ok' || output !== undefined))
       taken.add(jsonKey(output ?? null));
   }

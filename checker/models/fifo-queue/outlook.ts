@@ -10,20 +10,20 @@ const MAX_EMPTY_CHECK_STEPS = 5_000_000;
 /** Statistics on the enqueues and dequeues of one value. */
 interface QueueValue {
   /**
-   * One index into `Deadlines` for each dequeue that returned this value, earliest first. The nth
-   * enqueue of the value meets the nth of these deadlines.
+   * The deadlines (return times) of the dequeues that returned this value, earliest first, as
+   * indexes into `Deadlines`. The first enqueue of 5 serves the first dequeue of 5, and so on.
    */
   readonly deadlines: number[];
   /** The number of enqueues of this value in the order built so far. */
   enqueued: number;
   /**
-   * How many answered dequeues can remove this value in time: they were called at or before the
-   * earliest unmet deadline.
+   * How many dequeues that returned this value were called by the time `Deadlines.first`. That is
+   * the earliest return of a dequeue that the order built so far cannot serve yet.
    */
   takers: number;
   /**
-   * The copies of this value that are left for crashed dequeues: the number of enqueues minus the
-   * number of answered dequeues, over the whole history.
+   * How many copies of this value crashed dequeues may take. For example, if the whole history has
+   * three enqueues of 5, and two dequeues returned 5, then one copy is spare.
    */
   spare: number;
   /** How many copies of this value were taken by crashed dequeues in the order built so far. */
@@ -32,7 +32,6 @@ interface QueueValue {
   lastAt: number;
 }
 
-/** Creates the search's look-ahead for a queue: see `QueueOutlook`. */
 export function createQueueOutlook(operations: readonly Operation[]): Outlook {
   return new QueueOutlook(operations);
 }
@@ -237,7 +236,10 @@ function findOrAdd(values: Map<JsonKey, QueueValue>, json: Json | undefined): Qu
   return value;
 }
 
-/** Tracks which deadlines are met, and finds the earliest unmet one. */
+/**
+ * Tracks the deadlines: the return times of the answered dequeues. The deadline of a dequeue of 5
+ * is *met* once the order built so far has an enqueue of 5 for that dequeue.
+ */
 class Deadlines {
   readonly #times: readonly number[];
   readonly #isMet: boolean[];

@@ -6,8 +6,8 @@ import { comparedValue, isRead, registerHolding } from '../register/facts.ts';
 import { dropUnobservedWrites } from '../register/relevance.ts';
 
 /**
- * The `f` that `rewriteAppendsAsCas` gives to an append whose value nobody observed. Such an
- * operation writes the placeholder `[]`, because nobody reads the real list.
+ * The `f` that `rewriteAppendsAsCas` gives to `append(7)` if no read or cas saw the 7. Nobody reads
+ * the list that this append produces, so the operation writes the placeholder `[]` instead.
  */
 export const UNREAD_APPEND = 'append unread';
 
@@ -48,8 +48,8 @@ export function rewriteAppendsAsCas(
       const known = seen.get(jsonKey(one));
       return known !== undefined && sameJson(known.before, before);
     });
-    // If this list contradicts another answer, keep the violation: turn the list into a value that
-    // no operation writes, `[last, last]`.
+    // Reads of `[1, 2]` and `[3, 2]` contradict each other, and shortening both to `[2]` would hide
+    // that. So one of the lists becomes `[2, 2]`, a value that no operation writes.
     return isSeen ? [last] : [last, last];
   };
   let knownAt = Number.NEGATIVE_INFINITY;
@@ -197,8 +197,9 @@ function listAppends(
 }
 
 /**
- * True if an append can extend `value`, so that writing it matters even if nobody reads it. False
- * for `[]`, which is only the placeholder that an `UNREAD_APPEND` writes.
+ * True if a write of `value` matters even if nobody reads it, because an append can extend the
+ * value. That holds for null and for lists, except for `[]`. Here `[]` is only the placeholder that
+ * an unread append writes (see `UNREAD_APPEND`).
  */
 function isNeeded(value: Json): boolean {
   return value === null || (isList(value) && value.length > 0);

@@ -7,7 +7,7 @@ import { explainRegister } from '../register/explain.ts';
 import { registerHolding } from '../register/facts.ts';
 import { hasAppend } from './appends.ts';
 
-/** Explains a violation with the register's or the list's explainer; null if neither applies. */
+/** Explains a violation by treating the key as a register or a list; null if neither works. */
 export function explainKv(violation: Violation): string | null {
   const { operations, violatingOperation } = violation;
   if (!hasAppend(operations)) return explainRegister(violation);

@@ -18,8 +18,9 @@ export function nameLockOperation(operation: Operation): Meaning {
 }
 
 /**
- * Interprets lock errors. Two failures reveal the lock's state, and so become `mismatch`: an
- * acquire of a lock that was held, and a release by a process that did not hold it.
+ * Interprets lock errors. An acquire that failed with `locked`, or a release that failed with
+ * `not-held`, reveals the lock's state. The operation gets the outcome `mismatch`, like a failed
+ * cas: it changed nothing, but the checker must explain its answer.
  */
 export function interpretLock(operation: Operation): Meaning {
   const meaning = nameLockOperation(operation);

@@ -57,8 +57,8 @@ export function createOperationBy(holder: Json, f: string): Operation {
  * Drops a crashed acquire if its process never releases the lock afterwards. Such an acquire could
  * only block others, so no valid order needs it.
  *
- * A history with a refused operation is returned unchanged: a crashed acquire may explain the
- * refusal.
+ * Nothing is dropped if any operation failed with `locked` or `not-held`: a crashed acquire may be
+ * the reason why the lock was taken.
  */
 export function dropUnreleasedCrashedAcquires(
   operations: readonly Operation[],

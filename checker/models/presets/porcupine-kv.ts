@@ -71,7 +71,8 @@ export const porcupineKv: Model = {
 function stepText(state: Json, { f, input = '', output }: Operation): Json | typeof REFUSED {
   if (f === 'get') return output === state || sameJson(output ?? '', state) ? state : REFUSED;
   if (f === 'append') return text(state) + text(input);
-  // `rewriteTextsAsRegister` turns each append into either an `UNREAD_APPEND` or a `cas`.
+  // The other operations come from `rewriteTextsAsRegister`. It turns an append into a `cas` if a
+  // get saw the appended string, and otherwise into an `UNREAD_APPEND`.
   if (f === 'put' || f === UNREAD_APPEND) return input;
   const [from = '', to = ''] = isList(input) ? input : [];
   return sameJson(state, from) ? to : REFUSED;

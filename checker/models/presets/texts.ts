@@ -11,8 +11,8 @@ const LIST_KEY_PREFIX = '\0';
 
 /**
  * Rewrites the history of a string-valued key as a register history, which has far fewer states.
- * First it splits the result of each get into a list of the strings that were put and appended.
- * Then it passes the history to `rewriteAppendsAsCas`.
+ * First, strings become lists: after `append("a")` and `append("b")`, a get of "ab" becomes a get
+ * of `["a", "b"]`. Then `rewriteAppendsAsCas` rewrites the history of lists.
  *
  * @param initial the string before the first operation
  * @returns null if an answer can be split in several ways
@@ -75,7 +75,7 @@ function restoreTexts(operation: Operation): Operation {
   return { ...operation, input: restoreText(input ?? null) };
 }
 
-/** Strings grouped by length. This makes it fast to find those that occur at a given offset. */
+/** Strings grouped by length. Finding the strings at one offset takes one lookup per length. */
 type TextsByLength = Map<number, Set<string>>;
 
 /** Splits the result of a get into the strings that were put and appended. */
@@ -110,8 +110,9 @@ class TextSplitter {
   #divide(text: string): Json | 'several' {
     if (text === '') return null;
     /**
-     * The parts of `text` found so far, as a map from end offset to start offset. A part is the
-     * argument of a put or append. `'several'` means that more than one split ends there.
+     * The arguments of puts and appends found in `text` so far, as a map from end offset to start
+     * offset. If "abc" splits into "a" and "bc", then 1 maps to 0, and 3 maps to 1. `'several'`
+     * means that the text up to this offset can be split in more than one way.
      */
     const from = new Map<number, number | 'several'>([[0, 0]]);
     const reach = (begin: number, texts: TextsByLength) => {

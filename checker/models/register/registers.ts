@@ -21,7 +21,6 @@ import { dropUnobservedWrites } from './relevance.ts';
 const WITHOUT_CAS = ['read', 'write'];
 const WITH_CAS = [...WITHOUT_CAS, 'cas'];
 
-/** The properties that the models `register` and `cas-register` share. */
 const common: Omit<Model<Json>, 'name' | 'describe' | 'objection'> = {
   perKey: true,
   onlyValuesCount: true,
@@ -153,7 +152,6 @@ export function verifyRegisterOrder(
   return null;
 }
 
-/** Compares lists and objects by their JSON text. */
 function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object') return false;

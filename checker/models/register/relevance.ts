@@ -34,8 +34,8 @@ interface CrashedWrites {
 }
 
 /**
- * Groups the crashed writes by the value that they write. It leaves out writes that must be kept in
- * any case, such as one that may have made a cas fail.
+ * Groups the crashed writes by the value that they write. Writes that must be kept in any case are
+ * left out. For example, a crashed `write(2)` may be the reason why `cas(1, 3)` failed.
  */
 function groupCrashedByValue(
   operations: readonly Operation[],

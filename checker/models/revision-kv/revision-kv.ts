@@ -28,8 +28,8 @@ export const revisionKv: Model<Json> = {
   init: () => null,
   step: stepRevisionKv,
   keyOf: jsonKey,
-  // A get is not pure, because it can change the model's state: after a crashed put, it replaces
-  // the unknown revision with the one that it saw.
+  // A get can change the model's state, so it is not pure. After a crashed put, the state may say
+  // "revision 5 or higher". A get that saw revision 8 changes that to "revision 8".
   isPure: ({ outcome }) => outcome === 'mismatch',
   interpret: interpretVersions,
   interpretsOnlyErrors: true,

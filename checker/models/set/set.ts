@@ -142,8 +142,8 @@ function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] 
  * @returns the first operation of the order whose answer is impossible, or null
  */
 function verifySetOrder(order: Iterable<Operation>): Operation | null {
-  // Maps each element of the set to the value of `reads` when it was last added or read. This
-  // detects a read that returns an element twice.
+  // The keys are the elements of the set. Reads are numbered, and each read stamps its number on
+  // the elements that it returned. A read that finds its own stamp has returned an element twice.
   const elements = new Map<string | number, number>();
   let reads = 0;
   for (const operation of order) {

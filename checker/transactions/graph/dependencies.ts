@@ -2,7 +2,10 @@ import type { OperationTable } from '../../history/table/table.ts';
 import type { Version, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
-/** A sequence of versions of one key, in which each version directly follows the previous one. */
+/**
+ * Versions of one key that are known to follow each other directly. For example, if T1 writes 1,
+ * and T2 reads 1 and writes 2, then the versions 1 and 2 form a chain.
+ */
 export interface Chain {
   readonly key: number;
   /** The rows of the transactions that wrote the chain's first and last version. */
@@ -53,8 +56,8 @@ function addVersionEdges(
   { row, readers, next }: Version,
   hasSnapshots: boolean,
 ): void {
-  // Only lists need a ww edge between consecutive writers. In a register, the next writer has also
-  // read this version, so a wr edge already orders the two.
+  // Only lists need a ww edge between consecutive writers. In a register, `next` is known only
+  // because its writer read this version. That read already gives a wr edge between the writers.
   if (row >= 0 && next !== null && isList && next.seenBy >= 0)
     graph.add(row, graph.snapshotNode(next.row), WW, key);
   for (const reader of readers) {

@@ -3,7 +3,7 @@ import type { Chain } from './dependencies.ts';
 import { type Graph, RW, WW } from './graph.ts';
 import type { NodeOrder } from './node-order.ts';
 
-/** A decision that one chain of versions comes before another. */
+/** A decision that one chain (a run of consecutive writes to a key) comes before another. */
 interface Choice {
   readonly early: Chain;
   readonly late: Chain;
@@ -15,8 +15,9 @@ interface Choice {
 interface Conflict {
   readonly edges: readonly Edge[];
   /**
-   * The cycles found earlier that this cycle depends on. Each of them forced a choice, and that
-   * choice added an edge to this cycle.
+   * The earlier cycles that this cycle depends on. For example, "write A before write B" caused a
+   * cycle, so the search put B before A. If this cycle uses the edge from B to A, the earlier cycle
+   * is listed here.
    */
   readonly reasons: readonly Conflict[];
   /** The indices in `#choices` of the guesses that this cycle depends on. */
@@ -24,8 +25,9 @@ interface Conflict {
 }
 
 /**
- * Orders the writes that no read has ordered. Reads link the versions of a key into chains, and the
- * chains of one key must follow each other without overlap.
+ * Orders the writes whose order no read reveals. For example, T1 writes 1, T2 reads 1 and writes 2,
+ * and T3 writes 3 without reading. Then 1, 2 is a *chain* of consecutive versions, and 3 is a
+ * second chain. Chains of one key must not overlap, so the order is either 1, 2, 3 or 3, 1, 2.
  *
  * The problem is NP-complete, but sorting the transactions by return time is usually almost right.
  * So the search starts from that order. Where two chains overlap, it guesses which comes first, and
@@ -52,8 +54,9 @@ export class WriteOrders {
    * @returns a cycle if there is no such order, or `'late'` if time runs out
    */
   search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
-    // Make all forced choices before the first guess. Otherwise the search could backtrack on
-    // unrelated keys for a long time before it finds a simple violation.
+    // First settle every pair of writes that has only one order without a cycle, and only then
+    // guess. Otherwise the search could backtrack on unrelated keys for a long time before it finds
+    // a simple violation.
     let mayGuess = false;
     for (let isSettled = false; !isSettled; ) {
       const known = this.#choices.length;
@@ -70,7 +73,8 @@ export class WriteOrders {
   }
 
   /**
-   * Tries two chains in both orders. If exactly one order avoids a cycle, it keeps that order.
+   * Tries two chains (runs of consecutive writes to a key) in both orders. If exactly one order
+   * avoids a cycle, that order is kept.
    *
    * @returns a cycle if neither order works, otherwise null
    */
@@ -174,8 +178,8 @@ export class WriteOrders {
   }
 
   /**
-   * Builds the violation for two chains that cause a cycle in both orders. It reports the first of
-   * the two cycles, which is easier to follow.
+   * Builds the violation after both "A before B" and "B before A" led to a cycle, where A and B are
+   * runs of writes. The result shows the cycle that was found first, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);

@@ -23,8 +23,8 @@ export interface Plan {
 }
 
 /**
- * How many retired keys the database keeps for each key in use. A slow transaction may still access
- * a retired key.
+ * A key is replaced after `writesPerKey` writes, but a slow transaction may still access the old
+ * key. So the database keeps this many predecessors of each key in use.
  */
 const KEPT_GENERATIONS = 1000;
 

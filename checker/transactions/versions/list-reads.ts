@@ -14,15 +14,16 @@ export function formatList(list: readonly Json[], end: number = list.length): st
 }
 
 /**
- * Maps the reads of one list to versions. The longest read defines the order of the versions, and
- * every other read must be a prefix of it.
+ * Finds out which version of a list each read saw. A version is the list after one transaction's
+ * appends. The longest read defines the order of the versions, and every other read must be a
+ * prefix of the longest.
  */
 export class ListReads {
   readonly #writes: Writes;
   #longest: readonly Json[] = [];
   /**
-   * For each element of the longest read, the version that appended it. Elements are counted from
-   * 1; entry 0 is the initial, empty version.
+   * The initial version, then for each element of the longest read the version that appended it. If
+   * T1 appended 1 and 2, and T2 appended 3, a read of `[1, 2, 3]` gives `[initial, T1, T1, T2]`.
    */
   readonly #owners: Version[];
 
@@ -108,8 +109,8 @@ export class ListReads {
   }
 
   /**
-   * Reports a wrong read of a list. A duplicate or uncommitted element in the list takes priority
-   * over the anomaly that the caller names.
+   * Reports a wrong read of a list as the anomaly `name`. If the list has a duplicate or
+   * uncommitted element, that element is reported instead.
    */
   #wrong(
     name: WrongRead['name'],

@@ -11,8 +11,9 @@ import { Version, Writes } from './writes.ts';
 const NOTHING: readonly Json[] = [];
 
 /**
- * Records which transactions read each version of a key. Also links the versions whose order
- * follows from those reads.
+ * Records which transactions read each version of a key. A version is the key's state after one
+ * transaction's writes. Also links versions whose order the reads reveal: a read of `[1, 2]` puts
+ * the version that appended 2 right after the version that appended 1.
  *
  * @param hasSnapshots true if each transaction reads from one snapshot, and aborts if it would
  *   overwrite newer data
@@ -80,7 +81,8 @@ function findRegisterVersion(
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key that is never written may really be a list, so a read may return `[]`.
+  // A key that nobody writes is treated as a register, but the client may use it as a list. So a
+  // read of `[]` counts as a read of the initial version.
   const isEmptyList =
     versions.length === 0 &&
     sameJson(value ?? NOTHING, NOTHING) &&

@@ -20,7 +20,7 @@ export class Version {
    * [1, 2] also counts for the earlier version [1].
    */
   seenBy = -1;
-  /** The adjacent versions, if reads reveal them. */
+  /** The versions directly before and after this version; null if no read reveals them. */
   previous: Version | null = null;
   next: Version | null = null;
 
