@@ -73,12 +73,15 @@ export interface Engine {
 }
 
 /**
- * The most culprits that are verified unchanged. With more, each read of a set or list is first cut
- * down to the elements that show the violation, which is faster.
+ * A violation of a set or list with at most this many operations is verified as it is. With more,
+ * each read is first reduced to the elements that show the violation, which is faster.
  */
 const MAX_UNRESTRICTED_CULPRITS = 10;
 
-/** Removes from the culprits all set or list elements that the violation does not need. */
+/**
+ * Strips the violating operations (`culprits`) of all set or list elements that do not matter. If
+ * only element 1 matters, a read of [1, 2] becomes a read of [1], and add(2) is dropped.
+ */
 export function restrictCulprits(
   culprits: readonly Operation[],
   decision: ViolationDecision,

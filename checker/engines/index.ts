@@ -37,10 +37,10 @@ interface EngineDecision {
  *
  * An engine lists its models by name, but the name alone is not trusted:
  *
- * - A custom model may reuse a built-in name. It gets only the witness engine, which tests the
- *   order of the replicated log against the model itself.
- * - A built-in model may have a non-default initial value. It gets the witness engine and the
- *   register engine `zones`, because the other engines assume the default.
+ * - A custom model may reuse a built-in name. It gets only the `witness` engine, which is safe for
+ *   any model: it replays the operations in the order of the store's replicated log.
+ * - A built-in model may have a non-default initial value. It gets `witness` and the register
+ *   engine `zones`, because the other engines assume the default.
  *
  * @returns null if no engine can decide this history, which leaves it to the search
  */

@@ -13,8 +13,8 @@ const TRIES_PER_OPERATION = 20;
 const CHEAP_MODELS: readonly Model[] = [register, casRegister, kv];
 
 /**
- * Creates an engine that tries the order in which the replicated log applied the operations. The
- * log is not trusted: its order counts only if it passes a replay.
+ * Creates an engine that tries just one order: the order of the store's replicated log, which
+ * operations report as `logIndex`. The log is not trusted: its order must pass a replay.
  *
  * A read may share the `logIndex` of a write, and then comes after that write. A crashed operation
  * has no log index, so it is inserted where an answer would be impossible without it.

@@ -4,8 +4,8 @@ import type { Model } from '../models/model.ts';
 import { Search, type SearchOptions } from './search.ts';
 
 /**
- * A history with fewer operations than this is not simplified, because that rarely pays off. The
- * limit does not apply if the caller sets `hardAfter`.
+ * `model.simplify` is skipped for a history with fewer operations than this, because it rarely pays
+ * off there. This limit is ignored if the caller sets the option `hardAfter`.
  */
 const MIN_OPERATIONS_TO_SIMPLIFY = 100;
 

@@ -5,8 +5,8 @@ const FIRST_CAPACITY = 16;
 const NO_ROWS: Int32Array = new Int32Array(0);
 
 /**
- * The size of `spare`, in 32-bit words. Searches reuse that hash table, because a short search
- * would otherwise spend most of its time allocating one.
+ * The size of the hash table that searches reuse (`spare`), in 32-bit words. Without reuse, a short
+ * search would spend most of its time allocating a table.
  */
 const SPARE_WORDS = 2048;
 /** A hash table that searches reuse to avoid allocations. Null while a search uses it. */
@@ -36,12 +36,13 @@ function release(rows: Int32Array, words: number): void {
 }
 
 /**
- * The configurations that the search has visited. Each is a row of 32-bit words (event, state,
- * mask) in one hash table with open addressing.
+ * The search's visited set, like Porcupine's cache. An entry is a "configuration": the index of the
+ * next return, the object's state, and a bit mask of the linearized pending operations. Each entry
+ * is a row of 32-bit words in one hash table with open addressing.
  *
- * Configuration A dominates B if they are equal except that A has linearized only a subset of B's
- * crashed operations. Every order that continues from B also continues from A, so a dominated
- * configuration is not added.
+ * Suppose that configurations A and B differ only in that B has also used up a crashed write(3).
+ * Every order that continues from B also continues from A. We say that A "dominates" B, and B is
+ * not added if the set has A.
  *
  * If there is no memory for a larger table, new configurations replace old ones. The search may
  * then visit a configuration again, but it never misses one.
@@ -49,7 +50,8 @@ function release(rows: Int32Array, words: number): void {
 export class ConfigurationSet {
   readonly #memory: Memory;
   /**
-   * The length of the hash key, in 32-bit words: a whole row except the bits of crashed operations.
+   * How many 32-bit words at the start of a row are hashed. The rest of the row is not hashed: it
+   * says which crashed operations are linearized.
    */
   readonly #keyWords: number;
   readonly #width: number;
@@ -67,7 +69,10 @@ export class ConfigurationSet {
     this.#memory = memory;
   }
 
-  /** Adds a configuration. Returns false if the set has it already, or one that dominates it. */
+  /**
+   * Adds an entry. Returns false if the set has it already, or has an entry that differs only by
+   * using a subset of its crashed operations.
+   */
   add(event: number, state: number, mask: ArrayLike<number>): boolean {
     const isFull = this.#size * 2 >= this.#capacity && !this.#grow();
     if (this.#capacity === 0) return true;

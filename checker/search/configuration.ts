@@ -7,9 +7,9 @@ interface StepObserver {
 }
 
 /**
- * The search's current configuration: which return comes next, and which pending operations are
- * linearized. The object's state is stored elsewhere. The search mutates this instance in place,
- * and backtracks with `undoTo`.
+ * Where the search currently is in the history: which return comes next, and which pending
+ * operations are linearized. The object's state is stored elsewhere. The search mutates this
+ * instance in place, and backtracks with `undoTo`.
  */
 export class Configuration {
   /** The index of the next return in `Timeline.returnOrder`. */
@@ -25,11 +25,11 @@ export class Configuration {
   readonly #timeline: Timeline;
   readonly #pending: number[];
   /**
-   * One bit per slot, set if the slot is open: its operation is pending, is not yet linearized, and
-   * is not waiting for an earlier sub-operation.
+   * A bit set of the pending operations that can be linearized next. An operation's bit is clear if
+   * it is linearized already, or must wait for an earlier sub-operation (see `Sequences`).
    */
   readonly #open: number[];
-  /** For each class of identical crashed operations, how many of them are linearized. */
+  /** Entry i counts the linearized operations among the identical ones in `Timeline.crashed[i]`. */
   readonly #used: number[];
 
   constructor(timeline: Timeline) {
@@ -58,14 +58,15 @@ export class Configuration {
     return ((this.#open[slot >>> 5] ?? 0) & (1 << (slot & 31))) !== 0;
   }
 
-  /** Returns the position of the pending operation that occupies the slot. */
+  /** Returns the pending operation with bit number `slot`, as an index into the operations. */
   openIn(slot: number): number {
     return this.#pending[slot] ?? NONE;
   }
 
   /**
-   * Returns the first open slot at or after `from`. A slot is open if its operation can be
-   * linearized next. Returns the total number of slots if none is open.
+   * Iterates over the pending operations that can be linearized next. Each pending operation has a
+   * bit number, called its slot. Returns the first slot at or after `from` whose operation can go
+   * next, or `Timeline.slots` if there is none.
    */
   nextOpen(from: number): number {
     const { slots, slotWords } = this.#timeline;
@@ -81,19 +82,18 @@ export class Configuration {
   }
 
   /**
-   * True if at least one crashed operation of a group has been called by now.
-   *
-   * @param number the index of the group in `Timeline.crashed`; the earliest group comes first
+   * True if any operation in `Timeline.crashed[number]` has been called by now. That array groups
+   * identical crashed operations, and is sorted by the first call in each group.
    */
   hasCrashed(number: number): boolean {
     return (this.#timeline.crashed[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
-   * Returns the next crashed operation to try from the group `Timeline.crashed[number]`: the first
-   * that has been called but not linearized.
+   * Picks the next operation to try among the identical crashed operations in
+   * `Timeline.crashed[number]`. It is the first that has been called but is not linearized.
    *
-   * @param skipped how many such operations to skip
+   * @param skipped 0 for that first operation, 1 for the second, and so on
    * @returns an index into `Timeline.operations`, or NONE
    */
   crashedCandidate(number: number, skipped = 0): number {
@@ -106,15 +106,14 @@ export class Configuration {
     return this.#isSet(this.#slot(position));
   }
 
-  /** Adds a pending operation to the order. */
   linearize(position: number): void {
     this.#toggle(position, 1);
     this.trail.push(position);
   }
 
   /**
-   * Moves past the next return. The returning operation must be linearized already, and its slot
-   * becomes free.
+   * Moves past the next return. The returning operation must be linearized already. Its bit in
+   * `mask` is cleared, so that a later operation can reuse the bit.
    */
   passReturn(): void {
     const { calledBefore } = this.#timeline;
@@ -159,13 +158,13 @@ export class Configuration {
   }
 
   /**
-   * Puts a called operation into its slot, or takes it out again when the search backtracks.
+   * Marks an operation as pending when the search reaches its call, or undoes that on backtracking.
    *
-   * @param pending the new content of the slot: the operation's position, or NONE to empty it
+   * @param pending `position` to mark the operation, or NONE to undo that
    */
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
-    // A sub-operation that has a predecessor stays blocked until that predecessor is linearized.
+    // A sub-operation, such as the second dequeue of a drain, must wait for the one before it.
     if (this.#timeline.sequences?.follows(position) !== true) this.#toggleOpen(position);
   }
 

@@ -6,18 +6,21 @@ const NO_CLASSES: readonly number[] = [];
 const UNKNOWN = -2;
 const VARIOUS = -3;
 
-/** Caches the effects of crashed operations. A class is a group of identical crashed operations. */
+/**
+ * Caches the effects of crashed operations on the state. Identical crashed operations are handled
+ * as one "class": for example, all crashed calls of write(3).
+ */
 export class CrashedClasses {
   readonly states: States;
   readonly #kinds: readonly number[];
   readonly #kindCount: number;
   readonly #neededBy = new Map<number, readonly number[]>();
   /**
-   * The resulting state of each class of crashed operations: write(3) always results in 3. VARIOUS
-   * marks a class whose result depends on the previous state, such as an append.
+   * For each group of identical crashed operations, the state that they produce: write(3) always
+   * produces 3. VARIOUS if the result depends on the previous state, as for an append.
    */
   readonly #results: number[];
-  /** The classes of crashed operations whose resulting state depends on the previous state. */
+  /** The crashed operations, such as appends, whose result depends on the previous state. */
   readonly #dependent: number[] = [];
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
@@ -34,8 +37,11 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations that are worth trying right before an operation of
-   * this kind. For example, a read of 3 needs a crashed write(3) if `state` is 1.
+   * Returns the crashed operations that are worth trying right before a given operation. For
+   * example, if the register holds 1 and the operation is a read of 3, a crashed write(3) is.
+   *
+   * @param kind the id that the given operation has in `Kinds`
+   * @returns indexes into `Timeline.crashed`
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -49,8 +55,9 @@ export class CrashedClasses {
   }
 
   /**
-   * True if a chain of crashed operations may reach a state that no single one reaches. Two appends
-   * can do that; two writes cannot.
+   * True if several crashed operations in a row may reach a state that none of them reaches alone.
+   * For example, append(1) and append(2) together give [1, 2]. But write(1) and write(2) together
+   * give the same state as write(2) alone.
    */
   mayCombine(state: number): boolean {
     if (this.#dependent.length > 0 || this.#combined.has(state)) return this.#dependent.length > 0;
@@ -64,8 +71,11 @@ export class CrashedClasses {
   }
 
   /**
-   * Returns the classes of crashed operations whose result depends on the state, such as appends.
-   * They are found by testing each class in the two given states, and in those of earlier calls.
+   * Returns the crashed operations whose result depends on the previous state, such as appends. To
+   * find them, it applies each crashed operation to `before` and to `after`, and compares the
+   * results with each other and with those of earlier calls.
+   *
+   * @returns indexes into `Timeline.crashed`
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);
@@ -74,8 +84,8 @@ export class CrashedClasses {
   }
 
   /**
-   * Applies each class of crashed operations to `state`. A class is added to `#dependent` as soon
-   * as it has produced two different results.
+   * Applies each distinct crashed operation to `state`. If an operation gave a different result for
+   * another state, it is added to `#dependent`.
    */
   #compare(state: number): void {
     if (this.#compared.has(state)) return;

@@ -5,17 +5,17 @@ import { NONE, type Timeline } from './timeline.ts';
 /** The value of `Frame.#next` that means "try the operation that returns next". */
 const REQUIRED = -1;
 
-/** A stack frame of the search: a configuration, and which candidates have been tried from it. */
+/** A stack frame of the depth-first search. It remembers which operations were tried from here. */
 export class Frame {
   readonly state: number;
-  /** The length of the trail (the search's undo log) at this configuration. */
+  /** The length of the search's undo log when this frame was pushed. */
   readonly trail: number;
   /**
-   * The next read of a list or string, as an index into `Timeline.operations`. The state must stay
-   * a prefix of that read's result. NONE if no read constrains the state.
+   * Only for lists and strings: the next read, as an index into `Timeline.operations`. If that read
+   * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
    */
   readonly answer: number;
-  /** The crashed operations to try from this configuration. Only a hard search uses this. */
+  /** The crashed operations to try from here. Used only after the search restarts with pruning. */
   insertions: Insertions | null = null;
   /**
    * A cursor over the operations to try, in this order: the one that returns next, the other

@@ -2,11 +2,11 @@ import type { Operation } from '../history/operation.ts';
 import type { Configuration } from './configuration.ts';
 import { listTrailIds, NONE, type Timeline } from './timeline.ts';
 
-/** The order that has explained the most answers so far. On a tie, the longer order wins. */
+/** The partial linearization that explains the most answers so far. On a tie, the longer wins. */
 export class FurthestOrder {
   /** How far this order got: the number of returns that it explains. */
   event = 0;
-  /** Which initial state this order begins in, as an index into the search's list of them. */
+  /** The initial state of this order, as an index into the initial states that the search tries. */
   start = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
@@ -17,7 +17,6 @@ export class FurthestOrder {
     this.#timeline = timeline;
   }
 
-  /** The ids of the operations in the order. */
   get order(): readonly number[] {
     return listTrailIds(this.#trail, this.#timeline);
   }
@@ -29,7 +28,7 @@ export class FurthestOrder {
   }
 
   /**
-   * Saves the configuration's order if it beats the best order so far. Copies only the part that
+   * Saves the search's current order if it beats the best order so far. Copies only the part that
    * differs, so that all updates together take linear time.
    */
   update({ event, trail }: Configuration, start: number): void {

@@ -6,18 +6,19 @@ import { NONE, type Timeline } from './timeline.ts';
 const STEPS_PER_PAUSE = 500;
 
 /**
- * Enumerates the crashed operations worth trying in a configuration.
+ * Enumerates the crashed operations that are worth linearizing at one point of the search.
  *
  * A crashed operation never returns, so it can be postponed until an answered operation needs it.
- * For example, a read of 3 needs a crashed write(3) if the register holds 1. An operation also
- * needs a crashed one if the resulting state depends on their order, as with two appends.
+ * For example, a read of 3 needs a crashed write(3) if the register holds 1. An answered append
+ * counts as needing a crashed append, because the resulting list depends on which of them goes
+ * first.
  *
- * Each result is an "insertion": a chain of crashed operations, followed by an answered operation
- * that needs all of them. If that operation is read-only, it is omitted, because the search
- * linearizes it automatically.
+ * Each result is a "chain" of one or more crashed operations, followed by the answered operation
+ * that needs them all. For example: crashed append(1), crashed append(2), answered append(3). If
+ * the answered operation is read-only, it is omitted: the search linearizes it automatically.
  */
 export class Insertions {
-  /** True if chains of several crashed operations may exist but were skipped. */
+  /** True if only single crashed operations were tried, although several in a row might help. */
   isCut = false;
   readonly #current: Configuration;
   readonly #timeline: Timeline;
@@ -26,13 +27,13 @@ export class Insertions {
   readonly #pure: number[] = [];
   /** The positions of the state-changing operations that can be linearized next. */
   readonly #other: number[] = [];
-  /** The chain being built: the positions of crashed operations to linearize in a row. */
+  /** The sequence of crashed operations being built, as indexes into `Timeline.operations`. */
   readonly #chain: number[] = [];
-  /** For each operation in the chain, its class (its group of identical crashed operations). */
+  /** For each operation in `#chain`, the index of its group in `Timeline.crashed`. */
   readonly #taken: number[] = [];
-  /** The state before the chain, followed by the state after each of its operations. */
+  /** The states along `#chain`. For append(1), append(2) on an empty list: [], [1], [1, 2]. */
   readonly #along: number[];
-  /** The length of the longest chain of crashed operations built so far. */
+  /** The greatest length that `#chain` has had so far. */
   #longest = 1;
   #steps = 0;
   #all: Generator<readonly number[] | null, undefined> | null = null;
@@ -49,9 +50,9 @@ export class Insertions {
   }
 
   /**
-   * Returns the next operations to try: a chain of crashed operations, then the answered operation
-   * that needs them. A read-only operation is left out. The search must be in the configuration
-   * that was passed to the constructor.
+   * Returns the next operations to try: one or more crashed operations, then the answered operation
+   * that needs them (left out if it is read-only). Before each call, the search must have
+   * backtracked to where it was when it created this instance.
    *
    * @param several true to allow several crashed operations in a row; must not change between calls
    * @returns indexes into `Timeline.operations`; undefined if nothing is left to try; null if the
@@ -90,9 +91,8 @@ export class Insertions {
   }
 
   /**
-   * Extends the chain of crashed operations in every useful way, and yields the results.
-   *
-   * @param missing how many crashed operations to add
+   * Appends `missing` more crashed operations to `#chain` in every useful way, and yields each
+   * result.
    */
   *#extend(missing: number): Generator<readonly number[] | null, void> {
     const before = this.#along.at(-2);
@@ -106,7 +106,7 @@ export class Insertions {
       const position = this.#current.crashedCandidate(number, taken);
       if (position === NONE) continue;
       const next = this.#after(this.#last, position);
-      // A chain that returns to an earlier state contains a useless loop.
+      // Skip loops: after cas(1, 2), a cas(2, 1) only leads back to a state that we already had.
       if (next === NONE || this.#along.includes(next)) continue;
       if (this.#isRedundant(number, position, next)) continue;
       this.#chain.push(position);
@@ -123,7 +123,7 @@ export class Insertions {
     }
   }
 
-  /** Yields the chain plus one pending write, for each write that needs the whole chain. */
+  /** Yields `#chain` plus a pending write, if the write needs every crashed operation in it. */
   *#completions(): Generator<readonly number[], void> {
     for (const position of this.#other) {
       this.#steps += 1;
@@ -133,11 +133,11 @@ export class Insertions {
   }
 
   /**
-   * True if there is no need to extend `#chain` with the crashed operation B at `position`. If the
-   * chain ends with A, the order "A, B" is redundant in two cases:
+   * True if appending a crashed operation to `#chain` gives nothing new. Call that operation B, and
+   * the last one in `#chain` A. "A, then B" gives nothing new in two cases:
    *
-   * - B alone leads to the same state.
-   * - "B, A" leads to the same state, and the search tries that order instead.
+   * - B alone leads to the same state, as with write(1), write(2).
+   * - "B, then A" leads to the same state, and the search tries that order instead.
    */
   #isRedundant(number: number, position: number, next: number): boolean {
     const last = this.#chain.at(-1);
@@ -149,8 +149,9 @@ export class Insertions {
   }
 
   /**
-   * True if the operation at `position` needs the whole chain of crashed operations. False if one
-   * of them can be dropped or postponed, and the final state is still `end`.
+   * True if every crashed operation in `#chain` must come before the operation at `position` to
+   * reach the state `end`. False if we still reach `end` after dropping one crashed operation, or
+   * after moving it to the very end.
    */
   #needsAll(position: number, end: number): boolean {
     return !this.#chain.some((one, index) => {

@@ -5,9 +5,9 @@ import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /**
- * Prunes the search when the object grows by appending, as a list does. An order is a dead end
- * unless the current state is a prefix of the next read's result. This rule does not apply if
- * another operation can overwrite the state before that read.
+ * Prunes the search when the object grows by appending, as a list does. If the next read returned
+ * [1, 2], an order that has produced [2] is a dead end: the state must be a prefix of the read's
+ * result. This rule does not apply if an operation can overwrite the state before that read.
  */
 export class LookAhead {
   readonly #growth: Growth;
@@ -17,9 +17,9 @@ export class LookAhead {
   readonly #replaces: readonly boolean[];
   /** Entry i counts the overwrites (such as puts) before index i in `Timeline.operations`. */
   readonly #replacingBefore: Int32Array;
-  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
+  /** The latest return time of any read that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  /** Remembers, for each state, the last read whose result began with that state. */
+  /** A cache for `canReach`: for each state, the last read for which it returned true. */
   readonly #reachable: number[] = [];
 
   constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {

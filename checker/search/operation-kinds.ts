@@ -4,12 +4,14 @@ import type { Operation } from '../history/operation.ts';
 import { OUTCOMES, outcomeNumber } from '../history/table/outcomes.ts';
 import { CODES, NONE, shortCode } from './short-code.ts';
 
-/** Groups operations into numbered kinds. Operations of one kind look identical to the model. */
+/**
+ * Gives operations the same id, their "kind", if the model cannot tell them apart. For example, all
+ * successful calls of write(3) on a register have one kind, whatever their times.
+ */
 export class Kinds {
   /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;
-  /** Each kind's index in `examples`, looked up by the result of `#makeKey`. */
   readonly #numbers = new Map<number | string, number>();
   readonly #fs: string[] = [];
   #cached: ReadonlyMap<Operation, number> | null = null;

@@ -21,28 +21,28 @@ type SearchStatus = 'running' | 'found' | 'refuted' | 'out-of-memory' | 'abandon
 export interface SearchOptions {
   /** States and transitions that are shared with other searches of the same operations. */
   readonly cache?: StepCache | undefined;
-  /** The search counts as hard, and restarts with pruning, after this many configurations. */
+  /** The search restarts with pruning after visiting this many nodes of its search tree. */
   readonly hardAfter?: number;
   /** The states from which an order may begin. Default: those of the model. */
   readonly starts?: readonly Json[];
-  /** How far the model looked ahead to simplify the operations: the latest return time it used. */
+  /** If `model.simplify` rewrote the operations: the latest return time of an answer it used. */
   readonly knownAt?: number;
 }
 
-/** A configuration that the search is about to enter. */
+/** A node of the search tree that the search is about to enter. */
 interface Entry {
   readonly state: number;
-  /** The length of the undo log at the previous configuration. Backtracking returns to it. */
+  /** The length of the undo log at the parent node. Backtracking shortens the log to this. */
   readonly trail: number;
 }
 
 /** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;
 
-/** The set of visited configurations is initially sized for at most this many entries. */
+/** The search's visited set is initially sized for at most this many entries. */
 const MAX_INITIAL_CAPACITY = 256;
 
-/** A search restarts with pruning after `HARD_AFTER + 2 * operations.length` configurations. */
+/** By default, pruning starts after `HARD_AFTER + 2 * operations.length` visited search nodes. */
 const HARD_AFTER = 500;
 
 /** The cost, in search steps, of choosing which crashed operations to try next. */
@@ -60,22 +60,22 @@ const MAX_STARTS = 2 ** 22;
 /**
  * Searches for a linearization of one object's operations (Wing and Gong 1993, Lowe 2017).
  *
- * The search goes from return to return. To pass a return, it must linearize the operation that
- * returns, and before that it may linearize any other pending operation. Crashed operations never
- * return: they stay pending and may be left out.
+ * The search is depth-first, and goes from return to return. To pass a return, it must linearize
+ * the operation that returns. Before that, it may linearize any other pending operation. Crashed
+ * operations never return: they stay pending and may be left out.
  *
- * A configuration consists of the next return, the linearized pending operations and the state. The
- * search enters each one only once. It also skips a configuration that equals an earlier one except
- * that it has used up more crashed operations.
+ * A node of the search tree is called a configuration. It consists of the next return, the
+ * linearized pending operations and the state. The search enters each configuration only once. It
+ * also skips one that equals an earlier one except for having used up extra crashed operations.
  *
- * A search that takes long counts as hard, and restarts with pruning. It then linearizes a crashed
- * operation only right before an answered one that needs it. It first tries single crashed
- * operations, and then chains of several.
+ * A search that takes long counts as "hard", and restarts with pruning. From then on, it linearizes
+ * a crashed write(3) only right before an operation that needs it, such as a read of 3. At first it
+ * tries one crashed operation at a time. If that finds no order, it tries several in a row.
  */
 export class Search {
   status: SearchStatus = 'running';
   readonly furthest: FurthestOrder;
-  /** The number of configurations that the search entered. */
+  /** How many nodes of the search tree ("configurations") the search has entered. */
   entered = 0;
   readonly #timeline: Timeline;
   readonly #current: Configuration;
@@ -96,13 +96,13 @@ export class Search {
   #start = 0;
   #spent = 0;
   /**
-   * True if the search tries several crashed operations in a row. It does so only after all orders
-   * without such chains have failed.
+   * True if the search may linearize several crashed operations in a row. This is turned on only
+   * after trying one at a time has found no linearization.
    */
   #insertsMany = false;
   /**
-   * True if the search has skipped a chain of crashed operations since its last restart. Finding no
-   * order then does not prove a violation.
+   * True if, since its last restart, the search has skipped an order with several crashed
+   * operations in a row. If so, finding no linearization does not prove a violation.
    */
   #isCut = false;
 
@@ -142,7 +142,7 @@ export class Search {
   /**
    * Runs the search for about `maxSteps` steps, or until it ends.
    *
-   * @param maxEntered the search also pauses when it has entered this many configurations in total
+   * @param maxEntered the search also pauses when `entered` reaches this number
    */
   run(maxSteps: number, maxEntered: number = Number.POSITIVE_INFINITY): SearchStatus {
     for (this.#spent = 0; this.#spent < maxSteps && this.status === 'running'; ) {
@@ -176,8 +176,9 @@ export class Search {
   }
 
   /**
-   * True if the search may have got stuck before it reached the wrong answer, because it looks
-   * ahead. In that case, `violatingOperation` may name an operation whose answer is correct.
+   * True if `violatingOperation` may name an operation whose answer is correct. This can happen
+   * because pruning uses later answers. For example, a wrong read at time 9 can rule out every step
+   * at time 5, so the search gets stuck at time 5.
    */
   get mayStopEarly(): boolean {
     return this.#refusedForAt >= this.#violationAt;
@@ -213,8 +214,8 @@ export class Search {
   }
 
   /**
-   * Tries the next chain of crashed operations that a pending operation needs. Returns false if the
-   * frame has no chain left to try.
+   * Tries the next crashed operation, or sequence of them, that a pending operation needs. Returns
+   * false if the frame has nothing left to try.
    */
   #insertCrashed(frame: Frame): boolean {
     if (this.#crashed === null || !this.#current.hasCrashed(0)) return false;
@@ -270,7 +271,6 @@ export class Search {
     this.#steps.prune();
   }
 
-  /** Moves on to the next possible initial state. Returns false if there is none. */
   #startNext(): boolean {
     this.#start += 1;
     const state = this.#starts[this.#start];
@@ -280,8 +280,8 @@ export class Search {
   }
 
   /**
-   * Called when the search has run out of orders to try. If it skipped chains of several crashed
-   * operations, it restarts and includes them. Otherwise no linearization exists.
+   * Called when the search has run out of orders to try. If it skipped orders with several crashed
+   * operations in a row, it restarts and includes them. Otherwise no linearization exists.
    */
   #finish(): void {
     if (!this.#isCut) return this.#end('refuted');
@@ -299,8 +299,8 @@ export class Search {
   }
 
   /**
-   * Enters a configuration: takes all steps that involve no choice, and then pushes a stack frame.
-   * Backtracks instead if the configuration is a dead end or was visited before.
+   * Enters a node of the search tree: takes all steps that involve no choice, and then pushes a
+   * stack frame. Backtracks instead if the node is a dead end or was visited before.
    */
   #enter({ state, trail }: Entry): void {
     const returnsPassed = takeForcedSteps(
@@ -320,7 +320,7 @@ export class Search {
       this.entered += 1;
       this.#stack.push(new Frame(state, this.#current.trail.length, answer));
       if (this.entered === this.#hardAfter) this.#startHard();
-      // Stop early if pruning has proven a violation. More steps only improve the explanation.
+      // If pruning has proven a violation, stop early. Searching on only improves the explanation.
       if (this.entered > 2 * this.#hardAfter && this.#steps.isHopeless) {
         this.#end('refuted');
       }

@@ -8,7 +8,7 @@ export const CODES: number = 2 ** 18;
 export const NONE = -1;
 
 const BITS = 6;
-/** The code that fills the unused second field when the input is a single value, as in write(3). */
+/** A code has two fields for the input, as in cas(1, 2). For write(3), this fills the second. */
 const NO_SECOND = 63;
 /** The largest integer that `shortCode` can encode. */
 const MAX_INTEGER = 60;

@@ -6,17 +6,16 @@ import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
 /**
- * The search caches all state transitions if there are at most this many kinds of operations.
- * Otherwise it caches only recent ones.
+ * All state transitions are cached if the history has at most this many distinct operations (see
+ * `Kinds`). Otherwise only recent transitions are cached.
  */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
 
-/** The maximum number of entries in `RecentSteps`. */
 const MAX_RECENT_STEPS = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
-/** An upper bound on the number of kinds, so that `state * MAX_KINDS + kind` is a unique key. */
+/** An upper bound on an operation's id in `Kinds`, so `state * MAX_KINDS + kind` is unique. */
 const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
@@ -57,8 +56,10 @@ export class States {
   }
 
   /**
-   * Applies an operation of this kind to a state, and returns the id of the new state. Returns -1
-   * if the model refuses the operation, or if memory has run out.
+   * Applies an operation to a state, and returns the id of the new state. Returns -1 if the model
+   * refuses the operation, or if memory has run out.
+   *
+   * @param kind the id that the operation has in `Kinds`
    */
   after(state: number, kind: number): number {
     if (this.#recent !== null) return this.#recent.after(state, kind, this.#compute);
@@ -92,12 +93,12 @@ export class States {
 }
 
 /**
- * A direct-mapped cache of transitions, for searches with too many kinds of operations to cache
- * them all. A new transition evicts the old one in its slot.
+ * A direct-mapped cache of state transitions, for histories with too many distinct operations to
+ * cache every transition. On a hash collision, the new transition evicts the old one.
  */
 class RecentSteps {
   readonly #mask: number;
-  /** Each entry's key, which combines a state and an operation's kind. 0 marks an empty entry. */
+  /** Each entry's key, computed from a state id and an operation's id in `Kinds`. 0 means empty. */
   readonly #from: Float64Array;
   readonly #to: Int32Array;
 

@@ -58,8 +58,8 @@ export class Steps {
   }
 
   /**
-   * The next read of a list or string, as an index into `Timeline.operations`. The state must stay
-   * a prefix of that read's result. NONE if no read constrains the state.
+   * Only for lists and strings: the next read, as an index into `Timeline.operations`. If that read
+   * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
    */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;
@@ -69,7 +69,7 @@ export class Steps {
     return this.#ahead?.canReach(state, answer) ?? true;
   }
 
-  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
+  /** The latest return time of any answer that has ruled out a step of the search. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     const pruning = this.#pruning;
@@ -115,7 +115,7 @@ function linearizePure(
     const position = current.openIn(slot);
     if (states.after(state, kindOf[position] ?? NONE) !== state) continue;
     current.linearize(position);
-    // Restart the loop: this step may have unblocked a sub-operation in a lower slot.
+    // Restart the loop: the next sub-operation may now be ready, and we may have passed it.
     if (sequences !== null) slot = -1;
   }
 }

@@ -3,22 +3,25 @@ import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import type { Model } from '../models/model.ts';
 import { Kinds } from './operation-kinds.ts';
 
-/** No slot, no class, or no operation. */
+/** Stands for a missing index, such as "no operation". */
 export const NONE = -1;
 
-/** The budget of the insertion sort, per operation. If it runs out, the built-in sort is used. */
+/**
+ * The insertion sort in `orderByReturn` gives up after this many moves per operation, on average.
+ * The built-in sort then takes over.
+ */
 const MAX_MOVES_PER_OPERATION = 64;
 
 /**
  * The operations of one object, prepared for the search. `operations` is in call order, and an
- * operation is identified by its position there.
+ * operation's index there is called its "position".
  *
  * The search records the linearized operations in a bit mask:
  *
- * - A pending operation borrows one bit, called its slot, until it returns. Read-only operations
- *   use the slots below `pureSlots`.
- * - A crashed operation never returns, so it has a permanent bit after the slots. As an exception,
- *   a crashed sub-operation takes a slot and keeps it.
+ * - An operation that returns borrows one bit, called its "slot", from its call to its return.
+ *   Read-only operations use the slots below `pureSlots`.
+ * - A crashed operation never returns, so it has a permanent bit after the slots. The exception is
+ *   a crashed sub-operation (see `Sequences`), which takes a slot and keeps it.
  */
 export interface Timeline {
   readonly operations: readonly Operation[];
@@ -40,15 +43,18 @@ export interface Timeline {
   readonly slotOf: readonly number[];
   readonly pureSlots: number;
   readonly slots: number;
-  /** The positions of the crashed operations, in groups of identical ones ("classes"). */
+  /**
+   * The crashed operations as indexes into `operations`, with identical ones grouped together. For
+   * example, all crashed calls of write(3) form one group, also called a "class".
+   */
   readonly crashed: readonly (readonly number[])[];
   /** For each crashed operation, the index of its group in `crashed`. NONE for other operations. */
   readonly classOf: readonly number[];
-  /** The order in which sub-operations must take effect; null if there are no sub-operations. */
+  /** The order among sub-operations, such as the dequeues of one drain; null if there are none. */
   readonly sequences: Sequences | null;
-  /** How many 32-bit words of a mask hold the slots, which are the bits of pending operations. */
+  /** How many 32-bit words of the search's bit mask are for operations that did not crash. */
   readonly slotWords: number;
-  /** How many 32-bit words of a mask hold the bits of crashed operations. These words come last. */
+  /** How many 32-bit words of the search's bit mask are for crashed operations. They come last. */
   readonly crashedWords: number;
 }
 
@@ -134,7 +140,7 @@ function assignSlots(
   return { calledBefore, slotOf, pureSlots: pure.size, slots };
 }
 
-/** Groups identical crashed operations into classes. */
+/** Groups identical crashed operations: for example, all crashed calls of write(3). */
 function classifyCrashed(
   operations: readonly Operation[],
   kindOf: readonly number[],
@@ -213,8 +219,9 @@ class SlotPool {
 }
 
 /**
- * Records the order of sub-operations. The sub-operations of one operation overlap in time, but
- * must take effect in a fixed order. Each is identified by its position in `operations`.
+ * Records the order of sub-operations. For example, the drain of a queue is split into one dequeue
+ * per item. These dequeues overlap in time, but must take effect in a fixed order. Each is
+ * identified by its index in `operations`.
  */
 class Sequences {
   readonly #next = new Map<number, number>();
@@ -237,7 +244,9 @@ class Sequences {
     return this.#next.get(position) ?? NONE;
   }
 
-  /** True if `operations[position]` is a sub-operation, and not the first of its sequence. */
+  /**
+   * True if the operation must wait for an earlier sub-operation, as a drain's 2nd dequeue does.
+   */
   follows(position: number): boolean {
     return this.#followers.has(position);
   }
@@ -248,7 +257,6 @@ class Sequences {
   }
 }
 
-/** Returns the order in which sub-operations must take effect, or null if there are none. */
 function findSequences(operations: readonly Operation[]): Sequences | null {
   // This is called for every search, and a loop is faster than `every`.
   for (const { id } of operations) if (!isRecordedId(id)) return new Sequences(operations);

@@ -10,8 +10,8 @@ import { WholeReads } from './whole-reads.ts';
 /** Each element's search gets a share of the step budget, plus this many steps per operation. */
 const STEPS_PER_OPERATION = 10;
 /**
- * This many elements in read results count as one step. The shortcut is skipped if the reads are
- * too large for its step budget.
+ * Looking at this many elements in the results of reads costs one step. `decideByValue` gives up at
+ * once if the reads alone would exceed its step budget.
  */
 const MAX_READ_ELEMENTS_PER_STEP = 10;
 
@@ -78,9 +78,9 @@ export function decideByValue(
 /**
  * Gives each read of the whole set or list a single linearization point.
  *
- * 1. The elements were linearized separately, so a read may have a different point for each
- *    element. Pin the read to the latest of these points.
- * 2. Linearize each element's operations again, around the pinned reads.
+ * The elements were linearized separately. So a read of {1, 2} may have taken effect at time 5 for
+ * element 1, and at time 8 for element 2. This function pins the read to the latest time, 8. Then
+ * it linearizes each element's operations again, around the pinned reads.
  *
  * @param points the linearization points that were found for the separate elements
  * @returns new points for all operations, which the caller must verify
@@ -136,7 +136,6 @@ function mergeByCall(some: readonly Operation[], others: readonly Operation[]): 
   return [...some, ...others].sort((a, b) => a.callAt - b.callAt);
 }
 
-/** The linearization point of an operation. */
 interface Point {
   readonly id: number;
   /** When the operation takes effect: a time between its call and its return. */

@@ -8,16 +8,19 @@ import type { Search } from '../search/search.ts';
 import { decideByValue } from './one-value.ts';
 import { type RefutedWindow, Windows } from './windows.ts';
 
-/** Shortcuts are first tried when the search has entered this many configurations. */
+/** Shortcuts are first tried when the main search has visited this many nodes (`entered`). */
 const FIRST_ATTEMPT_AT = 2_000;
-/** The shortcuts' budget grows with the search: this many steps for each visited configuration. */
+/** An attempt at the shortcuts may take this many steps per node that the main search visited. */
 const STEPS_PER_CONFIGURATION = 10;
 /**
  * The step limit of one attempt at the shortcuts. An attempt cannot be interrupted, so it must be
  * short: this many steps take about a second with a slow model.
  */
 const MAX_STEPS = 200_000;
-/** A violation among at most this many operations is quick to minimize, so it needs no shortcut. */
+/**
+ * If the search refutes at most this many operations, no shortcut is tried afterwards: so few
+ * operations are quick to minimize.
+ */
 const MAX_OPERATIONS_TO_MINIMIZE = 100;
 
 /** The result of a shortcut that decided an object. */
@@ -31,14 +34,14 @@ export type Shortcut =
     };
 
 /**
- * Tries to decide a hard object without searching all of it. One shortcut checks each element of a
- * set or list separately (`one-value.ts`). The other looks for a few consecutive operations that
- * have no linearization from any start state (`windows.ts`).
+ * Tries to decide an object whose full search takes long, by searching only parts of its history.
+ * One shortcut checks each element of a set or list separately (`one-value.ts`). The other looks
+ * for a few consecutive operations that have no linearization from any start state (`windows.ts`).
  */
 export class Shortcuts {
   /**
-   * The next attempt is due when the search has entered this many configurations. Unlike a timer,
-   * this gives the same result on every machine.
+   * The next attempt is due when the main search has visited this many nodes (`Search.entered`).
+   * Unlike a timer, this gives the same result on every machine.
    */
   nextAttemptAt: number = FIRST_ATTEMPT_AT;
   readonly #operations: readonly Operation[];
@@ -74,7 +77,7 @@ export class Shortcuts {
   }
 
   #tryAll(search: Search, maxSteps: number): Shortcut | null {
-    // For lists, try windows (short runs of operations) first: their counterexamples are smaller.
+    // For lists, first look at short stretches of the history: that gives smaller counterexamples.
     return this.#model.growth === undefined
       ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
       : (this.#tryWindows(search, maxSteps) ?? this.#tryValues(maxSteps));
@@ -92,7 +95,8 @@ export class Shortcuts {
     const simpler = this.#simplify();
     this.#windows ??= new Windows(this.#model, simpler?.operations ?? operations, simpler?.states);
     let refuted = this.#windows.refuteUntil(stuckAt, maxSteps);
-    // The search looks ahead, so the wrong answer may come after `stuckAt`. Try later windows too.
+    // Pruning uses later answers, so a wrong answer after `stuckAt` may be what stopped the search.
+    // Look at later operations too.
     if (search.status !== 'refuted') refuted ??= this.#windows.refuteAfter(stuckAt, maxSteps);
     else if (search.refutedAt > stuckAt) {
       refuted ??= this.#windows.refuteUntil(search.refutedAt, maxSteps);
@@ -107,8 +111,9 @@ export class Shortcuts {
   }
 
   /**
-   * Translates a window's simplified culprits back into the original operations. This can add
-   * culprits, such as the read that shows where an append landed.
+   * Translates violating operations that `model.simplify` rewrote back into the original ones. This
+   * can add operations. For example, append(2) was rewritten only because a read returned [1, 2],
+   * so that read is needed too.
    */
   #restoreCulprits(window: RefutedWindow, simpler: Simplified): RefutedWindow {
     const ids = simpler.withSources(window.culprits.map(({ id }) => id));

@@ -3,7 +3,6 @@ import type { Json } from '../history/event.ts';
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** A value, and the reads that saw it. */
 interface Sightings {
   readonly value: Json;
   /**
@@ -13,13 +12,13 @@ interface Sightings {
   readonly indices: number[];
 }
 
-/** An add or remove may overlap many reads. At most this many of them are kept. */
+/** How many reads `about` examines for overlap with one add or remove; there may be many more. */
 const MAX_CONCURRENT_READS = 8;
 
 /**
- * Reduces reads of a whole set or list to what they say about one element. Only a few reads matter
- * for an element: those in which it appears or disappears, and those during or right after an
- * operation on it.
+ * Reduces reads of a whole set or list to what they say about one element. For element 7, only a
+ * few reads matter: those where 7 appears or disappears, and those that run during or right after
+ * an operation such as add(7).
  */
 export class WholeReads {
   readonly #reads: readonly Operation[];
@@ -44,8 +43,9 @@ export class WholeReads {
   /**
    * Returns the reads, reduced to the element `key`: for element 1, a read of [1, 2] becomes [1].
    *
-   * @param own the operations on that element. If given, a read is kept only if it runs during or
-   *   right after one of them, or if it shows the element appear or disappear.
+   * @param own the operations on that element. If given, only two kinds of read are kept: those
+   *   during or right after an operation in `own`, and those where the element appears or
+   *   disappears.
    */
   about(key: JsonKey, own?: readonly Operation[]): Operation[] {
     const { value = null, indices = [] } = this.#seen.get(key) ?? {};

@@ -28,9 +28,9 @@ export class WindowPicker {
   }
 
   /**
-   * Returns a window: the last `size` operations that have returned by the time `until`, plus all
-   * overlapping writes. An overlapping write is marked as crashed, because it may have taken effect
-   * outside the window.
+   * Returns a short stretch of the history: the last `size` operations that have returned by the
+   * time `until`, plus all writes that overlap them. Those extra writes are marked as crashed,
+   * because they may have taken effect before or after the stretch.
    */
   until(until: number, size: number): readonly Operation[] {
     const isOver = ({ returnAt }: Operation) => returnAt <= until;

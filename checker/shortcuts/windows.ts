@@ -12,40 +12,44 @@ import { WindowPicker } from './window-picker.ts';
 export interface RefutedWindow {
   readonly culprits: readonly Operation[];
   /**
-   * The culprits, plus the other operations that may take effect between them. Those others are
+   * `culprits`, plus the operations that may take effect between them. These extra operations are
    * marked as crashed (`info`).
    */
   readonly operations: readonly Operation[];
-  /** The model for the explanation. It starts in the state that explains the most answers. */
+  /** The model to explain the violation with. Its initial state explains the most answers. */
   readonly model: Model;
-  /** Whether every culprit is necessary. */
+  /** True if no operation can be removed from `culprits` without losing the violation. */
   readonly minimal: boolean;
   /**
-   * True if the model has simplified `operations`. The window then proves a violation only if the
+   * True if `model.simplify` has rewritten `operations`. They then prove a violation only if the
    * object starts in its real initial state. `culprits` always holds original operations.
    */
   readonly isSimplified?: boolean;
 }
 
 const SIZES = [1, 2, 4, 8, 16, 32];
-/** The window sizes for scanning a history. They are small because a scan tries many windows. */
+/** How many operations `refuteAfter` checks at a time. Few, because it does so at every return. */
 const SHORT_SIZES = [2, 4];
-/** The step limit for a quick search of one window. Most such searches need far fewer steps. */
+/** The step limit for a quick search of a few operations. Most need far fewer steps. */
 const STEPS_FOR_SHORT = 1_000;
 /** Long start states cost more to try: this many list elements or characters count as one step. */
 const ELEMENTS_PER_STEP = 20;
 
 /**
- * Looks for a violation in a window: a short run of operations that has no linearization from any
- * start state. This helps when the whole history is too hard to search. It works for objects with
- * few reachable states, and for append-only objects, whose reads reveal their earlier states.
+ * Looks for a violation in a "window": a few consecutive operations that have no linearization from
+ * any start state. For example, write(1) followed by a read of 2 is wrong whatever came before,
+ * unless another write may have come in between. This helps when the whole history is too hard to
+ * search.
+ *
+ * All possible start states must be known. So this works for objects with few reachable states, and
+ * for append-only objects, whose reads reveal their earlier states.
  */
 export class Windows {
   readonly #model: Model;
   readonly #operations: readonly Operation[];
   readonly #picker: WindowPicker;
   #states: readonly Json[] | null;
-  /** The step budget of the last attempt to list all states. A retry needs a larger budget. */
+  /** The step budget with which `findReachableStates` last ran. A retry needs a larger budget. */
   #lookedFor = 0;
   #stepsLeft = 0;
   /** All return times, in ascending order. `#lookedAt` is the index of the next one to scan. */
@@ -68,8 +72,8 @@ export class Windows {
   }
 
   /**
-   * Looks for a violation in a window of operations that ends at the time `until`. Tries a window
-   * of one operation first, and then longer ones.
+   * Looks for a violation among the last operations that returned by the time `until`. Tries the
+   * last operation alone, then the last 2, the last 4, and so on up to 32.
    */
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
@@ -83,8 +87,8 @@ export class Windows {
   }
 
   /**
-   * Looks for a violation in every short window that ends after the time `moment`. If the steps run
-   * out, the next call continues the scan.
+   * Scans the returns after the time `moment`. At each, it looks for a violation among the last 2
+   * or 4 operations. If the steps run out, the next call continues the scan.
    */
   refuteAfter(moment: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
@@ -205,8 +209,9 @@ function measureState(state: Json): number {
 }
 
 /**
- * Returns one state from each group of equivalent states. Two states are equivalent if, for every
- * operation, one of these holds:
+ * Returns one state from each group of states that the operations cannot tell apart. For example,
+ * to write(1) and a read of 1, the states 2 and 3 look the same. Two states are in one group if,
+ * for every operation, one of these holds:
  *
  * - The model refuses the operation in both states.
  * - The operation leaves both states unchanged.

@@ -145,7 +145,7 @@ export class Checker {
     return this.#timed(() => {
       const change = this.#invocations.next(withIndex(event, this.#eventCount++));
       this.#allowance.refill();
-      // Interpret the operation first: advancing the clock may already pass it to an engine.
+      // Interpret the operation before `advanceTo`, which may already pass it to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
       this.#partitions.advanceTo(this.#invocations.at);
       if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);

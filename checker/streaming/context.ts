@@ -8,7 +8,7 @@ export interface StreamContext {
   readonly memory: Memory;
   readonly allowance: Allowance;
   readonly hasTime: () => boolean;
-  /** After this many returns, an object's order so far is verified and discarded (a "cut"). */
+  /** After this many returns, an object's linearization so far is verified and then discarded. */
   readonly cutEvery: number;
   /** True if objects start with the fast register engine, `ZonesStream`, instead of `Frontier`. */
   readonly usesZones: boolean;

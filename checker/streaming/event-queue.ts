@@ -7,11 +7,11 @@ interface QueuedEvent {
 }
 
 /**
- * Puts the calls and returns of one object in the order in which an engine needs them. Intervals
- * are closed, so at equal times calls come before returns.
+ * Puts the calls and returns of one object in the order in which an engine needs them. A call and a
+ * return with the same time are concurrent, so the call must come first.
  *
  * A call is held back until its completion is known, because an engine needs the answer in advance.
- * All later events wait behind it. So the queue grows for as long as one operation stays pending.
+ * All later events wait behind that call. So the queue grows while an operation stays pending.
  */
 export class EventQueue {
   readonly #events: QueuedEvent[] = [];

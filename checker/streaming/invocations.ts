@@ -5,14 +5,16 @@ import { OUTCOMES } from '../history/table/outcomes.ts';
 
 type Draft = { -readonly [K in keyof Operation]: Operation[K] };
 
-/** An operation that was invoked. */
 export interface Invocation {
   /** The operation as known so far. Its outcome is `info` until it completes. */
   operation: Operation;
   /** The line of its `invoke` event, for messages. */
   readonly line: number;
   isCompleted: boolean;
-  /** The operation's sub-operations; `[operation]` if it has none. Set after it completes. */
+  /**
+   * The steps of a compound operation, such as the dequeues of a drain; otherwise `[operation]`.
+   * Set after the operation completes.
+   */
   expanded?: readonly Operation[];
 }
 

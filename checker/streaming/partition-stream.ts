@@ -10,7 +10,7 @@ import { ZonesStream } from './zones/zones-stream.ts';
 
 /** The approximate size of an operation that is queued or kept by an engine. */
 const BYTES_PER_OPERATION = 400;
-/** The memory budget for checking whether a violation that `zones` found is the earliest one. */
+/** The memory budget for rechecking a violation, to see whether an earlier answer is wrong too. */
 const FIRST_VIOLATION_BYTES = 2 ** 24;
 
 /** An object's status so far: undecided, refuted, or given up because a budget ran out. */
@@ -64,7 +64,7 @@ export class PartitionStream {
       const event = this.queue.next();
       if (event === null) return;
       const { invocation, kind } = event;
-      // Cache the sub-operations: the engine must get the same instances at call and at return.
+      // Expand only once: the engine must get the same objects at the call and at the return.
       invocation.expanded ??= this.#expand(invocation.operation);
       for (const one of invocation.expanded) {
         if (kind === 'call') this.#call(one);
@@ -126,9 +126,9 @@ export class PartitionStream {
     this.status = 'refuted';
     this.violatingOperation = operation;
     if (!(this.engine instanceof ZonesStream) || !this.engine.hasUncertainCas) return;
-    // An earlier cas reported a mismatch, and the `zones` engine could not tell if that was right.
-    // It may be the first wrong answer, so check the unverified events again with the general
-    // engine.
+    // An earlier cas reported a mismatch, and `ZonesStream` could not tell whether that answer was
+    // right. That cas may be the first wrong answer. To find out, check the unverified events again
+    // with the general engine, `Frontier`.
     const memory = new Memory(FIRST_VIOLATION_BYTES);
     const { explained, end } = continueWithFrontier(this.engine, { ...this.#context, memory });
     if (end?.result !== 'refuted') return;
@@ -177,8 +177,8 @@ export class PartitionStream {
 interface Continuation {
   readonly frontier: Frontier;
   /**
-   * The change in the number of explained answers: 0 or negative. It is negative if the frontier
-   * stopped before it had replayed all events.
+   * What to add to the count of explained answers. It is 0 if the replay reached the end. It is -3
+   * if three returns that `ZonesStream` had accepted are not explained by the replay.
    */
   readonly explained: number;
   /** Why the replay stopped early, and at which operation. Null if it replayed all events. */

@@ -76,13 +76,11 @@ export class Partitions {
     }
   }
 
-  /** Gives up all objects that are not decided. */
   giveUp(reason: ExhaustedBudget): void {
     for (const one of this.all) one.giveUp(reason);
     this.hasGivenUp = true;
   }
 
-  /** Forgets the operations of all objects. */
   clear(): void {
     for (const one of this.all) one.clear();
     this.#withReturns.clear();
@@ -110,8 +108,8 @@ export class Partitions {
 }
 
 /**
- * Limits how many operations all objects together keep for counterexamples. Above the limit, the
- * object that keeps the most must drop all of its operations.
+ * Limits how many past operations are kept for counterexamples, across all objects. When the total
+ * exceeds the limit, the object with the most kept operations must drop them all.
  *
  * Objects are bucketed by their count, so finding the largest takes constant time.
  */

@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import type { SegmentStart } from './segment/segment.ts';
 
-/** Which budget ran out. `allowance` is the limit on configurations examined per event. */
+/** Which budget ran out. `allowance` is the option `configurationsPerEvent`. */
 export type ExhaustedBudget = 'time' | 'memory' | 'allowance';
 
 /**
@@ -18,17 +18,17 @@ export interface StreamEngine {
   /** The engine's name in results. */
   readonly name: string;
   /**
-   * How much data the engine holds. For the `zones` engine, `states` counts register values, and
-   * `configurations` counts chains of values such as write(1), cas(1, 2).
+   * How much data the engine holds. `configurations` counts candidate orders. For `ZonesStream` it
+   * counts chains such as write(1), cas(1, 2) instead, and `states` counts register values.
    */
   readonly size: { configurations: number; states: number; operations: number };
   /**
-   * The operations since the last cut (checkpoint), in call order. This includes those that were
-   * pending at the cut.
+   * The operations that were pending at the last checkpoint or were called since, in call order. At
+   * a checkpoint, the engine verifies its linearization so far and discards it.
    */
   readonly window: readonly Operation[];
   /**
-   * The configurations that were possible at the last cut (checkpoint). Each has the object's
+   * All situations that were possible before the operations in `window`. Each has the object's
    * state, and the pending operations that had already taken effect.
    */
   readonly starts: readonly SegmentStart[];
@@ -41,11 +41,10 @@ export interface StreamEngine {
    */
   call(operation: Operation): boolean;
 
-  /** Processes the return of an operation. */
   passReturn(operation: Operation): ReturnResult;
 
   /**
-   * Verifies the order since the last cut (checkpoint). Call it after the last return.
+   * Verifies the part of the order that is still unverified. Call it after the last return.
    *
    * @returns true if the object is valid; false if another engine must decide it
    * @throws Error if an order is wrong, which is a bug of this checker and never a verdict

@@ -39,7 +39,7 @@ interface ViolationContext {
 /**
  * Confirms and explains a violation that a streaming engine found. If the object's whole history is
  * still in memory, it looks for a counterexample. Otherwise it rechecks the operations since the
- * last cut, from each possible start state.
+ * engine's last checkpoint, from each state that was possible there.
  *
  * @throws Error if the operations are linearizable after all, which is a bug in this checker
  */
@@ -126,11 +126,11 @@ function isRefutedFrom(
 }
 
 /**
- * Builds a `Partition` that checks the operations in `window`, starting from `state`.
+ * Sets up a non-streaming check of the operations in `window`, starting from `state`.
  *
- * The fast engines can only start from the model's initial state. To use them, this function
- * prepends one operation that produces `state`, such as a write. If there is no such operation, the
- * partition uses the search instead.
+ * The fast engines can only start from the model's initial state. So to start a register at 3, this
+ * function prepends write(3). If no single operation produces `state`, the check uses the general
+ * search instead of the fast engines.
  */
 function createPartitionFrom(
   { state, linearized }: SegmentStart,

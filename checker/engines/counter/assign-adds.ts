@@ -2,7 +2,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Windows } from './windows.ts';
 
 /**
- * A violation: there are too few or too many adds to take the counter through the steps `first` to
+ * A violation: there are too few or too many adds for the counter's increments number `first` to
  * `last`. For example, a read returned 5, but only four adds of 1 had been called.
  */
 export interface WrongCount {
@@ -12,12 +12,13 @@ export interface WrongCount {
 }
 
 /**
- * Chooses the order in which the adds take effect. Each increment of the counter has a time window
- * (see `Windows`), and needs an add that overlaps this window.
+ * Chooses the order in which the adds take effect. The reads limit when the counter's 1st, 2nd, 3rd
+ * increment can happen (see `Windows`). Each increment needs an add that was running in that time.
  *
- * Each window in turn takes the overlapping unused add that returns first. This greedy choice finds
- * a matching if one exists, because the windows that an add overlaps are consecutive (Glover 1967).
- * Leftover adds take effect after the last read, or never if they crashed.
+ * The increments choose in turn. Each takes, among the unused adds that fit, the add that returns
+ * first. This greedy choice finds a matching if one exists, because each add fits a consecutive
+ * range of increments (Glover 1967). Leftover adds take effect after the last read, or never if
+ * they crashed.
  *
  * @returns indexes into `adds`, in the order in which the adds take effect
  */
@@ -120,7 +121,6 @@ class Heap {
     items[at] = item;
   }
 
-  /** Removes the item with the smallest key. */
   pop(): number | undefined {
     const items = this.#items;
     const min = items[0];

@@ -7,9 +7,10 @@ import { orderAmounts } from './order-amounts.ts';
 import { buildWindows, type Windows } from './windows.ts';
 
 /**
- * Decides counters whose adds all have the same amount, in O(n log n). The reads determine a time
- * window for each increment: the first, the second, and so on. Each window needs an add of its own
- * that overlaps it in time.
+ * Decides counters whose adds all have the same amount, in O(n log n). Suppose that each add adds
+ * 1. A read of 2 shows that the 2nd increment came before its return, and the 3rd after its call.
+ * So the reads give each increment a time window. The engine matches each increment with an add of
+ * its own that was running during that window.
  *
  * If the amounts differ, the engine decides only some histories. A heuristic finds a linearization
  * for most valid ones. A violation is found only if a read is outside the range of possible sums,
@@ -58,8 +59,9 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
 }
 
 /**
- * Finds an increment whose time window closes before it opens, or returns null. That happens if one
- * read returns, and a later read sees fewer adds.
+ * Detects a counter that went backward, or returns null. With adds of 1: a read of 3 returns, and a
+ * later read returns 2. The 3rd increment would have to come before the first read and after the
+ * second, so its time window is empty.
  */
 function findEmptyWindow({ from, to }: Windows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
@@ -69,9 +71,9 @@ function findEmptyWindow({ from, to }: Windows): WrongCount | null {
 /**
  * Returns the reads that prove that the counter had the wrong value:
  *
- * - If too few adds were available, it returns the read that saw more adds than were possible.
- * - If too many adds had to take effect, it returns the read that missed one. It may also return an
- *   earlier read that shows the counter's value at that time.
+ * - 'too few': the read that saw more adds than were possible.
+ * - 'too many': the read that missed an add. An earlier read may be included to show how high the
+ *   counter already was.
  */
 function findBoundingReads(
   { reads }: AddsAndReads,
@@ -86,8 +88,8 @@ function findBoundingReads(
 }
 
 /**
- * Returns the reads, plus every add that one of them may have seen. Leaving out such an add could
- * create a false violation.
+ * Returns the reads, plus every add that any of the reads may have seen. Without those adds, a
+ * correct read could look like a violation.
  */
 function withPossibleAdds(reads: readonly Operation[], adds: readonly Operation[]): Operation[] {
   const end = reads.reduce((last, { returnAt }) => Math.max(last, returnAt), 0);

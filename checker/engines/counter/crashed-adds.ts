@@ -10,8 +10,8 @@ const MAX_PAIR_ATTEMPTS = 8;
 const MAX_SUBSET_STEPS = 64;
 
 /**
- * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Adds
- * of the same amount are used in call order, because an earlier one fits wherever a later one does.
+ * The adds with an unknown outcome. Each may take effect at any time after its call, or never. Of
+ * two crashed add(5), the one called first is used first: it fits wherever the later one does.
  */
 export class CrashedAdds {
   readonly #byAmount = new Map<number, Operation[]>();
@@ -28,9 +28,9 @@ export class CrashedAdds {
   }
 
   /**
-   * Finds crashed adds whose amounts total `sum`. They must not be in `used`, and must have been
-   * called by the time `calledBy`. This is a heuristic: it may return null although such adds
-   * exist.
+   * Finds crashed adds whose amounts total `sum`. It considers only adds that are not counted in
+   * `used` and were called by the time `calledBy`. This is a heuristic: it may return null although
+   * a solution exists.
    */
   find(sum: number, used: UsedAddCounts, calledBy: number): readonly Operation[] | null {
     const single = this.#next(sum, used, calledBy);

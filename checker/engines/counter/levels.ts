@@ -1,8 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
 
 /**
- * A level is a value that at least one read returned. A monotonic counter passes through all levels
- * in order.
+ * A counter value that at least one read returned. If the reads returned 0, 7, 3 and 7, the levels
+ * are 0, 3 and 7. A monotonic counter passes through all levels in order.
  */
 export interface Level {
   readonly value: number;
@@ -19,8 +19,8 @@ export interface Level {
    */
   readonly to: number;
   /**
-   * The answered adds that first become available at this level. They were called early enough for
-   * its reads to see them, but too late for the reads of lower levels.
+   * The answered adds that a read of `value` may have seen, but a read of a lower value cannot.
+   * They were called by the time `to`, but after the `to` of the next lower value.
    */
   readonly called: readonly Operation[];
   /**
@@ -29,8 +29,8 @@ export interface Level {
    */
   readonly room: number;
   /**
-   * The smallest `room` of this level and all higher ones. The crashed adds that have taken effect
-   * so far cannot total more than this.
+   * The smallest `room` of this value and all higher values that were read. When the counter is at
+   * this value, the crashed adds that have taken effect cannot total more than this.
    */
   readonly minRoom: number;
 }

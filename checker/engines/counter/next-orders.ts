@@ -3,14 +3,14 @@ import { type CrashedAdds, type UsedAddCounts, withUsed } from './crashed-adds.t
 import { getAmount, type Level, sumAmounts } from './levels.ts';
 
 /**
- * The maximum number of extensions that `extendOrder` collects in one pass. It makes two passes:
- * one without crashed adds and one with them.
+ * `extendOrder` stops a pass when it has found this many ways to reach the next counter value. It
+ * makes two passes: one without crashed adds and one with them.
  */
 const MAX_EXTENSIONS = 16;
 /** The maximum number of adds that `extendOrder` tries in one pass. */
 const MAX_SUBSET_ATTEMPTS = 800;
 
-/** A partial linearization. It explains the reads of the lowest values, but not yet the others. */
+/** A partial linearization. If reads returned 3, 7 and 9, it may explain only those of 3 and 7. */
 export interface PrefixOrder {
   /** Answered adds that were called but are not linearized yet, sorted by return time. */
   readonly open: readonly Operation[];
@@ -29,8 +29,8 @@ export interface PrefixOrder {
 }
 
 /**
- * The adds of a partial linearization, as a linked list from last to first. Each node has the adds
- * that raise the counter from one `Level` to the next.
+ * The adds of a partial linearization, as a linked list from last to first. If reads returned 3 and
+ * then 7, one node has the adds from 0 to 3, and the next has the adds from 3 to 7.
  */
 export interface Path {
   readonly adds: readonly Operation[];
@@ -49,8 +49,8 @@ export function extendOrder(
 ): PrefixOrder[] {
   const level = levels[number] as Level;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
-  // Give up if this order ends too late. It must end by the time a read returns the next value, and
-  // by the time any of the remaining adds returns.
+  // Give up if the last operation of `order` took effect too late: after a read had already
+  // returned the next value, or after an add that is not linearized yet had returned.
   if (order.at > level.to || (open[0]?.returnAt ?? order.at) < order.at) return [];
   const urgent = open.filter(({ returnAt }) => returnAt < level.from);
   const missing = level.value - (levels[number - 1]?.value ?? 0) - sumAmounts(urgent);
@@ -94,8 +94,8 @@ export function extendOrder(
       const amount = getAmount(one);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
       choose(index + 1, sum - amount, [...chosen, one], passed, usesCrashed);
-      // Among adds of equal amount, the first to return is the best choice, so skip the others. The
-      // exception is an add that was called so late that it would delay the reads.
+      // Of several add(5), the first to return is the best choice, so skip the remaining add(5).
+      // But do try them if this add was called so late that it would delay the reads.
       if (one.callAt <= earliest) passed.push(amount);
     }
   };

@@ -11,8 +11,8 @@ import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
  */
 const BEAM_WIDTH = { first: 2, max: 128 };
 /**
- * How far the beam search backtracks at a dead end, counted in levels. A level is a counter value
- * that some read returned.
+ * How far the beam search backtracks at a dead end. The unit is distinct values that were read: if
+ * reads returned 3, 7 and 9, going back from 9 to 3 counts as 2.
  */
 const BACKTRACK_LEVELS = { min: 24, max: 64 };
 /**
@@ -24,11 +24,11 @@ const MAX_EXTENDED_ORDERS = { perLevel: 20, more: 20_000 };
 /**
  * Looks for a linearization of a counter whose adds have different amounts, all of the same sign.
  *
- * Such a counter is monotonic, so sorting the results of the reads gives the order of its values. A
- * subset of the adds must make up the difference between each value and the next. Usually many
- * subsets have the right sum, and most of them lead to a linearization. So a beam search is enough.
- * It keeps the partial orders that use the fewest crashed adds. At a dead end it backtracks and
- * widens the beam.
+ * This counter is monotonic, so it takes the values that were read in sorted order. If reads
+ * returned 3 and 7, some adds that total 4 must come between them. Usually many subsets of the adds
+ * have the right sum, and most of them lead to a linearization. So a beam search is enough. It
+ * keeps the partial orders that use the fewest crashed adds. At a dead end it backtracks and widens
+ * the beam.
  *
  * @returns the operations' ids in order; null if it finds no order, which proves nothing
  */
@@ -55,8 +55,8 @@ export function orderAmounts(operations: readonly Operation[]): number[] | null 
 function followLevels(levels: readonly Level[], crashed: CrashedAdds): PrefixOrder | null {
   const start = { open: [], ahead: [], used: new Map(), usedSum: 0, usedCount: 0 };
   /**
-   * Entry n has the partial linearizations that explain the first n counter values in `levels`. An
-   * entry is emptied once backtracking can no longer reach it.
+   * Entry n has the partial linearizations that explain the reads of the n lowest values. Old
+   * entries are emptied once the search can no longer backtrack to them.
    */
   const orders: (readonly PrefixOrder[])[] = [
     [{ ...start, at: Number.NEGATIVE_INFINITY, path: null }],

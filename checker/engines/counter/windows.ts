@@ -2,19 +2,20 @@ import type { Operation } from '../../history/operation.ts';
 import type { AddsAndReads } from './adds-and-reads.ts';
 
 /**
- * The time windows in which the counter's increments can take effect: window 1 for the first
- * increment, window 2 for the second, and so on. Window n opens when all reads that saw fewer than
- * n adds have been called. It closes when a read that saw at least n adds returns.
+ * The time windows in which the counter's 1st, 2nd, 3rd increment and so on can take effect. For
+ * example, the 3rd increment must come after the call of every read that saw at most 2 adds. It
+ * must come before the return of every read that saw 3 or more. These times are `from[3]` and
+ * `to[3]`.
  *
- * All arrays are indexed by window number. The last window is for the increments that no read saw.
- * For example, if the reads saw at most 5 adds, the windows are 1 to 6.
+ * All arrays are indexed by the increment's number. The last entry is for the increments that no
+ * read saw. For example, if the reads saw at most 5 adds, the entries are 1 to 6.
  */
 export interface Windows {
   readonly from: Float64Array;
   readonly to: Float64Array;
-  /** For each window, the read whose call opens it, as an index into the reads; -1 if none. */
+  /** For each increment, the index of the read whose call time is in `from`; -1 if none. */
   readonly fromRead: Int32Array;
-  /** For each window, the read whose return closes it, as an index into the reads; -1 if none. */
+  /** For each increment, the index of the read whose return time is in `to`; -1 if none. */
   readonly toRead: Int32Array;
 }
 

@@ -20,8 +20,8 @@ export function separateReads(operations: readonly Operation[]): AppendsAndReads
   for (const operation of operations) {
     const { f, output = null } = operation;
     if (f !== 'append') {
-      // A `get` counts as a read of the list, unless it returned `[]`. The `kv` model distinguishes
-      // `[]` from null (never written), but this engine cannot.
+      // A `get` of the `kv` model counts as a read of the list. But give up if it returned `[]`:
+      // that model distinguishes `[]` from null (never written), and this engine cannot.
       const isOnKey = f === 'get' && (output === null || (isList(output) && output.length > 0));
       if (f !== 'read' && !isOnKey) return null;
       reads.push(operation);

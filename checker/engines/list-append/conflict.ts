@@ -91,7 +91,8 @@ export function findInversion(
 
 /**
  * Returns an operation that contradicts real time: it is ordered before `second`, but was called
- * after `second` returned. A read is preferred, because that can save one culprit.
+ * after `second` returned. It prefers a read, which can shorten the counterexample by one
+ * operation.
  */
 function findFirstLateOperation(
   order: readonly Operation[],

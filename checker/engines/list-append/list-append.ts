@@ -22,10 +22,10 @@ import {
 /**
  * Decides lists with unique elements, in O(n log n) plus the total length of all reads.
  *
- * The longest read gives the order of all appends that any read saw. Each read comes right after
- * the last append that it saw. Appends that no read saw come after all reads. This fixes the order,
- * except among equal reads and among unseen appends. The engine then only has to check that order
- * against real time.
+ * If the longest read returned [1, 2], the order must be: reads of [], append(1), reads of [1],
+ * append(2), reads of [1, 2], and then the appends that no read saw. Only the order among equal
+ * reads and among unseen appends is free. So the engine only has to check this order against real
+ * time.
  */
 export const listAppendEngine: Engine = {
   name: 'list-append',
@@ -61,9 +61,8 @@ function restrictList(operation: Operation, values: ReadonlySet<JsonKey>): Opera
 }
 
 /**
- * Builds the only order that can explain the reads. The appends come in the order of the longest
- * read. Each is followed by the reads that end with its element. Appends that no read saw come
- * last.
+ * Builds the only order that can explain the reads. If the longest read returned [1, 2], that is:
+ * reads of [], append(1), reads of [1], append(2), reads of [1, 2], appends that no read saw.
  */
 function buildOnlyOrder(
   { appends, reads, longest }: AppendsAndReads,

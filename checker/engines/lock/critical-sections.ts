@@ -24,7 +24,8 @@ type CriticalSections =
  * No other pairing needs to be tried, because a process's acquires are identical and sequential.
  *
  * A crashed acquire is included if an answered release would otherwise have no acquire. A crashed
- * release is included if its process holds the lock. Refused operations are ignored.
+ * release is included if its process holds the lock. An acquire or release that the lock refused is
+ * ignored.
  *
  * @returns null if a process continued after a crashed operation
  */
@@ -59,7 +60,8 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
   if (crashed?.outcome === 'info') {
     // If there is one release too many, the crashed acquire must have taken effect.
     if (crashed.f === 'acquire' && releases.length === acquires.length + 1) acquires.push(crashed);
-    // Assume that a crashed release took effect. That is safe, because it can come last.
+    // Assume that the crashed release took effect. This is safe: it never returned, so it can still
+    // be linearized after everything else.
     if (crashed.f === 'release' && acquires.length > releases.length) releases.push(crashed);
   }
   const open = acquires.length - releases.length;
@@ -68,8 +70,9 @@ function pairUp(own: readonly Operation[]): CriticalSection[] | null {
 }
 
 /**
- * A critical section, and the time span in which it certainly held the lock. The span runs from the
- * first return to the last call of its two operations: usually from acquire to release.
+ * A critical section, and the time in which it certainly held the lock. Usually that is from the
+ * return of the acquire (`firstReturn`) to the call of the release (`lastCall`). In general, these
+ * are the earlier of the two returns and the later of the two calls.
  */
 export interface SectionTimes {
   readonly section: CriticalSection;
@@ -84,8 +87,9 @@ type SectionOrder =
   | { readonly conflict: readonly [SectionTimes, SectionTimes] };
 
 /**
- * Orders critical sections by real time. Each section has a span in which it certainly held the
- * lock (see `SectionTimes`). Two sections conflict if each span begins before the other ends.
+ * Orders critical sections by real time. Section A must precede section B if A's acquire or release
+ * returned before B's acquire or release was called. If B must also precede A, the two sections
+ * held the lock at the same time, which is a conflict.
  *
  * Gibbons and Korach use the same test for registers: "Testing shared memories", 1997.
  */

@@ -8,9 +8,9 @@ import type { Hold, RefusedOperations, UnexplainedRefusals } from './hold.ts';
 
 /**
  * Finds where one process first acquires a lock that it already holds, or releases a lock that it
- * does not hold. Returns a short run of the process's operations around that point.
+ * does not hold. Returns a few consecutive operations of the process around that point.
  *
- * @returns null if the run alone does not prove the violation
+ * @returns null if those few operations alone do not prove the violation
  */
 export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | null {
   let held = 0;
@@ -28,8 +28,9 @@ export function findNonAlternatingRun(own: readonly Operation[]): Operation[] | 
 }
 
 /**
- * Returns the acquire and release of `section`, plus any neighboring operations of the same process
- * that could change how acquires pair with releases.
+ * Returns the acquire and release of `section`, for use in a counterexample. If they overlap other
+ * operations of the same process in time, it returns those too. Without them, acquires and releases
+ * could pair up differently.
  */
 export function expandToCutPoints(
   operations: readonly Operation[],
@@ -53,8 +54,8 @@ function listOperations({ acquire, release }: CriticalSection): Operation[] {
 
 /**
  * Returns the indexes at which the operations of one process (`own`) can be split without
- * separating an acquire from its release. At such an index the process does not hold the lock, and
- * the operation does not overlap its neighbors in time.
+ * separating an acquire from its release. Index i qualifies if the process does not hold the lock
+ * before `own[i]`, and `own[i]` does not overlap its neighbors in time.
  */
 function findCutPoints(own: readonly Operation[]): number[] {
   let held = 0;
@@ -72,7 +73,7 @@ function touchesPrevious(own: readonly Operation[], index: number): boolean {
 }
 
 /**
- * Collects the culprits for wrongly refused acquires or releases:
+ * Collects the operations that prove that an acquire or release was wrongly refused:
  *
  * - the refused operations themselves
  * - the critical section that was running at the time, or that came next
@@ -89,13 +90,13 @@ export function collectRefusalCulprits(
   };
   if (next !== null) add(expandToCutPoints(operations, next));
   const isHeldTooShort = unexplained.some(({ f }) => f === 'acquire');
-  /** The cutoff time. A section is a culprit if its release was called at this time or later. */
+  /** The proof needs every critical section whose release was called at this time or later. */
   let since = isHeldTooShort ? before.at(-1)?.lastCall : undefined;
   for (let at = before.length - 1; at >= 0 && since !== undefined; at--) {
     const { section, firstReturn, lastCall, from, until } = before[at] as Hold;
     if (lastCall < since) {
-      // This section is older than the cutoff. It matters only if its release was still running at
-      // the cutoff, and the operations of its process overlap each other.
+      // This section's release was called before `since`. The proof needs the section only if that
+      // release was still running at `since`, and its process has overlapping operations.
       const releasedAt = getReleaseReturn(section);
       if (releasedAt < since || releasedAt === Number.POSITIVE_INFINITY) continue;
       const around = expandToCutPoints(operations, section);
@@ -104,8 +105,8 @@ export function collectRefusalCulprits(
     }
     add(expandToCutPoints(operations, section));
     if (until > lastCall || until === getReleaseReturn(section)) continue;
-    // This section gave up the lock at the earliest possible time: the call of its release. Blame
-    // the refused operations that kept it from holding the lock longer.
+    // The lock was freed at the very call of this section's release, although the release ran
+    // longer. Add the refused operations that rule out a later moment.
     const release = refused.releaseAfter(from, section.acquire.process);
     if (release?.returnAt === until) add([release]);
     if (from === firstReturn) continue;
@@ -120,8 +121,8 @@ export function collectRefusalCulprits(
 
 /**
  * Returns the time at which a refusal is known to be wrong. Normally that is when the refused
- * operation returns. If an acquire is still running then, it might hold the lock, so the proof is
- * complete only when the acquire of the next critical section returns.
+ * operation returns. But another acquire may still be running then, and might already hold the
+ * lock. In that case, the proof must wait until the acquire of the critical section `next` returns.
  */
 function findProofTime(
   operations: readonly Operation[],

@@ -31,11 +31,12 @@ export interface UnexplainedRefusals {
 }
 
 /**
- * Chooses when each acquire and release takes effect. A refused acquire must find the lock held. A
- * refused release must come while its process is not the holder.
+ * Chooses when each acquire and release takes effect. The times must explain the refusals. A
+ * refused acquire needs a moment at which the lock is held. A refused release needs a moment at
+ * which its process is not the holder.
  *
- * Each critical section holds the lock until as late as possible. This greedy choice is optimal,
- * because it leaves the fewest refused acquires for later sections to explain.
+ * Each critical section keeps the lock as long as possible. This greedy choice is optimal, because
+ * it leaves the fewest refused acquires for later sections to explain.
  *
  * @param order the critical sections in time order. Ties may be reordered in place.
  * @param spare a crashed acquire that may take effect after all sections
@@ -58,9 +59,10 @@ export function findHolds(
     const release = refused.releaseAfter(from, section.acquire.process);
     const releaseBy = release?.returnAt ?? Number.POSITIVE_INFINITY;
     if (release !== undefined && releaseBy < lastCall) {
-      // Violation: a release was refused while its process held the lock. If the release was called
-      // just as the acquire returned, those two operations alone do not prove this. Then also blame
-      // the refused acquire (`waiting`), which shows that the lock was held by then.
+      // Violation: a release was refused while its process held the lock. Usually the acquire and
+      // the refused release prove this. But if the release was called just as the acquire returned,
+      // it could have come first. Then we also need the refused acquire (`waiting`), which shows
+      // that the lock was already held.
       const isBoth = waiting !== undefined && release.callAt === firstReturn;
       const unexplained = isBoth ? [release, waiting] : [release];
       return { unexplained, before: holds, next: section };

@@ -7,8 +7,8 @@ interface LostItem {
   readonly item: Item;
   readonly goneBy: number;
   /**
-   * The proof that the item left the queue. It is either an item behind it that was dequeued, or a
-   * dequeue that found the queue empty.
+   * The proof that the item left the queue: either an item that was enqueued later and has been
+   * dequeued, or a later dequeue that found the queue empty.
    */
   readonly reason: Item | Operation;
 }
@@ -21,9 +21,11 @@ export interface TooManyLost {
 }
 
 /**
- * Returns all items, after pairing each vanished item with a crashed dequeue that may have taken
- * it. The item that had to leave the queue first gets the dequeue that was called first, and so on.
- * Returns a violation if some item gets no dequeue.
+ * Explains vanished items by crashed dequeues. For example, after enqueue(1), enqueue(2) and a
+ * dequeue of 2, a crashed dequeue must have taken 1. The item that had to leave the queue first
+ * gets the crashed dequeue that was called first, and so on.
+ *
+ * @returns all items, or a violation if a vanished item gets no dequeue
  */
 export function assignCrashedDequeues({
   items,

@@ -18,7 +18,7 @@ export function findEmptyMoments(
 ): number[] | NeverEmpty<Item> {
   const certain = items.filter(({ enqueueTo, dequeueFrom }) => enqueueTo < dequeueFrom);
   certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
-  /** Entry i is the item with the latest `dequeueFrom` among `certain[0]` to `certain[i]`. */
+  /** Entry i is the item that must stay in the queue longest, among `certain[0..i]`. */
   const longest: Item[] = [];
   for (const one of certain) {
     const before = longest.at(-1);

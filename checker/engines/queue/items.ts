@@ -115,11 +115,12 @@ function createItem(enqueue: Operation, dequeue: Operation | null): Item {
 }
 
 /**
- * Returns one item for each copy of a value that was enqueued more than once. The nth copy enters
- * the queue between the nth call and the nth return of the value's enqueues.
+ * Returns one item for each copy of a value that was enqueued more than once. For example, the 2nd
+ * copy of 7 enters the queue after enqueue(7) has been called twice, and before it has returned
+ * twice.
  *
- * These items can prove a violation but not linearizability, because an item's times may come from
- * different operations.
+ * That call and that return may belong to different operations. So these items can prove a
+ * violation, but cannot be used to build a linearization.
  */
 function createRepeatedItems(repeated: RepeatedValue): Item[] {
   const { enqueues, dequeues } = repeated;
@@ -163,7 +164,8 @@ function sortReturns(operations: readonly Operation[]): number[] {
 
 /**
  * For each value that was enqueued more than once, guesses which enqueue belongs to which dequeue.
- * It picks pairs that are in FIFO order with the items whose values are unique.
+ * Unique values guide the guess. If 7 was dequeued between the unique values 1 and 2, its enqueue
+ * must fit between enqueue(1) and enqueue(2).
  *
  * @returns the items, each with its own operations; null if a dequeue has no matching enqueue
  */
@@ -188,8 +190,8 @@ export function pairRepeated(items: readonly Item[]): Item[] | null {
 }
 
 /**
- * Returns a function that tells, for a dequeue, when its item must have entered the queue. By FIFO
- * order, it entered after all items that left before it, and before all items that left after it.
+ * Returns a function that tells, for a dequeue, when its item must have entered the queue. For
+ * example, if the items were dequeued in the order 1, 7, 2, then 7 entered after 1 and before 2.
  */
 function indexEnqueueWindows(
   items: readonly Item[],

@@ -12,10 +12,7 @@ export interface LeftOver {
   readonly values: readonly Json[];
 }
 
-/**
- * The number of enqueues that certainly added a value, and the number of dequeues that may have
- * taken it.
- */
+/** The number of enqueues that certainly added `value`, and of dequeues that may have taken it. */
 interface ValueCount {
   readonly value: Json;
   enqueued: number;

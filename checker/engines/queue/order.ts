@@ -4,11 +4,11 @@ import type { Item } from './items.ts';
 import { sortItems } from './overtaking.ts';
 
 /**
- * Builds the linearization of a queue history that has no FIFO violation. The moments at which the
- * queue is empty divide the history into periods. Within each period, items are enqueued and
- * dequeued as early as possible.
+ * Builds the linearization of a queue history that has no FIFO violation. It splits the history at
+ * the moments when a dequeue finds the queue empty. Between two of those moments, items are
+ * enqueued and dequeued as early as possible.
  *
- * @param items each operation must belong to at most one item
+ * @param items no two items may share an enqueue or a dequeue
  * @param moments for each of `emptyDequeues`, the time at which it finds the queue empty
  */
 export function orderOperations(

@@ -4,16 +4,18 @@ import type { Item } from './items.ts';
 /**
  * Finds a FIFO violation: an item that was enqueued before another item but dequeued after it.
  *
- * Checking pairs is enough, because every cycle of ordering constraints contains such a pair:
+ * Item A must precede item B in the queue if A was enqueued before B, or dequeued before B. The
+ * items can be ordered unless these constraints form a cycle. Checking pairs is enough, because
+ * every cycle contains a FIFO violation between two items:
  *
- * 1. Take a shortest cycle. The enqueue order and the dequeue order are both transitive, so the
+ * 1. Take a shortest cycle. "Enqueued before" and "dequeued before" are both transitive, so the
  *    cycle alternates between them.
  * 2. Suppose that item A is enqueued before B, B is dequeued before C, and C is enqueued before D.
  * 3. Enqueues are time intervals, so A is enqueued before D, or C is enqueued before B.
  * 4. The first case would give a shorter cycle. In the second, B and C are a FIFO violation.
  *
- * The order within a drain adds no cycles, because its dequeues all end at the same time, and
- * `delayDrained` makes them begin in order.
+ * A drain, which dequeues many items in one operation, also fixes their order. This adds no cycles:
+ * its dequeues all end at the same time, and `delayDrained` makes them begin in order.
  */
 export function findOvertaking(items: readonly Item[]): { first: Item; second: Item } | null {
   const byReturn = items.toSorted((a, b) => a.enqueueTo - b.enqueueTo);
@@ -54,8 +56,11 @@ export function sortItems(items: readonly Item[]): Item[] {
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
   /**
-   * For each item, how many of three conditions it meets: it can be enqueued next, it can be
-   * dequeued next, and no earlier item of its drain is left. With all three, the item is ready.
+   * For each item, a count from 0 to 3. At 3, the item can go next. Each of these adds 1:
+   *
+   * - No remaining item must be enqueued before it.
+   * - No remaining item must be dequeued before it.
+   * - No remaining item comes before it in the output of a drain.
    */
   const firstIn = new Uint8Array(items.length).fill(1);
   for (const index of nextInDrain.values()) firstIn[index] = 0;
@@ -141,7 +146,6 @@ class IntervalOrder {
   }
 }
 
-/** Returns the indexes of `times`, sorted by ascending time. */
 function sortIndexesByTime(times: Float64Array): Uint32Array {
   const indexes = new Uint32Array(times.length);
   for (let position = 0; position < indexes.length; position++) indexes[position] = position;

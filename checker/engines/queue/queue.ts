@@ -35,8 +35,9 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // This engine assumes that a crashed dequeue may have taken any value. Give up if one has an
-    // output, which happens when a history was cut to a prefix while that dequeue was running.
+    // This engine assumes that a crashed dequeue may have taken any value. So give up if a crashed
+    // dequeue has a known output. That happens when we check only a prefix of a history, and the
+    // dequeue returned after the end of the prefix.
     if (crashedDequeues.some(({ output }) => output !== undefined)) return null;
     // First check only the items that no crashed dequeue can have taken. If any dequeue crashed,
     // these are the items with a unique value and an answered dequeue.
@@ -99,8 +100,9 @@ function findProblem(
 }
 
 /**
- * Returns the culprits for a dequeue that found the queue empty while some of `values` were still
- * in it: that dequeue, the enqueues of `values`, and every dequeue that may have taken one of them.
+ * Returns the operations that prove that `dequeue` wrongly found the queue empty, while some of
+ * `values` were still in it. These are `dequeue` itself, the enqueues of `values`, and every
+ * dequeue that may have taken one of `values`.
  */
 function blameLeftOver(
   { dequeue, values }: LeftOver,
@@ -132,7 +134,6 @@ function listOperations({ enqueue, dequeue, repeated }: Item): readonly Operatio
   return dequeue === null ? [enqueue] : [enqueue, dequeue];
 }
 
-/** True if the item's value was enqueued only once. */
 function isUnique({ repeated }: Item): boolean {
   return repeated === null;
 }

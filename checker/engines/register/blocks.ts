@@ -11,7 +11,10 @@ import type { Register } from './register.ts';
  * The arrays below are indexed by block id, which is the id of the block's first write.
  */
 export interface Blocks {
-  /** For each block, its operation that returned first; NONE for the initial value's block. */
+  /**
+   * For each block, its operation that returned first. NONE for the block that starts with the
+   * register's initial value.
+   */
   readonly firstReturned: Int32Array;
   /**
    * For each block, its operation that was called last. It is NONE for the block of the initial
@@ -21,10 +24,12 @@ export interface Blocks {
 }
 
 /**
- * Groups the operations into `Blocks`. It fails in two cases:
+ * Groups each write with the cas operations that build on it and the reads of their values (see
+ * `Blocks`). It can find two kinds of violation:
  *
- * - `WrongOrder`: the order within a block contradicts real time.
- * - `'cas cycle'`: some cas operations read each other's values in a cycle.
+ * - `WrongOrder`: for example, a read of 1 returned before write(1) was called.
+ * - `'cas cycle'`: for example, cas(1, 2) and cas(2, 1) both succeeded, but nothing else wrote 1 or
+ *   2.
  */
 export function findBlocks(
   register: Register,
@@ -57,7 +62,7 @@ export function findBlocks(
  */
 export function findCasCycle({ columns, writers, required }: Register): CasCycle {
   const { valueRead, valueWritten } = columns;
-  /** For each operation, the id of the path that visited it, or 0. Path ids start at 1. */
+  /** For each operation, `start + 1` of the walk that visited it, or 0 if no walk has. */
   const visitedFrom = new Int32Array(valueRead.length);
   for (let start = 0; start < valueRead.length; start++) {
     const path: number[] = [];
@@ -83,10 +88,10 @@ export function findCasCycle({ columns, writers, required }: Register): CasCycle
 }
 
 class BlockWalker {
-  /** The first operation to return, and the last to be called, in the block just walked. */
+  /** Results of the last `walk`: the operation that returned first, and the one called last. */
   firstReturned = NONE;
   lastCalled = NONE;
-  /** The number of cas operations in all blocks walked so far. */
+  /** The number of cas operations that all calls of `walk` have visited together. */
   casCount = 0;
   readonly #calledAtReturn: Int32Array;
   readonly #writers: Register['writers'];
@@ -99,8 +104,9 @@ class BlockWalker {
   }
 
   /**
-   * Walks through a block: its first write, the reads of that value, the cas that replaced it, the
-   * reads of the new value, and so on. Reads of the same value can happen in any order.
+   * Visits a write and everything that builds on it, such as write(1), the reads of 1, cas(1, 2),
+   * the reads of 2. Returns a violation if this order contradicts real time. Reads of the same
+   * value can happen in any order.
    */
   walk(first: number): WrongOrder | null {
     const [writers, readers] = [this.#writers, this.#readers];
@@ -125,7 +131,7 @@ class BlockWalker {
     return null;
   }
 
-  /** True if the operation returned too early: before an earlier one in its block was called. */
+  /** True if the operation returned before the call of an operation that must precede it. */
   #precedesPrevious(at: number): boolean {
     return (this.#calledAtReturn[at] as number) <= this.lastCalled;
   }

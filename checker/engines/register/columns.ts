@@ -14,7 +14,10 @@ export const MISMATCH = 2;
 /** The id that stands for the register's initial value in all columns. */
 export const INITIAL_VALUE = 0;
 
-/** The fast path for small integers has this many array slots per expected value. */
+/**
+ * `ValueIds` keeps integers in an array instead of a map if they are below this factor times the
+ * expected number of values.
+ */
 const ARRAY_FACTOR = 3;
 
 /**
@@ -33,8 +36,8 @@ export interface Columns {
   readonly valueWritten: Int32Array;
   /**
    * For each operation, the number of operations that had been called when it returned. These
-   * counts replace timestamps: operation a returned before operation b was called if and only if
-   * `calledAtReturn[a] <= b`, where a and b are indexes in call order.
+   * counts replace timestamps. If entry 2 is 5, operation 2 returned before operations 5, 6 and so
+   * on were called. In general, a precedes b if and only if `calledAtReturn[a] <= b`.
    */
   readonly calledAtReturn: Int32Array;
   readonly valueCount: number;

@@ -1,30 +1,37 @@
 /**
- * One side of a conflict between two blocks. A block is a write, the cas operations that build on
- * it, and the reads of their values.
+ * One of two blocks that must each come before the other. A block is a write, the cas operations
+ * that build on it, and the reads of their values. In the stale read "write(1), write(2), read 1",
+ * the block of 1 has write(1) as `early` and the read as `late`.
  */
 export interface BlockEnds {
-  /** The block's id, which is the version number of its first write (see `Writers`). */
+  /** Identifies the block by its first write, as an index into `Writers.writerByVersion`. */
   readonly first: number;
   /**
-   * Evidence that this block comes first: an operation that returned before one in the other block
-   * was called. It is NONE for the block of the initial value, which is always first.
+   * An operation of this block that returned before the other block's `late` was called. It shows
+   * that this block comes first. NONE for the block of the initial value, which is always first.
    */
   readonly early: number;
   /**
-   * Evidence that this block comes second: an operation that was called after one in the other
-   * block returned.
+   * An operation of this block that was called after the other block's `early` returned. It shows
+   * that this block comes second.
    */
   readonly late: number;
 }
 
-/** Two blocks (see `Blocks`) that must each come before the other. */
+/**
+ * Two writes, each grouped with the operations that build on it (see `Blocks`), that must each come
+ * before the other. For example: write(1), then write(2), then a read of 1.
+ */
 export interface ConflictingBlocks {
   readonly kind: 'conflicting blocks';
   readonly one: BlockEnds;
   readonly other: BlockEnds;
 }
 
-/** Two operations of one block (see `Blocks`) whose order contradicts real time. */
+/**
+ * Two operations whose values require an order that real time forbids. For example, a read of 1
+ * (`second`) returned before write(1) (`first`) was called.
+ */
 export interface WrongOrder {
   readonly kind: 'wrong order';
   /** The operation that must precede `second`, but was called only after `second` returned. */
@@ -39,7 +46,7 @@ export interface ReplacedTwice {
   readonly other: number;
 }
 
-/** A cycle of cas operations, each of which read the value that the previous one wrote. */
+/** Cas operations that each read the previous one's value in a cycle: cas(1, 2), cas(2, 1). */
 export interface CasCycle {
   readonly kind: 'cas cycle';
   readonly members: readonly number[];

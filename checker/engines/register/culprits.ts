@@ -3,8 +3,9 @@ import type { BlockEnds, Conflict, ConflictingBlocks } from './conflict.ts';
 import type { Register } from './register.ts';
 
 /**
- * Extends a conflict to a self-contained set of operations. For every value that is read, it adds
- * the writer. For every crashed write, it adds a reader that proves the write took effect.
+ * Returns the conflict's operations, plus those that a counterexample needs to stand on its own.
+ * For a read of 1, it adds the write of 1. For a crashed write of 1, it adds an operation that saw
+ * 1, which proves that the write took effect.
  *
  * @returns the operations' indexes, in ascending order
  */
@@ -42,9 +43,9 @@ function listOperations(conflict: Conflict): readonly number[] {
 }
 
 /**
- * Looks for a conflict that needs fewer culprits than `conflict`, and that shares at least one
- * block (see `Blocks`) with it. The simplest conflict is a stale read: `write(1)`, then `write(2)`,
- * then a read of 1.
+ * Looks for a conflict with a smaller counterexample. The new conflict involves at least one of the
+ * two blocks in `conflict` (a block is a write and all that builds on it). The simplest conflict is
+ * a stale read: `write(1)`, then `write(2)`, then a read of 1.
  */
 export function simplifyConflict(
   register: Register,
@@ -79,8 +80,9 @@ function* listCandidates(
 }
 
 /**
- * Lists candidates for the two operations that represent a block in a conflict. All candidates are
- * culprits already, so the counterexample does not grow.
+ * Lists other choices for `early` and `late`, the two operations that represent one side of a
+ * conflict. For example, a read of 1 may be replaced by the write of 1. Only operations that the
+ * counterexample already contains are offered, so it does not grow.
  */
 function listAlternativeEnds(
   { columns, writers }: Register,
@@ -96,8 +98,9 @@ function listAlternativeEnds(
 }
 
 /**
- * Finds the first write (not a cas) that interrupts a block: it belongs to another block, but ran
- * entirely between the two given operations of this one.
+ * Finds the first plain write that ran entirely between the operations `ends.early` and
+ * `ends.late`, other than the write `ends.first` that both build on. In "write(1), write(2), read
+ * 1", it finds write(2).
  */
 function findWriteBetween(
   { columns, required, writers }: Register,

@@ -67,8 +67,8 @@ function getCalledAtReturn(
 }
 
 /**
- * Returns what the register holds at each point of `order`. Entry n is the version (the id of a
- * write) after the first n operations; 0 is the initial value.
+ * Returns what the register holds at each point of `order`. Entry n identifies the last write among
+ * the first n operations, by its number in `versionWritten`. 0 is the initial value.
  */
 function listVersionsByGap(versionWritten: Int32Array, order: Int32Array): Int32Array {
   const held = new Int32Array(order.length + 1);
@@ -157,8 +157,8 @@ function findFirstMatch(limit: number, matches: (number: number) => boolean): nu
 }
 
 /**
- * Inserts each failed cas into `order`, at the position that `gaps` gives for it. Those with the
- * same position stay in call order.
+ * Inserts each failed cas into `order`: `mismatches[i]` goes right before `order[gaps[i]]`. If
+ * several go to the same place, they stay in call order.
  */
 function merge(order: Int32Array, mismatches: readonly number[], gaps: Int32Array): Int32Array {
   const result = new Int32Array(order.length + mismatches.length);

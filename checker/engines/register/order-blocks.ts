@@ -5,12 +5,18 @@ import type { Readers } from './readers.ts';
 import type { Register } from './register.ts';
 
 /**
- * Orders the blocks (see `Blocks`) by real time, with the zones of Gibbons and Korach (1997).
+ * Orders the blocks by real time, with the method of Gibbons and Korach (1997). A block is a write,
+ * the cas operations that build on it, and the reads of their values.
  *
- * A block's zone is the span between its first return and its last call. The zone is "forward" if
- * that return comes before that call, and "backward" otherwise. Throughout a forward zone, the
- * register certainly held the block's values. So two blocks conflict if their forward zones
- * overlap, or if one's backward zone lies inside the other's forward zone.
+ * A block's "zone" is the time between its first return and its last call. There are two cases:
+ *
+ * - Forward zone: write(1) returns at time 10, and a read of 1 is called at 20. The register must
+ *   hold this block's values all the way from 10 to 20.
+ * - Backward zone: all operations of the block overlap, so the last call precedes the first return.
+ *   The whole block can take effect at any one moment between the two.
+ *
+ * Two blocks conflict if their forward zones overlap, or if the backward zone of one block lies
+ * inside the forward zone of the other.
  *
  * @returns the ids of the blocks in order, or two conflicting blocks
  */
@@ -69,10 +75,11 @@ export function orderBlocks(
 }
 
 /**
- * Returns the linearization: all operations of the first block (see `Blocks`), then all of the
- * second, and so on.
+ * Lists each write followed by the operations that build on it. For example: write(1), the reads of
+ * 1, cas(1, 2), the reads of 2, and then the next plain write.
  *
- * @param firstVersions the blocks in order, each identified by the version that it writes first
+ * @param firstVersions the initial value and the plain writes, in linearization order, as indexes
+ *   into `writerByVersion`
  */
 export function buildLinearization(
   { required, writers }: Register,

@@ -10,9 +10,10 @@ export interface Register {
 }
 
 /**
- * Records which operation wrote which version. A version is a number that identifies one write,
- * even if several writes have the same value. The first write of a value uses the value's id as its
- * version. A later write of that value, or a write of the initial value, gets a new number.
+ * Records which operation wrote which "version". A version is a number that identifies one write,
+ * even if several writes have the same value. For example, if the value "a" has id 3, the first
+ * write("a") has version 3, and a second write("a") gets a fresh number. A write of the initial
+ * value always gets a fresh number.
  */
 export interface Writers {
   /**
@@ -85,8 +86,8 @@ export function findRequired(columns: Columns, writers: Writers): RequiredOperat
   for (let at = 0; at < answers.length; at++) {
     if (answers[at] !== OK) continue;
     isRequired[at] = 1;
-    // Mark the writer of the value that this operation read. If that writer is a crashed cas, it
-    // read a value too, so follow the chain.
+    // The write that this operation saw must have taken effect. Follow crashed cas operations
+    // further back: a read of 2 proves a crashed cas(1, 2), which proves a crashed write(1).
     for (let reader = at; reader !== NONE; ) {
       const value = valueRead[reader] as number;
       if (value === NONE || isRead[value] === 1) break;

@@ -29,9 +29,9 @@ const MAX_EXAMINED_OPERATIONS = 64;
  * and crashed operations. Based on Gibbons and Korach, "Testing Shared Memories" (1997), and Golab,
  * Li and Shah, "Analyzing Consistency Properties for Fun and Profit" (2011).
  *
- * Cas operations whose comparison failed are ignored at first. If the rest is not linearizable,
- * neither is the whole history. Otherwise they are inserted into the linearization. If they do not
- * fit, the engine leaves the history undecided.
+ * A cas whose comparison failed is ignored at first. If the remaining operations are not
+ * linearizable, neither is the whole history. Otherwise each failed cas is inserted into their
+ * linearization. If a failed cas fits nowhere, the engine leaves the history undecided.
  */
 export const zones: Engine = {
   name: 'zones',
@@ -90,8 +90,8 @@ export function decideFromAnyValue(subject: Subject, model: Model): Decision | n
     if (decision !== null) violations.push(decision);
   }
   if (violations.length < values.length) return null;
-  // Culprits that were found with one initial value may be linearizable with another. Accept them
-  // only if they have no order with any initial value.
+  // Operations that are a violation for one initial value may be fine for another. So report a
+  // violation only if its operations have no linearization from any initial value.
   const holdsForAll = (decision: Decision) => {
     const ids = new Set(decision.verdict === 'violation' ? decision.culprits : []);
     const culprits = subject.operations.filter(({ id }) => ids.has(id));

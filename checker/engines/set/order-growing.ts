@@ -5,7 +5,10 @@ import { minBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
 
-/** The time span in which an add can take effect: from `from.callAt` to `to.returnAt`. */
+/**
+ * The time span in which an add can take effect: after the call of the operation `from`, and before
+ * the return of the operation `to`. Each is the add itself, or a read that limits it.
+ */
 interface Window {
   readonly operations: ValueOperations;
   readonly add: Operation;
@@ -19,9 +22,9 @@ interface Window {
 export type GrowthConflict = NeverAdded | WrongOrder;
 
 /**
- * Linearizes a grow-only set. The reads take effect from smallest to largest. Each add takes effect
- * as early as possible after the last read that lacks its value, and before the first read that has
- * it.
+ * Linearizes a grow-only set. The reads take effect from smallest to largest. For example, with
+ * reads of {1} and {1, 2}, add(2) must go between the two. Each add takes effect as early as it
+ * can.
  */
 export function orderGrowing(
   { reads, seen }: SortedReads,
@@ -58,7 +61,7 @@ function orderGroups(
   windows: readonly Window[],
   points: LinearizationPoint[],
 ): LinearizationPoint[] | GrowthConflict {
-  /** The time window that begins last, among those processed so far. */
+  /** Among the adds processed so far, the one whose earliest possible time is the latest. */
   let latest: Window | null = null;
   let next = 0;
   for (let readIndex = 0; readIndex <= reads.length; readIndex++) {

@@ -47,8 +47,8 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
         known += 1;
       }
     }
-    // This read must contain all values of the previous read. Until the first conflict, those are
-    // exactly the values seen so far, so it is enough to count them.
+    // This read must contain all values of the previous read. Counting is enough to check that:
+    // until the first conflict, the previous read has exactly the values seen so far.
     const previous = reads[readIndex - 1];
     if (previous === undefined || known === getSize(previous)) continue;
     incomparable ??= compare(previous, read);

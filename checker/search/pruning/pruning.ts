@@ -9,9 +9,11 @@ import { RequiredValues } from './required-values.ts';
 export const PRUNING_BYTES_PER_OPERATION = 200;
 
 /**
- * Prunes a search that takes long. It uses two facts: identical operations are interchangeable, and
- * the model may know what the remaining operations require. An order is dropped only if it is a
- * dead end, or if another order is at least as good.
+ * Skips useless steps in a search that takes long. A step is skipped only if it leads to a dead
+ * end, or if another step is at least as good. Pruning relies on two things:
+ *
+ * - Identical operations are interchangeable: of two pending write(3), only one needs to be tried.
+ * - The model may know what later operations require, such as a value that is still to be read.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
@@ -28,7 +30,7 @@ export class Pruning {
     this.#states = states;
   }
 
-  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
+  /** The latest return time of any answer that has ruled out a step of the search. */
   get refusedForAt(): number {
     const never = Number.NEGATIVE_INFINITY;
     return Math.max(
@@ -58,8 +60,9 @@ export class Pruning {
   }
 
   /**
-   * True if a step is worth taking; false if it is known to be a dead end. In this step, the
-   * operation at `position` changes `state` to `next`.
+   * False if linearizing the operation at `position` now is known to lead to a dead end.
+   *
+   * @param next the state that the operation produces from `state`
    */
   allows(state: number, next: number, position: number): boolean {
     if (next !== state && this.#requiredValues?.canReplace(state, position) === false) return false;
@@ -67,8 +70,9 @@ export class Pruning {
   }
 
   /**
-   * Linearizes the pending writes whose values nobody reads. The write at `position` comes next and
-   * overwrites them, so they do no harm. Does nothing if that operation is not a write.
+   * Call this right before linearizing the operation at `position`. If that operation is a write,
+   * this first linearizes all pending writes whose values nobody reads. They are overwritten at
+   * once, so they do no harm.
    */
   insertUnreadWrites(state: number, position: number, next: number, current: Configuration): void {
     this.#requiredValues?.insertUnreadWrites(state, position, next, current);
@@ -76,8 +80,8 @@ export class Pruning {
 }
 
 /**
- * Identical pending operations are interchangeable, so the search tries only the one that returns
- * first. This loses nothing: the others return later, so they can wait.
+ * Identical pending operations are interchangeable. If two calls of write(3) are pending, the
+ * search tries only the call that returns first. This loses nothing, because the other can wait.
  */
 class IdenticalOperations {
   readonly #timeline: Timeline;
@@ -95,7 +99,7 @@ class IdenticalOperations {
     for (const [event, position] of returnOrder.entries()) {
       const kind = kindOf[position] as number;
       eventOf[position] = event;
-      // Sub-operations must keep their order, so they are not interchangeable even if identical.
+      // Sub-operations, such as the dequeues of a drain, have a fixed order and cannot be swapped.
       if (sequences?.isOrdered(position) === true) continue;
       earlier[position] = last[kind] as number;
       last[kind] = position;
@@ -104,7 +108,7 @@ class IdenticalOperations {
     this.#eventOf = eventOf;
   }
 
-  /** Whether another pending operation of the same kind returns before this one. */
+  /** True if an identical operation can be linearized instead, and returns before this one. */
   canPostpone(position: number, current: Configuration): boolean {
     const called = this.#timeline.calledBefore[current.event] as number;
     for (let other = this.#earlier[position] as number; other !== NONE; ) {

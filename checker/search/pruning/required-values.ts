@@ -9,14 +9,14 @@ import { NONE, type Timeline } from '../timeline.ts';
  * counts the remaining operations that require it (such as reads) and those that write it. If most
  * writes are unique, two rules leave very few orders to try:
  *
- * - If a remaining operation requires the current value and nothing can write it again, the value
- *   must not be overwritten yet.
- * - If no remaining operation requires the value of a pending write, that write is tried only right
- *   before another write, which overwrites it. This rule is off if any cas reported a mismatch,
- *   because that cas may have seen the value.
+ * - The register holds 1, a read of 1 remains, and no write of 1 remains. Then 1 must not be
+ *   overwritten yet.
+ * - write(2) is pending, and no remaining operation requires 2. Then write(2) is linearized right
+ *   before the next write, which hides it. This rule is off if any cas reported a mismatch, because
+ *   that cas may have seen the 2.
  */
 export class RequiredValues {
-  /** How far pruning has looked ahead: the return time of the latest answer that it relied on. */
+  /** The latest return time of any answer that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   readonly #timeline: Timeline;
   readonly #states: States;
@@ -105,8 +105,9 @@ export class RequiredValues {
   }
 
   /**
-   * Linearizes the pending writes whose values nobody reads. The write at `position` comes next and
-   * overwrites them, so they do no harm. Does nothing if that operation is not a write.
+   * Call this right before linearizing the operation at `position`. If that operation is a write,
+   * this first linearizes all pending writes whose values nobody reads. They are overwritten at
+   * once, so they do no harm.
    *
    * @param next the state after the operation at `position`
    */
@@ -125,7 +126,7 @@ export class RequiredValues {
     }
   }
 
-  /** Whether the operation sets a value and requires none. */
+  /** True for a plain write, false for a read or a cas. */
   #isWrite(position: number): boolean {
     const kind = this.#kindOf[position] as number;
     return this.#required[kind] === NONE && this.#set[kind] !== NONE;

@@ -2,21 +2,20 @@
 const SAVED_EVENTS = 64;
 
 /**
- * A token bucket that limits how many configurations may be examined. Each event adds tokens, and
- * unused ones are saved for harder events. Unlike a time limit, this behaves the same on every
- * machine.
+ * A token bucket that limits the work of the streaming check. Examining one candidate order (a
+ * `Configuration`) costs one token. Each event adds tokens, and unused tokens are saved for harder
+ * events. Unlike a time limit, this behaves the same on every machine.
  */
 export class Allowance {
   readonly #perEvent: number;
   #left: number;
 
-  /** @param perEvent how many configurations may be examined per event; `Infinity` for no limit */
+  /** @param perEvent how many tokens each event adds; `Infinity` for no limit */
   constructor(perEvent: number) {
     this.#perEvent = perEvent;
     this.#left = perEvent * SAVED_EVENTS;
   }
 
-  /** Adds the tokens for one event. */
   refill(): void {
     this.#left = Math.min(this.#left + this.#perEvent, this.#perEvent * SAVED_EVENTS);
   }

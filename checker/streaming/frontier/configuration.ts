@@ -7,9 +7,9 @@ export interface Step {
 }
 
 /**
- * Summarizes an order that explains every answer so far: the object's state, and which pending
- * operations are linearized. Orders with the same configuration can continue in the same ways, so
- * only one of them is kept.
+ * One way in which the history so far can be linearized. What matters about it is the object's
+ * state, and which pending operations have taken effect. If two orders agree on both, they can
+ * continue in the same ways, so only one of them is kept.
  */
 export interface Configuration {
   /** The id of the object's state in `LiveStates`. */
@@ -20,9 +20,9 @@ export interface Configuration {
   mask: Int32Array;
   /** How many of the bits set in `mask` belong to crashed operations. */
   readonly used: number;
-  /** The order since the last cut (verified checkpoint), as a linked list from newest to oldest. */
+  /** The linearized operations that are not verified yet, as a linked list, newest first. */
   steps: Step | null;
-  /** Where this configuration's order began at the last cut, as an index into `Frontier.starts`. */
+  /** The starting point of `steps`, as an index into `Frontier.starts`. */
   from: number;
 }
 

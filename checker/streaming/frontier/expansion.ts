@@ -11,7 +11,7 @@ import { flip, isSet, type PendingOperations } from './pending-operations.ts';
 
 /** The approximate size of a configuration, including its list of linearized operations. */
 const CONFIGURATION_BYTES = 200;
-/** The budgets are checked each time this many configurations have been examined. */
+/** The time and work limits are checked after every this many candidate orders. */
 const CHECK_EVERY = 256;
 
 const REGISTERS: ReadonlySet<string> = new Set([
@@ -23,8 +23,8 @@ const REGISTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Computes the configurations after a return from those before it (Lowe, "Testing for
- * Linearizability", 2017).
+ * Advances all candidate orders (`Configuration`) past the return of one operation (Lowe, "Testing
+ * for Linearizability", 2017).
  *
  * - The returning operation must be linearized. Any other pending operation may go before it.
  * - A read-only operation is linearized as soon as its answer fits.
@@ -38,7 +38,7 @@ export class Expansion {
   readonly #returningSlot: number;
   readonly #expanded: ConfigurationSet;
   readonly #kept: ConfigurationSet;
-  /** The configurations to examine. `#todo[n]` has those that linearized n crashed operations. */
+  /** The candidate orders to examine. `#todo[n]` has those that use n crashed operations. */
   readonly #todo: Configuration[][] = [];
   readonly #after: Configuration[] = [];
   #bytesTaken = 0;
@@ -67,8 +67,8 @@ export class Expansion {
   }
 
   /**
-   * Takes the configurations before an operation returns, and computes those after it. The result
-   * is empty if no order explains the operation's answer.
+   * Extends the candidate orders in `before` so that they include the returning operation. The
+   * result is empty if no order explains that operation's answer.
    */
   run(before: readonly Configuration[]): Configuration[] | ExhaustedBudget {
     for (const one of before) this.#add(one);
@@ -112,12 +112,12 @@ export class Expansion {
       if (this.#states.after(one.state, operation) !== one.state) continue;
       flip(one.mask, slot);
       one.steps = { operation, before: one.steps };
-      // Restart the loop: this step may have unblocked a sub-operation in a lower slot.
+      // Restart the loop: the next sub-operation may now be ready, and we may have passed it.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
 
-  /** Queues a new configuration for each operation that can change the state next. */
+  /** Extends the order `one` by each possible state-changing operation, and queues the results. */
   #expand(one: Configuration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
@@ -151,7 +151,7 @@ export class Expansion {
     this.#todo[one.used]?.push(one);
   }
 
-  /** Adds the configuration to the results, and frees the returning operation's bit in its mask. */
+  /** Adds `one` to the results. Clears the returning operation's bit, so that it can be reused. */
   #passReturn(one: Configuration): void {
     const mask = one.mask.slice();
     flip(mask, this.#returningSlot);
@@ -163,8 +163,9 @@ export class Expansion {
 /**
  * Returns the crashed operations that are worth trying now, in groups of identical ones.
  *
- * For a register, these are the writes of values that a read or cas in progress expects. If a cas
- * in progress will report a mismatch, every write is worth trying: any of them may be the cause.
+ * For a register, a crashed write(3) is worth trying only if a pending operation expects 3, such as
+ * a read of 3 or cas(3, 4). The exception is a pending cas that will report a mismatch: any write
+ * may have caused that, so all are returned.
  */
 function findUsableClasses(
   pending: PendingOperations,

@@ -9,20 +9,21 @@ import { LiveStates } from './live-states.ts';
 import { flip, isSet, PendingOperations } from './pending-operations.ts';
 
 /**
- * A cut (checkpoint) is postponed while there are more configurations than this, because it has to
- * verify one order for each.
+ * Verifying the orders so far (`#cut`) is postponed while there are more candidate orders than
+ * this, because each of them has to be replayed.
  */
 const MAX_CONFIGURATIONS_AT_CUT = 4;
-/** A cut (checkpoint) is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */
+/** Verifying the orders so far is postponed for at most `POSTPONE_FACTOR * cutEvery` returns. */
 const POSTPONE_FACTOR = 16;
 
 /**
- * The general streaming engine. The frontier is the set of all configurations that some
- * linearization of the history so far can reach. It advances from return to return. Its memory
- * depends only on the number of pending and crashed operations, and on the size of a state.
+ * The streaming engine that works for every model. It tracks all ways in which the history so far
+ * can be linearized, and updates them at each return. Each way is a `Configuration`: a state, plus
+ * the pending operations that have taken effect. Memory use depends only on the number of pending
+ * and crashed operations, and on the size of a state.
  *
- * From time to time it makes a cut (a checkpoint): it verifies each configuration's order since the
- * previous cut, and then discards those orders.
+ * From time to time it makes a checkpoint, called a "cut". It verifies each configuration's order
+ * since the previous cut, and then discards those orders.
  */
 export class Frontier implements StreamEngine {
   readonly name = 'streaming frontier';
@@ -107,7 +108,8 @@ export class Frontier implements StreamEngine {
   }
 
   /**
-   * Verifies the orders since the last cut and forgets them.
+   * Makes a checkpoint: verifies the unverified part of each candidate order, and discards that
+   * part.
    *
    * @throws Error if an order is wrong, which is a bug of this checker and never a verdict
    */
@@ -125,8 +127,8 @@ export class Frontier implements StreamEngine {
   }
 
   /**
-   * Verifies a configuration's order since the last cut (checkpoint). Returns where that order
-   * ends: the object's state, and the pending operations that have taken effect.
+   * Replays one candidate order from the last checkpoint. Returns where that order ends: the
+   * object's state, and the pending operations that have taken effect.
    */
   #verify(one: Configuration): SegmentStart {
     const start = this.#starts[one.from] as SegmentStart;
@@ -149,7 +151,7 @@ export class Frontier implements StreamEngine {
     return { state: end, linearized };
   }
 
-  /** Drops the crashed operations that every configuration has already linearized. */
+  /** Stops tracking the crashed operations that have taken effect in every candidate order. */
   #forgetUsedCrashes(): void {
     const pending = this.#pending;
     const isUsedUp = (operation: Operation) =>

@@ -7,7 +7,7 @@ import { StateNumbers } from '../../search/states.ts';
 /** Unused states are discarded only when the total number of states exceeds this. */
 const MAX_STATES_BEFORE_CLEANUP = 256;
 
-/** Gives each state an id, and can forget the states that no configuration uses any more. */
+/** Gives each state an id, and can discard the states that are no longer in use. */
 export class LiveStates {
   readonly #model: Model;
   readonly #numbers: StateNumbers;
@@ -60,7 +60,6 @@ export class LiveStates {
     return renumbered;
   }
 
-  /** Forgets everything and gives the memory back. */
   clear(): void {
     this.#numbers.clear();
   }

@@ -5,15 +5,15 @@ import { recordedId } from '../../history/sub-operations.ts';
 const WORD_BITS = 32;
 
 /**
- * Assigns a bit to every pending operation. Each configuration has a mask, in which that bit is set
- * if the operation is linearized.
+ * Assigns a bit to every pending operation. Each candidate order (`Configuration`) has a bit mask
+ * that says which pending operations it has linearized.
  *
  * An operation that did not crash borrows a bit, called its slot, until it returns. The bits of
- * crashed operations come after the slots. A crashed operation keeps its bit until every
- * configuration has linearized it.
+ * crashed operations come after the slots. A crashed operation keeps its bit until every candidate
+ * order has linearized it.
  *
- * Crashed operations that are equal except for their times form a class. They are interchangeable,
- * so they are used in the order of their calls.
+ * Identical crashed operations, such as all crashed calls of write(3), form a "class". They are
+ * interchangeable, so they are used in the order of their calls.
  */
 export class PendingOperations {
   /**
@@ -21,15 +21,15 @@ export class PendingOperations {
    * its bit in the masks. A free slot is null.
    */
   readonly slots: (Operation | null)[] = [];
-  /** For each slot, true if its operation is read-only. */
+  /** Entry i is true if the operation `slots[i]` is read-only. */
   readonly isPure: boolean[] = [];
   /**
-   * For each slot that holds a sub-operation, the sub-operation that must take effect right before
-   * it. Null if there is none.
+   * Entry i is the sub-operation that must take effect right before `slots[i]`, or null. For
+   * example, the second dequeue of a drain must follow the first.
    */
   readonly #previous: (Operation | null)[] = [];
   #lastAdded: Operation | null = null;
-  /** True once an operation with several sub-operations has been added. */
+  /** True once an operation with several sub-operations, such as a drain, has been added. */
   hasSequences = false;
   /** How many 32-bit words of a mask hold the bits of the pending operations that did not crash. */
   slotWords = 1;
@@ -72,7 +72,7 @@ export class PendingOperations {
     const slot = this.#freeSlots.pop() ?? this.slots.length;
     this.slots[slot] = operation;
     this.isPure[slot] = isPure;
-    // The sub-operations of one operation are added consecutively, in the order of their effects.
+    // Sub-operations, such as the dequeues of one drain, are added back to back and in order.
     const last = this.#lastAdded;
     const follows = last !== null && recordedId(last) === recordedId(operation);
     this.#previous[slot] = follows ? last : null;
@@ -83,8 +83,8 @@ export class PendingOperations {
   }
 
   /**
-   * True if the slot's operation can be linearized next: its bit in `mask` is clear, and any
-   * earlier sub-operation has taken effect.
+   * True if the operation `slots[slot]` can be linearized next. It must not be linearized in `mask`
+   * yet. If it has to follow another sub-operation, that one must have taken effect.
    */
   isOpen(slot: number, mask: Int32Array): boolean {
     if (isSet(mask, slot)) return false;
@@ -93,7 +93,6 @@ export class PendingOperations {
     return before === undefined || isSet(mask, before);
   }
 
-  /** Removes an operation that returned. */
   remove(operation: Operation): void {
     const slot = this.#slotOf.get(operation) ?? 0;
     this.#slotOf.delete(operation);

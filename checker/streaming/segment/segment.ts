@@ -5,14 +5,14 @@ import { type Model, REFUSED } from '../../models/model.ts';
 import type { StateOperations } from '../../models/state-operations.ts';
 import { type MustContain, replay } from '../../replay.ts';
 
-/** The configuration at a cut (checkpoint), from which the next part of an order is verified. */
+/** A checkpoint in a linearization. Verification of the next part starts from here. */
 export interface SegmentStart {
   readonly state: Json;
   /** The ids of the pending operations that are linearized already. */
   readonly linearized: ReadonlySet<number>;
 }
 
-/** The part of an order between two cuts (checkpoints). */
+/** The part of a linearization between two checkpoints. */
 export interface Segment {
   readonly start: SegmentStart;
   /** Every operation that was pending when the segment began, or was called during the segment. */
@@ -52,15 +52,17 @@ export function findSegmentProblem(
 
 /**
  * Returns the functions that express a state as operations, such as write(3) for a register that
- * holds 3. Returns null for a custom model, which may have copied them from an unrelated model.
+ * holds 3. Returns null for a custom model: it may have copied `states` from a built-in model that
+ * behaves differently.
  */
 export function getStateOperations(model: Model): StateOperations | null {
   return isBuiltIn(model) ? (model.states ?? null) : null;
 }
 
 /**
- * Returns a copy of the model for verifying one segment. The copy's `firstWrong` check accepts an
- * order only if it starts in the state `from` and ends in the state `to`.
+ * Returns a copy of the model that accepts an order only if it leads from the state `from` to the
+ * state `to`. For a register that must go from 1 to 2, the copy's `firstWrong` puts write(1) before
+ * the order, and a read of 2 after it.
  */
 function anchorModel(
   model: Model,

@@ -11,13 +11,15 @@ export interface Value {
   readonly writer: Operation | null;
   /** The value that the writer replaces: 1 for cas(1, 2). Undefined for a plain write. */
   readonly replacedKey: JsonKey | undefined;
-  /** The block that contains this value. Null until the write is known to have taken effect. */
+  /**
+   * The write and cas chain that this value belongs to. Null until the write surely took effect.
+   */
   block: Block | null;
   /** True once the position of `writer` in the linearization is final. */
   isWriterSettled: boolean;
   /** The completed reads of this value that are not linearized yet, sorted by return time. */
   readonly reads: Operation[];
-  /** The neighboring values in the block: cas(1, 2) links 1 to 2. */
+  /** The values before and after this one: after cas(1, 2), the `next` of 1 is 2. */
   previous: Value | null;
   next: Value | null;
   /**
@@ -33,15 +35,15 @@ export interface Value {
  * read these values are contiguous in every linearization.
  */
 export interface Block {
-  /** The block's oldest remaining value. Earlier ones were dropped once they were linearized. */
+  /** The oldest value still kept. In write(1), cas(1, 2), it is 2 once 1 is fully linearized. */
   first: Value;
   /** The earliest return among the block's operations; -Infinity for the initial value's block. */
   firstReturnAt: number;
   /** The latest call among the block's operations. */
   lastCallAt: number;
   /**
-   * The time by which the register has certainly moved on to a later block; Infinity if not known
-   * yet. An operation that is called later cannot belong to this block.
+   * The time by which a later write has certainly overwritten this block's last value; Infinity if
+   * not known yet. An operation that is called after this time cannot belong to this block.
    */
   closedAt: number;
 }
@@ -66,7 +68,7 @@ export function makeValue(
   };
 }
 
-/** Creates a block with a single value. The register must be known to have held that value. */
+/** Starts a chain of values (`Block`) at `first`. The register must surely have held that value. */
 export function makeBlock(first: Value): Block {
   const lastCallAt = first.writer?.callAt ?? Number.NEGATIVE_INFINITY;
   const firstReturnAt = first.writer === null ? lastCallAt : Number.POSITIVE_INFINITY;

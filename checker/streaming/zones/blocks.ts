@@ -48,8 +48,8 @@ export class Blocks {
     if (block.firstReturnAt === Number.POSITIVE_INFINITY) this.#active.add(block);
     block.firstReturnAt = Math.min(block.firstReturnAt, operation.returnAt);
     block.lastCallAt = Math.max(block.lastCallAt, operation.callAt);
-    // Mark the earlier values in the cas chain as overwritten. Stop at one that is marked already,
-    // because all values before it are marked too.
+    // After write(1), cas(1, 2), cas(2, 3), seeing 3 proves that 1 and 2 are overwritten. Walk back
+    // and mark them. Stop at a value that is marked already: all earlier values are marked too.
     let { previous } = value;
     for (; previous?.closedAt === Number.POSITIVE_INFINITY; previous = previous.previous) {
       previous.closedAt = operation.returnAt;
@@ -58,10 +58,10 @@ export class Blocks {
   }
 
   /**
-   * True if a failed cas is sure to be linearizable: it was called before the write of its expected
-   * value, or it returned after that value was overwritten.
+   * True if a failed cas(1, 2) is sure to be linearizable. That is so if it was called before the
+   * write of 1 was, or if it returned after 1 was overwritten.
    *
-   * @param key the value that the cas expected
+   * @param key the value that the cas expected: 1 in this example
    */
   hasRoomFor(failedCas: Operation, key: JsonKey): boolean {
     const value = this.#values.get(key);
@@ -101,10 +101,11 @@ export class Blocks {
   }
 
   /**
-   * Removes and returns the oldest operations of an unfinished block, once no future operation can
-   * precede them. This keeps an endless cas chain from filling the memory.
+   * Removes and returns the oldest operations of a chain that is still growing, such as write(1),
+   * cas(1, 2), cas(2, 3), and so on. An operation is removed once no future operation can precede
+   * it. This keeps an endless chain from filling the memory.
    *
-   * @param block the only active block
+   * @param block the chain; no other block may be active
    */
   #settleStartOf(block: Block, pendingSince: number): Operation[] {
     const settled: Operation[] = [];
@@ -124,8 +125,8 @@ export class Blocks {
   }
 
   /**
-   * Adds a value to its block, and returns the block. If cas(1, 2) wrote the value, then 1 is added
-   * first, and so on back to the start of the chain.
+   * Links a value to the chain of writes that produced it, and returns that chain. If cas(1, 2)
+   * wrote the value, then 1 is linked first, and so on back to a plain write or a linked value.
    *
    * @returns null on a violation, such as two cas operations that both replaced 1
    */
@@ -154,7 +155,8 @@ export class Blocks {
 }
 
 /**
- * The blocks that are not linearized yet. A block is added when one of its operations returns.
+ * The blocks that are not linearized yet. A block is a write, the cas operations that build on it,
+ * and the reads of their values. It is added here when one of its operations returns.
  *
  * Block X must precede block Y if an operation of X returned before one of Y was called. If Y must
  * also precede X, the history is not linearizable (Gibbons and Korach 1997).
@@ -176,9 +178,10 @@ class ActiveBlocks {
   }
 
   /**
-   * Tightens the deadline (`closedAt`) of every block that must precede `grown`.
+   * Updates the other blocks after `grown` has gained an operation. A block that must precede
+   * `grown` has to be over by the first return in `grown`, so its `closedAt` is lowered to that
+   * time.
    *
-   * @param grown the block that just gained an operation
    * @returns false on a violation: two blocks must each precede the other
    */
   update(grown: Block): boolean {
@@ -190,7 +193,6 @@ class ActiveBlocks {
     return grown.lastCallAt <= grown.closedAt;
   }
 
-  /** Removes the blocks that match, and returns them. */
   remove(matches: (block: Block) => boolean): Block[] {
     const removed = this.#blocks.filter(matches);
     if (removed.length === 0) return removed;

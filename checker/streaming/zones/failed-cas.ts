@@ -4,7 +4,7 @@ import type { Operation } from '../../history/operation.ts';
 
 /** A point in a register's linearization, and the value that the register holds there. */
 export interface Position {
-  /** The number of linearized operations between the last cut and this point. */
+  /** The number of operations before this point, counted from the last checkpoint. */
   readonly at: number;
   readonly held: Json;
 }
@@ -13,8 +13,9 @@ interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * Where the linearization ended when this cas returned. The next cut must stop there, because the
-   * cas may need a different order of what follows. Null if the cas fits into any order.
+   * The end of the linearization at the time this cas returned. Operations after that point may
+   * have to be reordered to make room for the cas, so they must not be verified and discarded yet.
+   * Null if the cas fits into any order.
    */
   readonly uncertainFrom: Position | null;
 }

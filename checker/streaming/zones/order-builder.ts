@@ -8,18 +8,18 @@ import { readRegisterValues } from './register-values.ts';
 import { type SettledOperations, SettledQueue } from './settled-queue.ts';
 
 /**
- * The maximum number of operations that a failed cas may hold up. Beyond that, the `Frontier`
- * engine takes over.
+ * How many operations may queue up behind a failed cas that cannot be linearized yet. With more,
+ * the general engine, `Frontier`, takes over.
  */
 const MAX_WAITING_OPERATIONS = 500;
 const NONE: ReadonlySet<number> = new Set();
 
 /**
- * Builds the linearization of a register while the history is still being recorded. At each cut
- * (checkpoint), it verifies the linearization so far and discards it.
+ * Builds the linearization of a register while the history is still being recorded. From time to
+ * time it verifies the linearization so far and discards it (see `cut`).
  *
- * A failed cas(1, 2) is added only when the register holds a value other than 1. Until then, it may
- * hold up later operations.
+ * A failed cas(1, 2) is added only when the register holds a value other than 1. Until then, later
+ * operations may have to wait.
  */
 export class OrderBuilder {
   /** The register's value after the last linearized operation. */
@@ -60,7 +60,7 @@ export class OrderBuilder {
     return this.#failedCas.uncertainFrom !== null;
   }
 
-  /** The operations in `window` that have returned. */
+  /** The operations that are not verified yet, but have returned or are linearized. */
   get passed(): ReadonlySet<Operation> {
     return new Set([...this.#order, ...this.#returned]);
   }
@@ -104,7 +104,7 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // A cut scans the whole window, so it pays off only when half of the window is linearized.
+    // `cut` scans all unverified operations, so wait until at least half of them are linearized.
     const left = this.#window.size - this.#order.length;
     if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;

@@ -1,8 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
 
 /**
- * Operations of one `Block` that are settled: no future operation can precede them. They are listed
- * in linearization order.
+ * Operations that are ready to be linearized, because no future operation can precede them. They
+ * belong to one `Block`, such as write(1), read 1, cas(1, 2), and are in linearization order.
  */
 export interface SettledOperations {
   readonly operations: readonly Operation[];
@@ -10,7 +10,7 @@ export interface SettledOperations {
   readonly firstReturnAt: number;
   /** The latest call in the whole block. */
   readonly lastCallAt: number;
-  /** True if `operations` is only a prefix of the block. The rest must be linearized next. */
+  /** True if `operations` is only the start of its `Block`. The rest must be linearized next. */
   readonly isPart: boolean;
 }
 
@@ -32,9 +32,10 @@ export class SettledQueue {
   }
 
   /**
-   * Removes and returns a block that can come next in the linearization; null if there is none yet.
+   * Removes and returns a group of operations that can come next in the linearization; null if
+   * there is none yet.
    *
-   * @param canBegin says whether a block's first operation can be appended now
+   * @param canBegin says whether a group's first operation can be appended now
    */
   next(canBegin: (operation: Operation) => boolean): SettledOperations | null {
     const part = this.#waiting.findIndex(({ isPart }) => isPart);

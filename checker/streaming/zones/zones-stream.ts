@@ -26,16 +26,16 @@ interface HandoverEvent {
 }
 
 /**
- * The streaming version of the `zones` engine. It checks a register whose values are unique, so
- * that each read identifies the write that it saw.
+ * The streaming version of the fast register engine, `zones`. It checks a register whose values are
+ * unique, so that each read identifies the write that it saw.
  *
  * The engine gives up in three cases:
  * - A value is written again while its earlier write can still be read.
  * - A failed cas does not fit into the linearization built so far.
  * - The history has an append.
  *
- * The `Frontier` engine then checks the operations that are not verified yet. This is sound,
- * because none of them can precede a verified operation.
+ * The general engine, `Frontier`, then checks the operations that are not verified yet. This is
+ * sound, because no unverified operation can precede a verified one.
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
