@@ -27,6 +27,22 @@ export interface Cause {
   readonly index?: number;
   readonly entryTerm?: number;
   readonly leaderCommit?: number;
+  /** The last entry that an observed AppendEntries request covers. */
+  readonly lastIndex?: number;
+}
+
+/** A reply that had reached a node before an event. It explains the event; no rule reads it. */
+export interface HeardReply {
+  readonly from: NodeId;
+  /** Of the request that it answers. */
+  readonly term: number;
+  readonly isYes: boolean;
+  /** The last term in which the receiver had stood for election or led when the reply arrived. */
+  readonly inTerm: number;
+  /** The last entry of the AppendEntries request that it answers. */
+  readonly lastIndex?: number;
+  /** What the reply itself names, if it does. */
+  readonly matchIndex?: number;
 }
 
 export type PromiseName = 'acknowledged entries are on disk' | 'no vote during a lease';
@@ -52,6 +68,8 @@ type CommonEvent =
       readonly configuration?: Configuration;
       /** Bytes of a torn tail that were dropped. */
       readonly repairedBytes?: number;
+      /** Whether its machine lost power since the last start. Missing if that is unknown. */
+      readonly hasLostPower?: boolean;
     } & MaybeLogEnd)
   /** The node shows that it is in this term, and must never be in a lower one again. */
   | { readonly ev: 'term' }
@@ -67,9 +85,17 @@ type CommonEvent =
       readonly ev: 'role';
       readonly role: Role;
       readonly configuration?: Configuration;
+      /** For a leader, the last replies to its requests for votes, of any term. */
+      readonly heard?: readonly HeardReply[];
     } & MaybeLogEnd)
-  /** `entryTerm` is the term of the entry in the node's own log, if the source shows it. */
-  | { readonly ev: 'commit'; readonly index: number; readonly entryTerm?: number }
+  | {
+      readonly ev: 'commit';
+      readonly index: number;
+      /** The term of the entry in the node's own log, if the source shows it. */
+      readonly entryTerm?: number;
+      /** The last acknowledgement and the last refusal of each follower, of any term. */
+      readonly heard?: readonly HeardReply[];
+    }
   /** `firstApplications` has index, session and sequence number of each new command. */
   | ({
       readonly ev: 'apply';

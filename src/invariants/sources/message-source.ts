@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Cause, LogEnd, RaftEvent, TraceRecord } from '../events.ts';
 import type { Dialect, LogDialect } from './dialect.ts';
+import { HeardReplies } from './heard-replies.ts';
 import {
   getEntries,
   getLastIndex,
@@ -34,6 +35,7 @@ interface SeenNode {
   readonly voteRequests: OpenRequests;
   readonly appendRequests: OpenRequests | null;
   readonly possibleLog: PossibleLog;
+  heard: HeardReplies;
 }
 
 /**
@@ -62,7 +64,7 @@ export class MessageSource {
     this.#emit = emit;
   }
 
-  started(id: NodeId): void {
+  started(id: NodeId, hasLostPower = false): void {
     const node = this.#getNode(id);
     node.incarnation += 1;
     node.startTerm = node.promisedTerm;
@@ -70,7 +72,8 @@ export class MessageSource {
     node.voteRequests.clear();
     node.appendRequests?.clear();
     node.possibleLog.restart();
-    this.#add(node, Math.max(0, node.promisedTerm), { ev: 'start' });
+    node.heard = new HeardReplies();
+    this.#add(node, Math.max(0, node.promisedTerm), { ev: 'start', hasLostPower });
   }
 
   /** @returns what to call each time the message arrives */
@@ -95,7 +98,8 @@ export class MessageSource {
         if (offer) receiver.possibleLog.receive(offer);
       };
     }
-    if (this.#reply(sender, receiver, message) || !hasNumber(message, 'term')) return () => {};
+    const hear = this.#reply(sender, receiver, message);
+    if (hear !== null || !hasNumber(message, 'term')) return hear ?? (() => {});
     this.#sendOther(sender, receiver, message);
     // A pre-vote or a snapshot may get a reply that looks like any other.
     const isNumbered = this.#dialect.voteReply.ids !== null && !message.isYes;
@@ -110,6 +114,7 @@ export class MessageSource {
     // It may win and append entries, but lose its leadership before it sends any.
     node.possibleLog.lead(term);
     node.campaigns.set(term, { incarnation, end });
+    node.heard.term = term;
     if (term < node.startTerm) this.#goBack(node, term);
     // It is a late message of a campaign that is over.
     if (term < Math.max(node.promisedTerm, node.activeTerm ?? NO_TERM)) return;
@@ -122,6 +127,7 @@ export class MessageSource {
     const { commitOffset = null, emptyIndex = 0 } = this.#dialect.log ?? {};
     if (!node.commits.has(term)) {
       node.commits.set(term, emptyIndex);
+      node.heard.term = term;
       node.activeTerm = Math.max(term, node.activeTerm ?? NO_TERM);
       node.possibleLog.lead(term);
       this.#promise(node, term, node.startTerm);
@@ -129,6 +135,7 @@ export class MessageSource {
         ev: 'role',
         role: 'leader',
         ...toFields(node.campaigns.get(term)?.end),
+        heard: node.heard.votes,
       });
       this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: node.id });
     }
@@ -138,17 +145,24 @@ export class MessageSource {
     const index = getNumber(request, 'leaderCommit') - commitOffset;
     if (index <= Math.max(0, node.commits.get(term) ?? 0)) return;
     node.commits.set(term, index);
-    this.#add(node, term, { ev: 'commit', index });
+    this.#add(node, term, { ev: 'commit', index, heard: node.heard.appends });
   }
 
-  /** @returns whether the message answers a request for a vote or an AppendEntries request */
-  #reply(node: SeenNode, to: SeenNode, reply: ReadMessage): boolean {
+  /**
+   * @returns what to call when the message arrives; null if it answers neither a request for a vote
+   *   nor an AppendEntries request
+   */
+  #reply(node: SeenNode, to: SeenNode, reply: ReadMessage): (() => void) | null {
     const { voteReply, voteLabel, log, labels } = this.#dialect;
     const forms = [voteReply, log?.reply].filter((form) => form?.kind === reply.kind);
-    if (forms.length === 0) return false;
+    if (forms.length === 0) return null;
     const vote = forms.includes(voteReply) ? node.voteRequests.take(to.id, reply) : null;
     const append = forms.includes(log?.reply) ? node.appendRequests?.take(to.id, reply) : null;
-    if (!reply.isYes) return true;
+    const hear = () => {
+      if (vote?.message.label === voteLabel) to.heard.addVote(node.id, vote.message, reply);
+      else if (append) to.heard.addAppend(node.id, append.message, reply);
+    };
+    if (!reply.isYes) return hear;
     const isGrant = vote && reply.label === voteReply.label;
     const isAck = append && log && (forms.length === 1 || reply.label === log.reply.label);
     if (isGrant && !isAck) {
@@ -163,7 +177,7 @@ export class MessageSource {
       const terms = [getNumber(reply, 'term'), [...to.campaigns.keys()].at(-1) ?? 0];
       for (const term of new Set(terms)) this.#add(node, term, { ev: 'gap' });
     }
-    return true;
+    return hear;
   }
 
   #vote(node: SeenNode, candidate: NodeId, { message, promisedTerm }: OpenRequest): void {
@@ -194,6 +208,8 @@ export class MessageSource {
       term,
       index: prev.index,
       entryTerm: prev.term,
+      lastIndex: end,
+      leaderCommit: getNumber(message, 'leaderCommit'),
     };
     this.#follow(node, term, promisedTerm, cause);
     // Without ids, the reply may belong to another request that ends with the same entry.
@@ -279,6 +295,7 @@ export class MessageSource {
       voteRequests: new OpenRequests(voteReply, false),
       appendRequests: log && new OpenRequests(log.reply, true),
       possibleLog: new PossibleLog(log?.emptyIndex ?? 0),
+      heard: new HeardReplies(),
     };
     this.#nodes.set(id, node);
     return node;

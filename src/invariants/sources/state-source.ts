@@ -80,6 +80,7 @@ export class StateSource {
   #incarnation = 0;
   #last: RaftState | null = null;
   #isStarting = false;
+  #hasLostPower: boolean | undefined;
   /** The last term in which `votedFor` was changed or cleared, so that it no longer shows the vote. */
   #overwrittenTerm: number | null = null;
 
@@ -89,7 +90,9 @@ export class StateSource {
   }
 
   /** A new process begins, so its next state is what it found on its disk. */
-  started(): void {
+  started(hasLostPower?: boolean): void {
+    // The process before may have ended without a line.
+    this.#hasLostPower = (this.#isStarting && this.#hasLostPower) || hasLostPower;
     this.#incarnation += 1;
     this.#isStarting = true;
   }
@@ -103,7 +106,8 @@ export class StateSource {
     const log = toLogFields(state);
     if (this.#isStarting) {
       const hasVote = votedFor !== undefined && this.#overwrittenTerm !== term;
-      add({ ev: 'start', ...(hasVote && { votedFor }), ...log });
+      const power = this.#hasLostPower === undefined ? {} : { hasLostPower: this.#hasLostPower };
+      add({ ev: 'start', ...(hasVote && { votedFor }), ...log, ...power });
     }
     if (inTerm === null) add({ ev: 'term' });
     if (votedFor !== undefined && votedFor !== inTerm?.votedFor) {

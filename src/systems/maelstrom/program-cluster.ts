@@ -312,7 +312,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         () => this.#runtime.timeMs(),
         (line) => this.#takeLine(id, line),
       ),
-      onStart: () => this.#config.watch?.started(id),
+      onStart: (hasLostPower) => this.#config.watch?.started(id, hasLostPower),
       makeMachine: (events) => this.#runtime.makeMachine(id, random, events),
       onMessage: (message, atNs) => {
         const laterNs = atNs - this.clock.nowNs();

@@ -30,7 +30,7 @@ export interface ProgramNodeOptions {
   /** A number that no node of the cluster has had in a question. */
   readonly nextQuestion: () => number;
   /** Called just before each start of the program. */
-  readonly onStart: () => void;
+  readonly onStart: (hasLostPower: boolean) => void;
   /** Called if the program prints what is no message. */
   readonly onMistake: (problem: string) => void;
   /**
@@ -59,6 +59,7 @@ export class ProgramNode {
   /** When the program confirmed that it started; null if it is down or still starting. */
   #servingNs: number | null = null;
   #isPaused = false;
+  #hasLostPower = false;
 
   constructor(options: ProgramNodeOptions) {
     this.id = options.id;
@@ -101,7 +102,8 @@ export class ProgramNode {
     const start = this.#starts;
     const startNs = clock.nowNs();
     log.forget();
-    this.#options.onStart();
+    this.#options.onStart(this.#hasLostPower);
+    this.#hasLostPower = false;
     this.machine.start();
     const init = { type: 'init', node_id: this.name, node_ids: names };
     const reply = await this.ask(init, this.#startTimeoutMs);
@@ -159,6 +161,7 @@ export class ProgramNode {
   }
 
   async powerCut(): Promise<void> {
+    this.#hasLostPower = true;
     const cut = this.machine.powerCut?.();
     this.#reset();
     await cut;

@@ -21,7 +21,8 @@ import { parseStateLine, StateSource } from '../../invariants/sources/state-sour
 
 /** Sees what the programs of a cluster send and print. */
 export interface ProgramWatch {
-  started(node: NodeId): void;
+  /** @param hasLostPower since its last start */
+  started(node: NodeId, hasLostPower: boolean): void;
   /** @returns what to call each time the message arrives */
   sent(from: NodeId, to: NodeId, body: object): (() => void) | undefined;
   /**
@@ -77,12 +78,12 @@ export class RaftWatch implements ProgramWatch {
     return this.#events.lines;
   }
 
-  started(node: NodeId): void {
+  started(node: NodeId, hasLostPower: boolean): void {
     const states =
       this.#states.get(node) ?? new StateSource('state lines', (record) => this.#add(node, record));
     this.#states.set(node, states);
-    states.started();
-    this.#messages?.started(node);
+    states.started(hasLostPower);
+    this.#messages?.started(node, hasLostPower);
   }
 
   sent(from: NodeId, to: NodeId, body: object): (() => void) | undefined {

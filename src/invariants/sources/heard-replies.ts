@@ -1,0 +1,40 @@
+import type { NodeId } from '../../base/network.ts';
+import type { HeardReply } from '../events.ts';
+import { getLastIndex, getNumber, hasNumber, type ReadMessage } from './message-fields.ts';
+
+/** Enough for some campaigns. */
+const MAX_VOTES = 16;
+
+/** The replies that have reached one process, from which it may have counted votes and copies. */
+export class HeardReplies {
+  /** The last term in which the process has stood for election or led. */
+  term = 0;
+  #votes: readonly HeardReply[] = [];
+  /** By sender; refusals under its negative number. */
+  readonly #appends = new Map<number, HeardReply>();
+
+  get votes(): readonly HeardReply[] {
+    return this.#votes;
+  }
+
+  get appends(): readonly HeardReply[] {
+    return [...this.#appends.values()];
+  }
+
+  addVote(from: NodeId, request: ReadMessage, { isYes }: ReadMessage): void {
+    const vote = { from, term: getNumber(request, 'term'), isYes, inTerm: this.term };
+    this.#votes = [...this.#votes.slice(1 - MAX_VOTES), vote];
+  }
+
+  addAppend(from: NodeId, request: ReadMessage, reply: ReadMessage): void {
+    const { isYes } = reply;
+    const [term, lastIndex] = [getNumber(request, 'term'), getLastIndex(request)];
+    const heard = { from, term, isYes, inTerm: this.term, lastIndex };
+    this.#appends.set(
+      isYes ? from : -from,
+      hasNumber(reply, 'matchIndex')
+        ? { ...heard, matchIndex: getNumber(reply, 'matchIndex') }
+        : heard,
+    );
+  }
+}
