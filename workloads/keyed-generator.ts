@@ -1,6 +1,12 @@
 import type { Json } from '../checker/history/event.ts';
 import type { Random } from '../src/base/random.ts';
-import { type Completion, type Generator, type Invocation, NOT_SUPPORTED } from './workload.ts';
+import {
+  type Completion,
+  type Generator,
+  type GeneratorOptions,
+  type Invocation,
+  NOT_SUPPORTED,
+} from './workload.ts';
 
 /**
  * A key is used for this many operations, including its final read. Short histories are faster to
@@ -24,6 +30,8 @@ const MAX_ATTEMPTS = 20;
  * After every 450 operations come 150 reads. Meanwhile, a store's log rests, which some bugs need.
  */
 const CYCLE = { operations: 600, rest: 150 };
+/** With fewer operations a second, these reads are left out: they would fill whole phases. */
+export const MIN_RESTING_RATE = 50;
 
 /** The operations of a workload. */
 export interface Mix {
@@ -66,12 +74,13 @@ export class KeyedGenerator implements Generator {
   readonly #retired: string[] = [];
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
+  readonly #rest: number;
   #operations = 0;
   #keysMade = 0;
   #changes = 0;
 
-  /** @param keys how many keys are in use at any time, at least 1 */
-  constructor(random: Random, { keys }: { readonly keys: number }, mix: Mix) {
+  constructor(random: Random, { keys, rate = MIN_RESTING_RATE }: GeneratorOptions, mix: Mix) {
+    this.#rest = rate < MIN_RESTING_RATE ? 0 : CYCLE.rest;
     this.#random = random;
     this.#mix = mix;
     for (let i = 0; i < keys; i++) this.#live.push(this.#freshKey());
@@ -114,7 +123,7 @@ export class KeyedGenerator implements Generator {
   /** Returns a read if too many writes to this key could have unknown outcomes. */
   #operationOn(key: LiveKey, only?: 'reads' | 'writes'): Invocation {
     this.#operations += 1;
-    const isResting = this.#operations % CYCLE.operations > CYCLE.operations - CYCLE.rest;
+    const isResting = this.#operations % CYCLE.operations > CYCLE.operations - this.#rest;
     const isRead =
       only === undefined ? isResting || this.#random.chance(READ_PERCENT) : only === 'reads';
     if (isRead || !mayChange(key)) return this.#readOf(key.name);

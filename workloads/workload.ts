@@ -96,6 +96,14 @@ export interface Guarantee {
   measureLatenciesMs?(history: readonly HistoryEvent[]): readonly number[];
 }
 
+/** What a run tells its generator. */
+export interface GeneratorOptions {
+  /** How many keys are in use at any time, at least 1. */
+  readonly keys: number;
+  /** Operations a second before and after the faults. */
+  readonly rate?: number;
+}
+
 /** What clients do, and the model that the history must satisfy. */
 export interface Workload {
   readonly name: string;
@@ -118,7 +126,7 @@ export interface Workload {
   readonly writes: readonly string[];
   /** Errors that a correct store never causes, with the reason. */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
-  generator(random: Random, options: { readonly keys: number }): Generator;
+  generator(random: Random, options: GeneratorOptions): Generator;
   /**
    * Implements the operations of this workload with those of the store. Default: the store gets the
    * operations as they are.

@@ -80,7 +80,7 @@ export class PhaseRunner {
     const { concurrency, operationTimeoutMs, rate, keys } = config;
     const random = new Random(config.seed).fork('workload');
     const workload = workloadByName(config.workload);
-    const generator = workload.generator(random.fork('generator'), { keys });
+    const generator = workload.generator(random.fork('generator'), { keys, rate });
     const ordersEndNs = startNs + (this.#plan.warmUpMs + this.#plan.faultsMs) * NS_PER_MS;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });
     this.#steering = steering;

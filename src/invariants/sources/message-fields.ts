@@ -42,24 +42,29 @@ const MAX_DEPTH = 2;
 /** Keeps the cache small if a program uses its data as the names of properties. */
 const MAX_CACHED_NAMES = 1000;
 
-const simplified = new Map<string, string>();
-
 /** Gives `prevLogIndex`, `prev_log_index` and `PrevLogIndex` one spelling. */
 export function simplifyName(name: string): string {
-  const known = simplified.get(name);
-  if (known !== undefined) return known;
-  const simple = name.toLowerCase().replaceAll(/[-_?]/g, '');
-  if (simplified.size < MAX_CACHED_NAMES) simplified.set(name, simple);
-  return simple;
+  return name.toLowerCase().replaceAll(/[-_?]/g, '');
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** What the name of a property says about its value. */
+interface Property {
+  readonly name: string;
+  readonly isKind: boolean;
+  readonly isId: boolean;
+  readonly isSnapshot: boolean;
+  /** The fields that it may be. Among the properties of a message, the lowest rank wins. */
+  readonly fields: readonly { readonly field: Field; readonly rank: number }[];
+}
+
 /** Finds the fields of Figure 2 in the bodies of messages. */
 export class MessageReader {
   readonly #names: readonly (readonly [Field, readonly string[]])[];
+  readonly #properties = new Map<string, Property>();
 
   constructor(own: FieldNames) {
     this.#names = FIELDS.map((field) => {
@@ -69,27 +74,28 @@ export class MessageReader {
   }
 
   read(body: object): ReadMessage {
-    const values = flatten(body);
     const fields: Partial<Record<Field, unknown>> = {};
-    const short = new Map([...values].map(([name, value]) => [name.replace(PREFIX, ''), value]));
-    for (const [field, names] of this.#names) {
-      const from = names.some((one) => values.has(one)) ? values : short;
-      const name = names.find((one) => from.has(one));
-      if (name !== undefined) fields[field] = from.get(name);
-    }
+    const ranks: Partial<Record<Field, number>> = {};
     const ids: Record<string, string> = {};
     const [kinds, flags]: [string[], string[]] = [[], []];
-    for (const [name, value] of values) {
-      if (value === true) flags.push(name);
-      else if (isRecord(value)) kinds.push(name);
-      else if (typeof value !== 'string' && typeof value !== 'number') continue;
-      else if (KIND.test(name)) kinds.push(String(value));
-      else if (ID.test(name)) ids[name] = String(value);
-    }
-    const hasSnapshot = [...values].some(([name, value]) => value && name.includes('snap'));
+    let hasSnapshot = false;
+    this.#forEachProperty(body, (property, value) => {
+      for (const { field, rank } of property.fields) {
+        if (rank > (ranks[field] ?? rank)) continue;
+        ranks[field] = rank;
+        fields[field] = value;
+      }
+      hasSnapshot ||= property.isSnapshot && Boolean(value);
+      if (value === true) flags.push(property.name);
+      else if (isRecord(value)) kinds.push(property.name);
+      else if (typeof value !== 'string' && typeof value !== 'number') return;
+      else if (property.isKind) kinds.push(String(value));
+      else if (property.isId) ids[property.name] = String(value);
+    });
     const kind = kinds.sort().join(' ');
+    const label = flags.length === 0 ? kind : `${kind} ${flags.sort().join(' ')}`;
     const isYes = fields.voteGranted === true || fields.success === true;
-    return { fields, kind, label: [kind, ...flags.sort()].join(' '), ids, isYes, hasSnapshot };
+    return { fields, kind, label, ids, isYes, hasSnapshot };
   }
 
   /** The term of an entry; undefined if it has none. */
@@ -97,22 +103,38 @@ export class MessageReader {
     const { term } = isRecord(entry) ? this.read(entry).fields : {};
     return typeof term === 'number' ? term : undefined;
   }
-}
 
-/** The properties of an object and of the objects in it. Outer ones hide inner ones. */
-function flatten(body: object): ReadonlyMap<string, unknown> {
-  const values = new Map<string, unknown>();
-  let objects = [body];
-  for (let depth = 0; depth <= MAX_DEPTH && objects.length > 0; depth++) {
-    const inner: object[] = [];
-    for (const [key, value] of objects.flatMap(Object.entries)) {
-      const name = simplifyName(key);
-      if (!values.has(name)) values.set(name, value);
-      if (isRecord(value)) inner.push(value);
+  /** Visits the properties of an object and of the objects in it. Outer ones hide inner ones. */
+  #forEachProperty(body: object, visit: (property: Property, value: unknown) => void): void {
+    const seen = new Set<string>();
+    let objects = [body as Readonly<Record<string, unknown>>];
+    for (let depth = 0; depth <= MAX_DEPTH && objects.length > 0; depth++) {
+      const inner: typeof objects = [];
+      for (const object of objects) {
+        for (const key of Object.keys(object)) {
+          const property = this.#properties.get(key) ?? this.#learnProperty(key);
+          const value = object[key];
+          if (!seen.has(property.name)) visit(property, value);
+          seen.add(property.name);
+          if (isRecord(value)) inner.push(value);
+        }
+      }
+      objects = inner;
     }
-    objects = inner;
   }
-  return values;
+
+  #learnProperty(key: string): Property {
+    const name = simplifyName(key);
+    const fields = this.#names.flatMap(([field, names]) => {
+      const [exact, short] = [names.indexOf(name), names.indexOf(name.replace(PREFIX, ''))];
+      if (exact >= 0) return [{ field, rank: exact }];
+      return short >= 0 ? [{ field, rank: names.length + short }] : [];
+    });
+    const roles = { isKind: KIND.test(name), isId: ID.test(name), isSnapshot: /snap/.test(name) };
+    const property = { name, fields, ...roles };
+    if (this.#properties.size < MAX_CACHED_NAMES) this.#properties.set(key, property);
+    return property;
+  }
 }
 
 /** A number in a message. Go can leave out a field whose value is 0. */

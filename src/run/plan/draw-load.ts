@@ -1,3 +1,4 @@
+import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import type { Random } from '../../base/random.ts';
 import type { RuntimeTraits } from '../../contract/runtime.ts';
 import { shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
@@ -21,10 +22,10 @@ const CLIENTS_PER_NODE = [1, 2, 2, 3, 4];
 const MANY_NODES = 10;
 const RATES = [50, 100, 200, 200, 400];
 /** Raft's rules need few operations, and these take most of the time to simulate a program. */
-const RAFT_RATES = [20, 20, 20, 20, 20, 50, 50, 100];
+const RAFT_RATES = [20, 20, 20, 20, 20, 20, 20, 50];
 const KEYS = [1, 2, 5, 10, 20, 50];
-/** Clients sometimes only read for 150 operations. They must also write after the faults. */
-const MIN_HEALED_OPERATIONS = 250;
+/** Clients must write after the faults. At usual rates, they may first read 150 times in a row. */
+const MIN_HEALED_OPERATIONS = { low: 100, usual: 250 };
 const FEW_KINDS_PERCENT = 25;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const MAX_RELENTLESS_MS = 300_000;
@@ -89,14 +90,16 @@ export function drawLoad(
   healedMs: number,
   isSimulatedRaft = false,
 ): Load {
-  const rates = isSimulatedRaft ? [...RAFT_RATES, ...RATES.slice(-2)] : RATES;
-  const rateMin = (1000 * MIN_HEALED_OPERATIONS) / healedMs;
+  const { low, usual } = MIN_HEALED_OPERATIONS;
+  const rates = (isSimulatedRaft ? [...RAFT_RATES, ...RATES] : RATES).filter(
+    (rate) => (rate * healedMs) / 1000 >= (rate < MIN_RESTING_RATE ? low : usual),
+  );
   const drawn = random.fork('rate').pick(isSimulatedRaft ? RAFT_RATES : RATES);
   const perNode = random.fork('concurrency').pick(CLIENTS_PER_NODE);
   return {
     concurrency: nodeCount * (nodeCount < MANY_NODES ? perNode : 2),
-    rate: rates.find((rate) => rate >= Math.max(drawn, rateMin)) ?? drawn,
-    quietRate: rates.find((rate) => rate >= rateMin) ?? drawn,
+    rate: rates.find((rate) => rate >= drawn) ?? drawn,
+    quietRate: rates[0] ?? drawn,
     keys: random.fork('keys').pick(KEYS),
   };
 }

@@ -1,11 +1,29 @@
+import type { System } from '../../contract/system.ts';
 import { shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
+
+export const USUAL_DURATION_MS = 60_000;
+/** A short run has time for so many elections. More seeds find more than longer ones. */
+const SHORT_RUN = { elections: 80, minMs: 30_000 };
+/** Faults that are timed by less than this are over before their effect can be measured. */
+const MIN_FAILOVER_MS = 150;
 
 /** What the seed's choice needs at least: one kind of outage. */
 const MIN_KINDS: readonly FaultKind[] = ['crash'];
 /** A run that has to be made longer for the seed's choice gets time for a mix like this. */
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
+
+/** The election timeout by which faults are timed: the measured one, if that is shorter. */
+export function findFailoverMs({ electionTimeoutMs, failoverMs }: System): number {
+  return Math.min(electionTimeoutMs, Math.max(MIN_FAILOVER_MS, failoverMs ?? electionTimeoutMs));
+}
+
+/** A minute, or less for a store whose elections were measured and are quick. */
+export function findUsualDurationMs({ failoverMs = USUAL_DURATION_MS }: System): number {
+  const shortMs = 1000 * Math.ceil((SHORT_RUN.elections * failoverMs) / 1000);
+  return Math.min(USUAL_DURATION_MS, Math.max(SHORT_RUN.minMs, shortMs));
+}
 
 /**
  * The length of a run for which the user chose none: the usual one, unless its faults need more

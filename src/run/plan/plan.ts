@@ -15,7 +15,14 @@ import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenar
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import { type DrawnOption, type RunConfig, recordOf } from './config.ts';
 import { drawKinds, drawLoad, drawNodeCount, drawPace } from './draw-load.ts';
-import { chooseDurationMs, fitElectionTimeoutMs, neededDurationMs } from './duration.ts';
+import {
+  chooseDurationMs,
+  findFailoverMs,
+  findUsualDurationMs,
+  fitElectionTimeoutMs,
+  neededDurationMs,
+  USUAL_DURATION_MS,
+} from './duration.ts';
 import { type MergedOptions, type RunOptions, withScenario } from './options.ts';
 import { planPhases } from './phases.ts';
 
@@ -24,15 +31,11 @@ export type { RunOptions };
 /** The options of a run whose system has been chosen. */
 export type PlanOptions = RunOptions & { readonly system: System };
 
-const DURATION_MS = 60_000;
-
 /** With fewer nodes, no minority can be cut off. More nodes only make a run slower. */
 const NODES = { least: 3, most: 9 };
 /** A scenario can refer to nodes by number, so how many there are must not depend on the seed. */
 const SCENARIO_NODES = 5;
 const MAX_CONCURRENCY = 100;
-/** Faults that are timed by less than this are over before their effect can be measured. */
-const MIN_FAILOVER_MS = 150;
 
 /** A run that is ready to start. */
 export interface PlannedRun {
@@ -54,9 +57,11 @@ export function planRun(given: PlanOptions): PlannedRun {
   const seed = checkCount('the seed', options.seed, 0, 2 ** 32 - 1);
   const random = new Random(seed).fork('plan');
   const nodeCount = nodeCountOf(options, system, random);
+  // A scenario may be written for a run of a minute.
+  const usualMs = options.source ? USUAL_DURATION_MS : findUsualDurationMs(system);
   const durationMs =
     options.durationMs ??
-    chooseDurationMs(DURATION_MS, system.electionTimeoutMs, options.source ? [] : options.faults);
+    chooseDurationMs(usualMs, findFailoverMs(system), options.source ? [] : options.faults);
   const { healedMs } = planPhases(durationMs, nameOf('durationMs'));
   const work = chooseWorkload(options, system, random);
   const isSimulatedRaft = getTraits(system).hasVirtualTime && system.evidence.has('raft');
@@ -197,11 +202,12 @@ function chooseSettings(
 /** The faults of a run, and the kinds that must have an effect. */
 function planFaults(
   options: MergedOptions,
-  base: Pick<RunConfig, 'seed' | 'nodes' | 'durationMs' | 'concurrency' | 'electionTimeoutMs'>,
+  base: Pick<RunConfig, 'seed' | 'nodes' | 'durationMs' | 'concurrency'>,
   system: System,
   random: Random,
 ): { readonly scenario: Scenario; readonly faults: readonly FaultKind[] } {
-  const { nodes, electionTimeoutMs, seed } = base;
+  const { nodes, seed } = base;
+  const electionTimeoutMs = findFailoverMs(system);
   const { source } = options;
   const faultPhaseMs = planPhases(base.durationMs, options.nameOf('durationMs')).faultsMs;
   if (source === null) {
@@ -210,15 +216,11 @@ function planFaults(
     const faults =
       options.faults ?? drawKinds(random.fork('faults'), { ...context, kinds: drawable });
     refuseImpossible(faults, system);
-    if (options.faults !== undefined) refuseShort(base, faults);
+    if (options.faults !== undefined) refuseShort(base.durationMs, electionTimeoutMs, faults);
     const pace = drawPace(random, getTraits(system), context);
     // If not even one kind fits, the faults are shorter than an election.
     const timeoutMs = fitElectionTimeoutMs(base.durationMs, electionTimeoutMs, faults);
-    const shortestMs = Math.min(
-      timeoutMs,
-      Math.max(MIN_FAILOVER_MS, system.failoverMs ?? timeoutMs),
-    );
-    const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: shortestMs };
+    const drawing = { ...context, kinds: faults, pace, electionTimeoutMs: timeoutMs };
     const scenario = drawScenario(new Random(seed).fork('schedule'), drawing);
     return { scenario, faults };
   }
@@ -229,7 +231,8 @@ function planFaults(
 }
 
 function refuseShort(
-  { durationMs, electionTimeoutMs }: Pick<RunConfig, 'durationMs' | 'electionTimeoutMs'>,
+  durationMs: number,
+  electionTimeoutMs: number,
   kinds: readonly FaultKind[],
 ): void {
   const neededMs = neededDurationMs(electionTimeoutMs, kinds);
