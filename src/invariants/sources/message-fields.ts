@@ -4,7 +4,7 @@ const USUAL_NAMES = {
   lastLogIndex: ['lastLogIndex', 'lastLogIdx', 'lastIndex'],
   lastLogTerm: ['lastLogTerm', 'lastTerm'],
   voteGranted: ['voteGranted', 'granted'],
-  prevLogIndex: ['prevLogIndex', 'prevLogIdx', 'prevIndex', 'previousLogIndex'],
+  prevLogIndex: ['prevLogIndex', 'prevLogIdx', 'prevIndex', 'previousLogIndex', 'prevLogEntry'],
   prevLogTerm: ['prevLogTerm', 'prevTerm', 'previousLogTerm'],
   entries: ['entries', 'logEntries', 'logs', 'log'],
   leaderCommit: ['leaderCommit', 'leaderCommitIndex', 'commitIndex', 'commit'],
