@@ -49,6 +49,14 @@ describe('a generator of operations on keys', () => {
     expect(share('cas')).toBeCloseTo(14, -0.5);
   });
 
+  test('writes all the time if operations are few', () => {
+    const generator = register.generator(new Random(1), { keys: 5, rate: 20 });
+    const writes = draw(generator, 600)
+      .slice(500)
+      .filter(({ f }) => f !== 'read');
+    expect(writes.length).toBeGreaterThan(30);
+  });
+
   test('only reads for a while, so that the log of a store rests', () => {
     const operations = draw(make(2, 5), 2000).map(({ f }) => (f === 'read' ? 'r' : 'w'));
     expect(operations.join('').match(/r{140,}/g)).toHaveLength(3);

@@ -42,7 +42,7 @@ const COMMON: Readonly<Record<Exclude<keyof CommonArguments, keyof StoreArgument
   duration: {
     type: 'string',
     requiresArg: true,
-    defaultDescription: `${USUAL_DURATION}, or as long as the faults need`,
+    defaultDescription: `${USUAL_DURATION}, or as long as the faults need; from 30s for a program that is a Raft`,
     describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   seed: {

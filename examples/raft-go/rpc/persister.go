@@ -3,33 +3,54 @@ package rpc
 import (
 	"bytes"
 	"encoding/gob"
+	"hash/crc32"
 	"log"
 	"os"
 	"path/filepath"
 	"sync"
 )
 
-// Persister keeps Raft's state and the latest snapshot in a file.
+// A file of this size is replaced by one with only the latest record.
+const maxFileBytes = 1 << 18
+
+// Persister keeps Raft's state and the latest snapshot in a file. Each save appends a record with both.
 type Persister struct {
-	mu    sync.Mutex
-	path  string
-	saved struct{ RaftState, Snapshot []byte }
+	mu      sync.Mutex
+	path    string
+	saved   record
+	file    *os.File
+	encoder *gob.Encoder
+	size    int // of the records that were appended to the file
+}
+
+type record struct {
+	RaftState, Snapshot []byte
+	Sum                 uint32
+}
+
+func (r record) checksum() uint32 {
+	return crc32.Update(crc32.ChecksumIEEE(r.RaftState), crc32.IEEETable, r.Snapshot) + 1 // zeros are no record
 }
 
 // OpenPersister reads what an earlier process saved.
 func OpenPersister(path string) *Persister {
 	p := &Persister{path: path}
-	file, err := os.Open(path)
+	content, err := os.ReadFile(path)
 	if os.IsNotExist(err) {
 		return p
 	}
+	decoder := gob.NewDecoder(bytes.NewReader(content))
 	if err == nil {
-		err = gob.NewDecoder(file).Decode(&p.saved)
-		file.Close()
+		err = decoder.Decode(&p.saved) // the first record was on disk before the file got its name
 	}
-	if err == nil {
-		// The earlier process may have stopped before its renaming was on the disk. Raft will rely on what we have read.
-		err = p.write()
+	for err == nil {
+		var next record
+		if decoder.Decode(&next) != nil || next.Sum != next.checksum() {
+			// The rest is an interrupted save. What we have read may not be on disk yet, and Raft will rely on it.
+			err = p.replaceFile()
+			break
+		}
+		p.saved = next
 	}
 	if err != nil {
 		log.Fatal(path, ": ", err)
@@ -57,24 +78,36 @@ func (p *Persister) SaveRaftState(raftstate []byte) {
 }
 
 func (p *Persister) save(raftstate []byte, snapshot []byte) {
+	// Many Rafts save after every heartbeat.
+	if bytes.Equal(raftstate, p.saved.RaftState) && bytes.Equal(snapshot, p.saved.Snapshot) {
+		return
+	}
 	// The caller may reuse its slices, as with the persister of the course.
-	p.saved.RaftState, p.saved.Snapshot = bytes.Clone(raftstate), bytes.Clone(snapshot)
-	if err := p.write(); err != nil {
+	p.saved = record{RaftState: bytes.Clone(raftstate), Snapshot: bytes.Clone(snapshot)}
+	p.saved.Sum = p.saved.checksum()
+	p.size += len(raftstate) + len(snapshot)
+	var err error
+	if p.file == nil || p.size > maxFileBytes {
+		err = p.replaceFile()
+	} else {
+		err = p.encoder.Encode(p.saved)
+	}
+	if err != nil {
 		log.Fatal(err)
 	}
 }
 
-// write replaces the file as a whole: after a crash, it is the old or the new one.
-func (p *Persister) write() error {
-	file, err := os.Create(p.path + ".new")
+// replaceFile begins a new file with the latest record. After a crash, the file is the old or the new one.
+func (p *Persister) replaceFile() error {
+	file, err := os.OpenFile(p.path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC|os.O_SYNC, 0o644)
 	if err != nil {
 		return err
 	}
-	defer file.Close()
-	if err := gob.NewEncoder(file).Encode(p.saved); err != nil {
-		return err
+	if p.file != nil {
+		p.file.Close()
 	}
-	if err := file.Sync(); err != nil {
+	p.file, p.encoder, p.size = file, gob.NewEncoder(file), 0
+	if err := p.encoder.Encode(p.saved); err != nil {
 		return err
 	}
 	if err := os.Rename(file.Name(), p.path); err != nil {

@@ -206,6 +206,28 @@ func TestStoreAsksBeforeItInstalls(t *testing.T) {
 	}
 }
 
+func TestPersisterIgnoresAnInterruptedSave(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "n1.state")
+	p := OpenPersister(path)
+	p.SaveRaftState([]byte("first"))
+	p.SaveRaftState([]byte("second"))
+	before, _ := os.ReadFile(path)
+	p.SaveRaftState([]byte("third"))
+	after, _ := os.ReadFile(path)
+	damaged := [][]byte{bytes.Replace(after, []byte("third"), []byte("th\x00\x00\x00"), 1)}
+	for size := len(before); size < len(after); size++ {
+		damaged = append(damaged, after[:size])
+	}
+	for _, content := range damaged {
+		if err := os.WriteFile(path, content, 0o644); err != nil {
+			t.Fatal(err)
+		}
+		if state := string(OpenPersister(path).ReadRaftState()); state != "second" {
+			t.Errorf("%q after %d of %d bytes", state, len(content), len(after))
+		}
+	}
+}
+
 func TestPersister(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "n1.state")
 	OpenPersister(path).Save([]byte("old"), []byte("snapshot"))

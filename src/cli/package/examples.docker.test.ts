@@ -43,7 +43,10 @@ describe.skipIf(isSkipped)('the examples', () => {
   );
 
   it('etcd is valid', async () => {
-    const { exitCode, sentence, effects } = await run('etcd');
+    const { exitCode, sentence, effects, invariants } = await run('etcd');
+    expect(invariants.rules.logs).toEqual(
+      expect.arrayContaining(['one vote per term', 'election safety']),
+    );
     expect(sentence).toMatch(/^valid: /);
     expect(exitCode).toBe(0);
     expect(effects.partition.effective).toBeGreaterThan(0);

@@ -3,7 +3,7 @@ import { forReader } from '../../base/command-line.ts';
 import { plural } from '../../base/plural.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
-import { fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
+import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printLine } from '../terminal/print.ts';
 
@@ -32,12 +32,9 @@ export function describePlan(config: RunConfig, store: string): readonly string[
   ];
 }
 
-function describeShortFaults({
-  drawn,
-  faults,
-  durationMs,
-  electionTimeoutMs,
-}: RunConfig): string[] {
+function describeShortFaults(config: RunConfig): string[] {
+  const { drawn, faults, durationMs } = config;
+  const electionTimeoutMs = findFailoverMs(config);
   if (drawn?.includes('faults') !== true || faults.length === 0) return [];
   if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, faults) === electionTimeoutMs) return [];
   const neededS = neededDurationMs(electionTimeoutMs, faults) / 1000;

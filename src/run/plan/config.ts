@@ -46,6 +46,8 @@ export interface RunConfig {
   readonly operationTimeoutMs: number;
   /** The shortest time after which followers replace a leader that is gone. */
   readonly electionTimeoutMs: number;
+  /** How long they really waited, if that was measured before the run. */
+  readonly failoverMs?: number;
 }
 
 /** The system that was tested. The verdict requires all evidence that it offers. */

@@ -38,3 +38,9 @@ describe.each(['sim', 'docker'] as const)('a store with slow elections, in %s', 
     },
   );
 });
+
+it('makes a run shorter if the elections of its store were measured to be quick', () => {
+  const lengthS = (failoverMs: number) =>
+    planRun({ seed: 1, system: { ...bundledSystem('sim'), failoverMs } }).config.durationMs / 1000;
+  expect([100, 350, 500, 2000].map(lengthS)).toEqual([30, 30, 40, 60]);
+});

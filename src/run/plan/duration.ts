@@ -15,7 +15,10 @@ const MIN_KINDS: readonly FaultKind[] = ['crash'];
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
 
 /** The election timeout by which faults are timed: the measured one, if that is shorter. */
-export function findFailoverMs({ electionTimeoutMs, failoverMs }: System): number {
+export function findFailoverMs({
+  electionTimeoutMs,
+  failoverMs,
+}: Pick<System, 'electionTimeoutMs' | 'failoverMs'>): number {
   return Math.min(electionTimeoutMs, Math.max(MIN_FAILOVER_MS, failoverMs ?? electionTimeoutMs));
 }
 

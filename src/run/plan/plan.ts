@@ -98,6 +98,7 @@ export function planRun(given: PlanOptions): PlannedRun {
     ...(options.stopOnViolation === true ? { stopOnViolation: true } : {}),
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
+    ...(system.failoverMs === undefined ? {} : { failoverMs: system.failoverMs }),
   };
   const { scenario: steps, faults } = planFaults(options, base, system, random);
   const scenario = isQuiet && load.rate > base.rate ? withRate(steps, load.rate) : steps;
