@@ -77,7 +77,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const { outcome, report } = done;
     const repeat = commandOf(forReader, args, seed);
     if (args.json) printJsonOf(outcome, report, repeat);
-    else printOutcome(outcome, report, args.quiet, repeat);
+    else printOutcome(done, args.quiet, repeat);
     if (canShrink(args, done)) await shrinkOnce(args, done);
     process.exitCode = EXIT_CODES[outcome.verdict.verdict];
   },
@@ -95,7 +95,10 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
     const result = { seed, ...done };
     results.push(result);
     if (args.json) printJsonOf(result.outcome, result.report, commandOf(forReader, args, seed));
-    else printSeed(result);
+    else {
+      if (seed === first) printRecognition(done.planned);
+      printSeed(result);
+    }
     // Those that come later often have the same cause.
     if (!hasShrunk && canShrink(args, done)) {
       await shrinkOnce(args, done);
@@ -146,7 +149,7 @@ async function runOnce(
   const store = isBundled ? 'the bundled store' : system.name;
   if (!isSilent) {
     for (const line of describePlan(planned.config, store)) print(line);
-    if (system.raft !== undefined) print(`  Raft        ${system.raft}`);
+    printRecognition(planned);
     const isDrawn = args.faults === undefined && args.scenario === undefined;
     for (const remark of (isDrawn && system.remarks) || []) print(`  remark      ${remark}`);
   }
@@ -187,13 +190,16 @@ function printJsonOf({ folder, run, verdict }: RunOutcome, report: string, comma
   printJson({ ...rest, seed, folder, history, report, command });
 }
 
-function printOutcome(
-  { run, verdict }: RunOutcome,
-  report: string,
-  isQuiet: boolean,
-  repeat: string,
-): void {
+/** A verdict must not rest on a guess that the user has not seen. */
+function printRecognition({ system }: PlannedRun): void {
+  if (system.raft !== undefined) print(`  Raft        ${system.raft}`);
+}
+
+function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void {
+  const { planned, outcome, report } = done;
+  const { run, verdict } = outcome;
   for (const line of verdictLines(verdict)) print(line);
+  if (isQuiet && (verdict.invariants?.findings.length ?? 0) > 0) printRecognition(planned);
   const expected = expectedIn(run, verdict);
   if (expected !== undefined) print(`  expected    because the run used ${expected.option}`);
   if (!isQuiet) {

@@ -1,0 +1,31 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { packageFolder } from '../../base/package-folder.ts';
+import { command, workInTemporaryFolder } from '../testing/command.ts';
+
+workInTemporaryFolder();
+
+// The leader takes its own copy for a majority.
+beforeAll(() => {
+  cpSync(join(packageFolder(), 'examples', 'raft-ts'), 'raft', { recursive: true });
+  const text = readFileSync('raft/server.ts', 'utf8');
+  writeFileSync('raft/server.ts', text.replace('Math.floor(indices.length / 2)', '0'));
+});
+
+test.each([
+  ['--quiet', /^violation: broken invariant 'committed on a majority'/],
+  ['--seeds=2', /^2 runs: 2 violation/m],
+])('%s says once that the program was taken for a Raft', async (option, verdict) => {
+  const short = ['--seed', '1', '--faults', 'none', '--duration', '10s', '--rate', '5'];
+  const { stdout } = await command(
+    'run',
+    '--node',
+    'raft/raft.ts',
+    ...short,
+    '--no-shrink',
+    option,
+  );
+  expect(stdout).toMatch(verdict);
+  expect(stdout.match(/^ {2}Raft +recognised by its messages/gm)).toHaveLength(1);
+});
