@@ -12,6 +12,22 @@ export interface TraceContext {
   readonly isComplete: boolean;
   /** When clients saw the first violation, on the clock of the traces. Missing if they saw none. */
   readonly violatedNs?: number;
+  /** Missing unless that violation is a read that missed a write. */
+  readonly wrongRead?: WrongRead;
+}
+
+/** A read that missed a write. Its times are on the clock of the traces. */
+export interface WrongRead {
+  /** The node that answered. */
+  readonly node: NodeId;
+  readonly calledNs: number;
+  readonly answeredNs: number;
+}
+
+/** One of the few events that decide a violation. */
+export interface Clue extends Pick<StoryEvent, 'node' | 'time' | 'text' | 'isWrong'> {
+  /** The messages or values that led to it, each in a line. */
+  readonly messages?: readonly string[];
 }
 
 /** One event on a node that helps to explain a violation. */
@@ -62,7 +78,9 @@ export interface TraceCheck {
    * there is no violation, or if no traces explain it.
    */
   readonly story?: readonly StoryEvent[];
-  /** The likely cause of the first finding. Missing if clients saw a violation earlier. */
+  /** The few events that decide that violation, in chronological order. */
+  readonly clues?: readonly Clue[];
+  /** The likely cause of that violation. Missing if the traces do not point at one. */
   readonly advice?: Advice;
 }
 
@@ -94,8 +112,10 @@ export interface TraceFinding {
 export interface Advice {
   /** The rule that prevents this violation, as a sentence that names its source. */
   readonly rule: string;
-  /** Questions that help to find the bug in the code or in other evidence. */
+  /** The mistake that the recorded values point at, or else questions that help to find it. */
   readonly look: string;
+  /** Another mistake that fits the same values. */
+  readonly alternative?: string;
   /**
    * How often the same kind of event went wrong in this run, and how those cases differed from the
    * others.

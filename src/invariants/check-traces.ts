@@ -14,6 +14,8 @@ import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
 import { listDecidableRules, ruleBehind } from './rules.ts';
+import { explainFinding, explainRead } from './story/causes/diagnose.ts';
+import { Records } from './story/causes/records.ts';
 import { contrastOf } from './story/contrast.ts';
 import { storyOf } from './story/story.ts';
 
@@ -49,12 +51,12 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
   facts.finish({ ...context, isComplete: context.isComplete && unread.length === 0 });
   const found = findings.inOrder().map(markRefusal);
   const [first] = found;
-  const { story, advice } = tellFirst(traces, first, context);
+  const { advice, ...told } = tellFirst(traces, found, context);
   const wrong = first && wrongAmong(first.events);
   const contrast = wrong && contrastOf(traces, wrong.ev, findings.wrongEvents(first.invariant));
   return {
     ...{ events, unread, diskFailures, starts, findings: found },
-    ...(story && { story }),
+    ...told,
     ...(advice && { advice: { ...advice, ...(contrast && { contrast }) } }),
   };
 }
@@ -93,8 +95,13 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   });
   return {
     ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules, findings: found },
-    // All times are from the clock of this machine, which is good enough for a story.
-    ...tellFirst(traces, found[0], { ...context, hasTrueTime: true }),
+    ...tellFirst(traces, found, {
+      ...context,
+      // All times are from the clock of this machine, which is good enough for a story.
+      hasTrueTime: true,
+      // A broken rule may be seen later than the wrong answers that it causes.
+      ...(found.length > 0 && { violatedNs: Number.POSITIVE_INFINITY }),
+    }),
   };
 }
 
@@ -134,16 +141,22 @@ function markRefusal(finding: Finding): Finding {
  */
 function tellFirst(
   traces: Iterable<NodeTrace>,
-  finding: Finding | undefined,
-  { violatedNs = Number.POSITIVE_INFINITY, hasTrueTime, nodeNames }: TraceContext,
-): Pick<TraceCheck, 'story' | 'advice'> {
+  findings: readonly Finding[],
+  context: TraceContext,
+): Pick<TraceCheck, 'story' | 'clues' | 'advice'> {
+  const { violatedNs = Number.POSITIVE_INFINITY, wrongRead, hasTrueTime, nodeNames } = context;
+  const [finding] = findings;
   const brokenNs = finding === undefined ? Number.POSITIVE_INFINITY : brokenAtNs(finding);
   const momentNs = Math.min(brokenNs, violatedNs);
   if (momentNs === Number.POSITIVE_INFINITY) return {};
   const first = brokenNs <= violatedNs ? finding : undefined;
-  const advice = first && ruleBehind(first);
+  if (!hasTrueTime) {
+    const advice = first && ruleBehind(first);
+    return advice ? { advice } : {};
+  }
+  const records = new Records(traces, findings, momentNs, context);
   return {
-    ...(hasTrueTime && { story: storyOf(traces, momentNs, first?.events ?? [], nodeNames) }),
-    ...(advice && { advice }),
+    story: storyOf(traces, momentNs, first?.events ?? [], nodeNames),
+    ...(first ? explainFinding(first, records) : wrongRead && explainRead(wrongRead, records)),
   };
 }

@@ -1,6 +1,6 @@
 import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
 import { brokenAtNs } from '../contract/trace-check.ts';
-import { keyOf, type PromiseName, type TraceLine } from './events.ts';
+import { keyOf, type LogEnd, type PromiseName, type TraceLine } from './events.ts';
 
 /** An invariant by its name in the literature, or the way in which a node stopped by itself. */
 export type InvariantName =
@@ -37,6 +37,8 @@ export interface Finding {
   /** What happened, in a sentence. */
   readonly message: string;
   readonly events: readonly TraceLine[];
+  /** The entry that it is about, if the events do not show its term. */
+  readonly entry?: LogEnd;
   readonly isAtStart?: boolean;
   readonly more?: number;
 }
@@ -72,9 +74,15 @@ export class Findings {
 
   /** @param lines the events that contradict each other; nulls are ignored */
   add(invariant: InvariantName, message: string, ...lines: (TraceLine | null)[]): void {
+    this.addAbout({ invariant, message }, ...lines);
+  }
+
+  /** Like `add`, for a finding with more facts. */
+  addAbout(facts: Omit<Finding, 'events'>, ...lines: (TraceLine | null)[]): void {
+    const { invariant } = facts;
     const events = [...new Set(lines)].filter((line) => line !== null);
     const known = this.#byInvariant.get(invariant) ?? [];
-    const earliest = byTime([...known, { invariant, message, events }]);
+    const earliest = byTime([...known, { ...facts, events }]);
     this.#byInvariant.set(invariant, earliest.slice(0, MAX_PER_INVARIANT));
     this.#counts.set(invariant, (this.#counts.get(invariant) ?? 0) + 1);
     const wrong = wrongAmong(events);

@@ -14,11 +14,12 @@ import { type Violation, violationOf } from './data/violation.ts';
 import { count, countNoun, durationOfMs, moment } from './format.ts';
 import { h } from './html.ts';
 import { renderPage } from './page.ts';
+import { advice } from './sections/advice.ts';
 import { anomalyFigure } from './sections/cycle.ts';
 import { pageHeadline } from './sections/headline.ts';
 import { command, facts, section } from './sections/parts.ts';
 import { historyTimeline } from './sections/timeline.ts';
-import { advice, badge } from './sections/verdict.ts';
+import { badge } from './sections/verdict.ts';
 import { violationSection } from './sections/violation.ts';
 
 /** Additional information for the page of a history. */

@@ -30,7 +30,7 @@ export interface ReportInput {
   readonly nodeLogs?: readonly LogLine[];
   /** What nodes sent each other around it, if the system recorded it. */
   readonly messages?: readonly MessageLine[];
-  /** The simplest run that fails like this one, if somebody has looked for it. */
+  /** The result of a search for the simplest run, if this run was its start or its end. */
   readonly simplest?: SimplestRun | null;
 }
 

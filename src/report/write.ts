@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
@@ -38,13 +38,18 @@ export async function writeReport(folder: string): Promise<string> {
   return file;
 }
 
+/** The simplest run is in `shrunk/` in the folder of the original one. */
 function readSimplest(folder: string): SimplestRun | null {
-  const file = join(folder, 'shrunk/shrunk.json');
-  if (!existsSync(file)) return null;
-  const shrunk = readJson(file) as ShrunkFile;
-  const { command, config } = readJson(join(folder, shrunk.run, 'run.json')) as RunFile;
-  const verdict = readJson(join(folder, shrunk.run, 'verdict.json')) as VerdictFile;
-  return { ...shrunk, command, config, verdict };
+  for (const original of [folder, resolve(folder, '../..')]) {
+    const file = join(original, 'shrunk/shrunk.json');
+    if (!existsSync(file)) continue;
+    const shrunk = readJson(file) as ShrunkFile;
+    const isThisRun = resolve(original, shrunk.run) === resolve(folder);
+    if (original !== folder && !isThisRun) return null;
+    const { faults } = readJson(join(original, shrunk.run, 'verdict.json')) as VerdictFile;
+    return { ...shrunk, isThisRun, done: faults.filter(({ state }) => state === 'done') };
+  }
+  return null;
 }
 
 /** A run that failed before its first operation has an empty history, but still gets a report. */

@@ -99,7 +99,7 @@ export class ClusterFacts {
       this.configurations.addCommit(index, entry.configuration, line);
     } else if (known.entry.term !== entry.term || known.entry.hash !== entry.hash) {
       const terms =
-        line.source === undefined ? '' : `, of terms ${known.entry.term} and ${entry.term}`;
+        known.entry.term === entry.term ? '' : `, of terms ${known.entry.term} and ${entry.term}`;
       const message = `${this.#findings.name(known.line.node, line.node)} committed different entries at index ${index}${terms}`;
       this.#findings.add('committed entries never change', message, known.line, line);
     }
@@ -114,7 +114,8 @@ export class ClusterFacts {
     this.#leaderCommits.push(commit);
     if (entryTerm === line.term) return;
     const message = `${this.#findings.name(line.node)} committed entry ${index} of term ${entryTerm} while it led term ${line.term}, before any entry of its own term`;
-    this.#findings.add('leader commits own term', message, since, line);
+    const entry = { index, term: entryTerm };
+    this.#findings.addAbout({ invariant: 'leader commits own term', message, entry }, since, line);
   }
 
   addState(index: number, stateHash: string, line: TraceLine): void {
@@ -156,7 +157,12 @@ export class ClusterFacts {
     if (missing === undefined) return;
     const what = `entry ${missing.index}, which ${this.#findings.name(missing.line.node)} had committed in term ${missing.line.term}`;
     const message = `${this.#findings.name(line.node)} became leader of term ${line.term} without ${what}`;
-    this.#findings.add('leader completeness', message, missing.line, line);
+    const entry = { index: missing.index, term: missing.entryTerm };
+    this.#findings.addAbout(
+      { invariant: 'leader completeness', message, entry },
+      missing.line,
+      line,
+    );
   }
 
   /**

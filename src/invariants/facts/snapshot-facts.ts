@@ -8,6 +8,12 @@ interface SnapshotState {
   readonly line: TraceLine;
 }
 
+interface SnapshotLabel {
+  readonly index: number;
+  readonly lastTerm: number;
+  readonly line: TraceLine;
+}
+
 /** Checks that snapshots match the log and the state, and that no command is applied twice. */
 export class SnapshotFacts {
   readonly #findings: Findings;
@@ -30,7 +36,8 @@ export class SnapshotFacts {
   addLastTerm(index: number, lastTerm: number, line: TraceLine): void {
     const known = this.#lastTerms.get(index);
     if (known === undefined) this.#lastTerms.set(index, { lastTerm, line });
-    else if (known.lastTerm !== lastTerm) this.#wrongTerm(index, known.line, line);
+    else if (known.lastTerm !== lastTerm)
+      this.#wrongTerm({ index, lastTerm, line }, known.lastTerm, known.line);
   }
 
   /**
@@ -70,7 +77,7 @@ export class SnapshotFacts {
     for (const [index, { lastTerm, line }] of this.#lastTerms) {
       const known = committedAt(index);
       if (known !== undefined && known.entry.term !== lastTerm) {
-        this.#wrongTerm(index, known.line, line);
+        this.#wrongTerm({ index, lastTerm, line }, known.entry.term, known.line);
       }
     }
   }
@@ -80,8 +87,8 @@ export class SnapshotFacts {
     this.#findings.add('snapshot label equals state', message, known, line);
   }
 
-  #wrongTerm(index: number, known: TraceLine, line: TraceLine): void {
-    const message = `the snapshot of entry ${index} on ${this.#findings.name(line.node)} gives that entry another term than ${this.#findings.name(known.node)}`;
+  #wrongTerm({ index, lastTerm, line }: SnapshotLabel, knownTerm: number, known: TraceLine): void {
+    const message = `the snapshot of entry ${index} on ${this.#findings.name(line.node)} gives that entry term ${lastTerm}, but ${this.#findings.name(known.node)} has it with term ${knownTerm}`;
     this.#findings.add('snapshot label equals state', message, known, line);
   }
 }

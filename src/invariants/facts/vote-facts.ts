@@ -47,7 +47,8 @@ export class VoteFacts {
       const { node } = candidate;
       const own = line.source === undefined ? 'its own with' : 'its own had';
       const message = `${this.#findings.name(line.node)} voted for ${this.#findings.name(node)} in term ${line.voteTerm}, although that log ended with ${nameEntry(offered)}, and ${own} ${nameEntry(end)}`;
-      this.#findings.add('election restriction', message, shown, candidate, line);
+      const facts = { invariant: 'election restriction', message, entry: end } as const;
+      this.#findings.addAbout(facts, shown, candidate, line);
     }
   }
 }

@@ -292,6 +292,6 @@ test('the story names the nodes, and marks the wrong event and what it contradic
     'votes for a in term 2',
     'votes for b in term 2',
   ]);
-  expect(story.map(({ text }) => text)).toContain('restarts');
-  expect(advice?.look).toContain('Is the vote on disk');
+  expect(story.map(({ text }) => text)).toContain('restarts after a crash');
+  expect(advice?.look).toContain('before it has written its vote');
 });

@@ -1,5 +1,6 @@
 import { type NodeId, type NodeNames, nodeName } from '../../base/network.ts';
-import { type Cause, findLogEnd, type TraceLine } from '../events.ts';
+import { plural } from '../../base/plural.ts';
+import { type Cause, findLogEnd, type Line, type TraceLine } from '../events.ts';
 
 /**
  * What a node did, as the rest of a sentence that begins with its name. Null if it is not worth a
@@ -10,8 +11,8 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
   switch (line.ev) {
     case 'start':
       if (line.incarnation <= 1 && !isNeeded) return null;
-      if (line.source === 'messages' || line.source === 'logs') return 'restarts';
-      return `restarts in term ${line.term}${votedText(line.votedFor, names)}${logText(line)}`;
+      if (line.source === 'messages' || line.source === 'logs') return restartText(line);
+      return `${restartText(line)} in term ${line.term}${votedText(line.votedFor, names)}${logText(line)}`;
     case 'term':
       return isNeeded ? `${line.source === 'messages' ? 'acts' : 'is'} in term ${line.term}` : null;
     case 'log':
@@ -44,7 +45,7 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
     case 'transfer':
       return `hands leadership to ${name(line.to)}`;
     case 'snapshot':
-      return `has a snapshot up to entry ${line.index}`;
+      return `has a snapshot up to entry ${line.index} of term ${line.lastTerm}`;
     case 'install':
       return `takes a snapshot from ${line.cause ? name(line.cause.from) : 'the leader'}, up to entry ${line.index} of term ${line.lastTerm}`;
     case 'restore':
@@ -58,6 +59,11 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
     default:
       return `stops: ${line.message}`;
   }
+}
+
+function restartText({ hasLostPower }: Line<'start'>): string {
+  if (hasLostPower === undefined) return 'restarts';
+  return `restarts after a ${hasLostPower ? 'power cut' : 'crash'}`;
 }
 
 function votedText(votedFor: NodeId | null | undefined, names: NodeNames): string {
@@ -81,12 +87,16 @@ function roleText(line: Extract<TraceLine, { readonly ev: 'role' }>): string {
 }
 
 const MESSAGES: Readonly<Record<Cause['type'], (cause: Cause) => string>> = {
-  appendRequest: ({ index, entryTerm, leaderCommit }) =>
-    `AppendEntries after entry ${index} of term ${entryTerm}${leaderCommit === undefined ? '' : `, with commit index ${leaderCommit}`}`,
+  appendRequest: ({ index = 0, entryTerm, lastIndex, leaderCommit }) =>
+    [
+      `AppendEntries with prevLogIndex ${index}, prevLogTerm ${entryTerm}`,
+      ...(lastIndex === undefined ? [] : [plural(lastIndex - index, 'entry', 'entries')]),
+      ...(leaderCommit === undefined ? [] : [`leaderCommit ${leaderCommit}`]),
+    ].join(', '),
   appendReply: ({ index }) =>
     index === 0 ? 'an answer to AppendEntries' : `it has entries up to ${index}`,
   voteRequest: ({ index = 0, entryTerm = 0 }) =>
-    `RequestVote${logText({ lastIndex: index, lastTerm: entryTerm })}`,
+    `RequestVote with lastLogIndex ${index}, lastLogTerm ${entryTerm}`,
   voteReply: () => 'an answer to RequestVote',
   preVoteRequest: () => 'a request for a pre-vote',
   preVoteReply: () => 'an answer to a request for a pre-vote',

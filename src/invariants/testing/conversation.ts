@@ -95,7 +95,7 @@ export function learn({
 
 /** Checks the messages that `play` adds after those of `Script.begin`. All arrive at once. */
 export function checkMessages(
-  play: (script: Script, restart: (node: NodeId) => void) => void,
+  play: (script: Script, restart: (node: NodeId, hasLostPower?: boolean) => void) => void,
   program: Program = {},
 ): StoreTraceCheck {
   const { spell = (body) => body, fieldNames = {} } = program;
@@ -109,7 +109,7 @@ export function checkMessages(
   for (const node of nodes) source.started(node);
   const script = new Script((from, to, body) => source.sent(from, to, spell(body))());
   script.begin();
-  play(script, (node) => source.started(node));
+  play(script, (node, hasLostPower) => source.started(node, hasLostPower));
   return checkObserved(lines, {
     nodes,
     nodeNames: ['a', 'b', 'c'],

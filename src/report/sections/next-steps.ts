@@ -108,20 +108,18 @@ function suggestTraces({ invariants }: VerdictFile, violation: Violation | null)
  */
 function formatBugReport(run: RunFile, verdict: VerdictFile, simplest: SimplestRun | null): string {
   const { config, versions } = run;
-  const shown = simplest?.verdict ?? verdict;
-  const faults = shown.faults.filter(({ state }) => state === 'done');
-  const advice = shown.advice ?? verdict.advice;
+  const { advice } = verdict;
   const parts = [
     [headline(verdict)],
-    simplest === null
-      ? []
-      : [
-          needText(simplest, faults.length),
-          ...faults.map(({ what, startNs }) => `* ${moment(startNs ?? 0)}  ${what}`),
-        ],
-    formatStory(shown, config.system.nodeNames),
+    simplest?.isThisRun === true
+      ? [
+          needText(simplest),
+          ...simplest.done.map(({ what, startNs }) => `* ${moment(startNs ?? 0)}  ${what}`),
+        ]
+      : [],
+    formatStory(verdict, config.system.nodeNames),
     advice === undefined ? [] : [`The rule: ${advice.rule}`, advice.look],
-    ['To repeat it:', `    ${repeatCommand(simplest ?? run)}`],
+    ['To repeat it:', `    ${repeatCommand(run)}`],
     [
       `${systemPhrase(run)}, workload ${config.workload}, seed ${config.seed}. splitbrain ${versions.splitbrain}, Node ${versions.node}.`,
     ],

@@ -1,49 +1,47 @@
-import { nodeName } from '../../base/network.ts';
 import { inflect } from '../../base/plural.ts';
-import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
 import type { ShrunkFile } from '../../run/shrink/shrink-run.ts';
 import { countNoun, moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { repeatCommand } from '../shown-commands.ts';
-import { headline } from './headline.ts';
-import { command, details } from './parts.ts';
-import { storyTable } from './story.ts';
+import { details } from './parts.ts';
 
-/** The simplest run that fails like this one. */
+/** The result of the search for the simplest run that fails like another one. */
 export interface SimplestRun extends ShrunkFile {
-  readonly command: RunFile['command'];
-  readonly config: Pick<RunFile['config'], 'nodes'>;
-  readonly verdict: Pick<VerdictFile, 'verdict' | 'sentence' | 'faults' | 'story' | 'advice'>;
+  /** Whether the page is that of the simplest run, and not that of the original one. */
+  readonly isThisRun: boolean;
+  /** The faults that the simplest run did. */
+  readonly done: VerdictFile['faults'];
 }
 
-/** A longer list is folded, so that it does not push the failure off the screen. */
-const MAX_OPEN_FAULTS = 5;
-
-/** What the violation takes. This is no guess: without any of it, it did not happen again. */
-export function simplestRun(simplest: SimplestRun, nodeNames: readonly string[] | undefined): Html {
-  const { run, verdict, config } = simplest;
-  const done = verdict.faults.filter(({ state }) => state === 'done');
+/**
+ * What the violation takes. The two runs have other nodes, times and numbers, so the page of the
+ * original one only links to the simplest.
+ */
+export function simplestRun(simplest: SimplestRun | null): Html {
+  if (simplest === null) return null;
+  const { run, isThisRun, done } = simplest;
+  if (!isThisRun) {
+    const link = h('a', { href: `${run}/report.html` }, 'The simplest run that fails like this');
+    return h('p', { class: 'simplest' }, [link, ` has a page of its own. ${needText(simplest)}`]);
+  }
   const faults = done.map(({ what, startNs }) =>
     h('li', null, startNs === null ? what : `${what}, at ${moment(startNs)}`),
   );
-  const nodes = countNoun(config.nodes.length, 'node');
   return h('div', { class: 'simplest' }, [
-    h('h2', null, 'The simplest run that fails like this'),
-    h('p', null, [
-      `It has ${nodes}. ${needText(simplest, done.length)} `,
-      h('a', { href: `${run}/report.html` }, 'Open its report'),
-    ]),
-    faults.length > MAX_OPEN_FAULTS
-      ? details('The faults', h('ol', null, faults))
-      : faults.length > 0 && h('ol', null, faults),
-    h('p', null, headline(verdict)),
-    storyTable(verdict, (node) => nodeName(node, nodeNames), false),
-    command('Repeat the simplest run', repeatCommand(simplest)),
+    'This is the simplest run that fails like ',
+    h('a', { href: '../../report.html' }, 'the original one'),
+    `. ${needText(simplest)}`,
+    faults.length > 0 && details(inflect(faults.length, 'The fault'), h('ol', null, faults)),
   ]);
 }
 
 /** How many faults it takes, and how many are not needed. */
-export function needText({ faults, isMinimal, repeated }: SimplestRun, done: number): string {
+export function needText({
+  faults,
+  isMinimal,
+  repeated,
+  done: { length: done },
+}: SimplestRun): string {
   const others = faults.before - faults.left;
   const rest =
     others <= 0

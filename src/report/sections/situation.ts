@@ -6,8 +6,6 @@ import { duration, moment, operationText, phaseName } from '../format.ts';
 import type { Fact } from './parts.ts';
 
 const [ACTIVE, ENDED] = ['Active faults', 'Faults that had just ended'] as const;
-/** The names of the facts that are about faults. */
-export const FAULT_FACTS: readonly string[] = [ACTIVE, ENDED];
 const [LEADER, LAST_LEADER] = ['Leader', 'Last known leader'] as const;
 /** The names of the facts about leaders, as they were seen every 0.25 s. */
 export const LEADER_FACTS: readonly string[] = [LEADER, LAST_LEADER];
@@ -28,9 +26,10 @@ type NameOf = (node: number | null) => string;
  */
 export function situationFacts(
   verdict: VerdictFile,
-  violation: Violation | null,
+  ofClients: Violation | null,
   nodeNames?: readonly string[],
 ): Fact[] {
+  const violation = isAboutRule(verdict) ? null : ofClients;
   const span = spanOf(verdict, violation);
   if (span === null) return [];
   const nameOf = (node: number | null) => nodeName(node ?? 0, nodeNames);
@@ -43,13 +42,20 @@ export function situationFacts(
   ];
 }
 
-function spanOf({ check, invariants, ending }: VerdictFile, violation: Violation | null) {
+/** Whether the headline is a broken rule, although clients may have seen a violation too. */
+function isAboutRule({ findings }: VerdictFile): boolean {
+  return findings?.[0]?.kind === 'trace finding';
+}
+
+function spanOf(verdict: VerdictFile, violation: Violation | null) {
+  const { check, invariants, ending } = verdict;
   if (violation !== null) {
     const { startNs, endNs } = violation.operation;
     return { fromNs: startNs, toNs: endNs ?? ending.atNs };
   }
   const finding = invariants?.findings.find(({ atNs }) => atNs !== null);
-  const atNs = check?.counterexamples[0]?.atNs ?? finding?.atNs ?? null;
+  const answeredNs = isAboutRule(verdict) ? undefined : check?.counterexamples[0]?.atNs;
+  const atNs = answeredNs ?? finding?.atNs ?? null;
   return atNs === null ? null : { fromNs: atNs, toNs: atNs };
 }
 

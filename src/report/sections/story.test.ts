@@ -3,25 +3,43 @@ import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { textsOf } from '../testing/html.ts';
 
-test('a violation that was shrunk says what it takes, instead of which faults were active', () => {
+test('the page of a run that was shrunk only links to the simplest run, which lists its faults', () => {
   const input = violationRun();
-  const [fault] = input.verdict.faults;
-  const simplest = {
-    ...{ run: 'shrunk/a run', isMinimal: true, command: 'npx splitbrain run --scenario s.json' },
-    faults: { before: 9, left: 1 },
-    config: { nodes: [1, 2, 3] },
-    verdict: { ...input.verdict, faults: fault === undefined ? [] : [fault] },
+  const done = input.verdict.faults.slice(0, 1).map((fault) => ({ ...fault, what: 'crashed n9' }));
+  const simplest = { run: 'shrunk/a run', isMinimal: true, faults: { before: 9, left: 1 }, done };
+  const original = renderRun({ ...input, simplest: { ...simplest, isThisRun: false } });
+  expect(original).toContain(
+    '1 fault is enough, and without it this failure did not happen. 8 other faults of the',
+  );
+  expect(original).toContain('href="shrunk/a run/report.html"');
+  expect(original).not.toContain('crashed n9');
+  const own = renderRun({ ...input, simplest: { ...simplest, isThisRun: true, isMinimal: false } });
+  expect(own).toContain('Fewer may be: the search was stopped.');
+  expect(own).toContain('<li>crashed n9, at ');
+});
+
+test('the guess and its clues come before the story and the circumstances', () => {
+  const input = violationRun();
+  const clue = { node: 1, atNs: 3e9, text: 'votes for n2', messages: ['<term 4>'], isWrong: true };
+  const advice = {
+    rule: 'One vote.',
+    look: 'It probably forgets.',
+    alternative: 'It may not look.',
   };
-  const html = renderRun({ ...input, simplest });
-  expect(html).toContain(
-    'It has 3 nodes. 1 fault is enough, and without it this failure did not happen. 8 other faults of the',
-  );
-  expect(html).toContain('href="shrunk/a run/report.html"');
-  expect(html).toContain('<code>npx splitbrain run --scenario s.json</code>');
-  expect(html).not.toContain('Active faults');
-  expect(renderRun({ ...input, simplest: { ...simplest, isMinimal: false } })).toContain(
-    'Fewer may be: the search was stopped.',
-  );
+  const html = renderRun({
+    ...input,
+    verdict: { ...input.verdict, clues: [clue], story: [clue], advice },
+  });
+  const parts = [
+    advice.look,
+    advice.alternative,
+    '&lt;term 4>',
+    'What happened before',
+    'Active faults',
+  ];
+  const places = parts.map((part) => html.indexOf(part));
+  expect(places).not.toContain(-1);
+  expect(places).toEqual(places.toSorted((a, b) => a - b));
 });
 
 test('the story of a violation has a lane for each node, and names of faults across them', () => {

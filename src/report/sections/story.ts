@@ -26,13 +26,10 @@ type StoryGroup = readonly [StoryLine, ...StoryLine[]];
 /**
  * What led to the first violation: a lane for each node, from top to bottom. Nothing if that is
  * unknown.
- *
- * @param isHere whether the page's timeline shows the same run. Then each row leads there
  */
 export function storyTable(
   { story = [], faults }: Pick<VerdictFile, 'story' | 'faults'>,
   nameOf: (node: number) => string,
-  isHere: boolean,
 ): Html {
   const last = story.at(-1);
   if (last === undefined) return null;
@@ -56,7 +53,7 @@ export function storyTable(
       if (leads === true) leading.add(node);
       if (leads === false) leading.delete(node);
     }
-    const step = { tabIndex: 0, ...(isHere && { 'data-ns': row.atNs }) };
+    const step = { tabIndex: 0, 'data-ns': row.atNs };
     const stateOf = (node: number) =>
       away.has(node) ? 'away' : leading.has(node) ? 'leads' : null;
     return [renderRow(row, nodes, step, stateOf), renderStates(row, nodes, row === opened)];
@@ -75,8 +72,7 @@ export function storyTable(
       rows.some(({ stopped }) => stopped.length > 0) && 'Stripes: a fault has stopped the node. ',
       opened !== undefined &&
         'Click a row to see its messages, and what each node had reported of its log and disk by then. ',
-      isHere && 'The timeline follows the row that you click. ',
-      (isHere || opened !== undefined) && 'The arrow keys go on from there. ',
+      'The timeline follows the row that you click. The arrow keys go on from there. ',
       h('span', { class: 'wrong' }, 'Red'),
       ' must not happen',
       story.some(({ isPremise }) => isPremise === true) && [

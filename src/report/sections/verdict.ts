@@ -13,6 +13,7 @@ import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { diagnosis } from './advice.ts';
 import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
 import { logExcerpt, pageHeadline } from './headline.ts';
@@ -20,7 +21,7 @@ import { countFindings } from './invariants.ts';
 import { nextSteps } from './next-steps.ts';
 import { facts } from './parts.ts';
 import { type SimplestRun, simplestRun } from './simplest.ts';
-import { FAULT_FACTS, LEADER_FACTS, situationFacts } from './situation.ts';
+import { LEADER_FACTS, situationFacts } from './situation.ts';
 import { storyTable } from './story.ts';
 
 const MARKS: Readonly<Record<Verdict, string>> = {
@@ -57,7 +58,9 @@ function meaningOf(file: VerdictFile): string {
           check.guarantee === undefined
             ? `a ${promiseOf(check)} store never gives`
             : 'correct nodes never give';
-        return `Clients got answers that ${who}.`;
+        return first?.kind === 'trace finding'
+          ? `The store broke one of its own rules, and clients got answers that ${who}.`
+          : `Clients got answers that ${who}.`;
       }
       if (WRONG_ANSWER_KINDS.some((kind) => kind === first?.kind)) {
         return 'Clients got answers that contradict the log.';
@@ -138,6 +141,9 @@ function reasonList(verdict: VerdictFile): Html {
   const reasons: Html[] = verdict.reasons.filter(
     (_, i) => i > 0 && kinds[i] !== 'counterexample' && kinds[i] !== 'trace finding',
   );
+  if (kinds.indexOf('counterexample') > 0) {
+    reasons.push(h('a', { href: '#violation' }, 'Clients got wrong answers, too'));
+  }
   if (others.length > 0) {
     const text =
       verdict.check?.guarantee === undefined
@@ -157,16 +163,6 @@ function reasonList(verdict: VerdictFile): Html {
   );
 }
 
-/** What to look at first. Questions about code that only the reader knows. */
-export function advice(given: VerdictFile['advice'], contrast?: string): Html {
-  if (given === undefined) return null;
-  return h('div', { class: 'advice' }, [
-    h('h2', null, 'Where to look first'),
-    h('p', null, [h('strong', null, 'The rule: '), given.rule]),
-    h('p', null, contrast === undefined ? given.look : `${given.look} ${contrast}`),
-  ]);
-}
-
 /** The top of the page: what happened, under which circumstances, and what to do next. */
 export function verdictSection(
   run: RunFile,
@@ -175,12 +171,13 @@ export function verdictSection(
   simplest: SimplestRun | null = null,
 ): Html {
   const isViolation = verdict.verdict === 'violation';
-  const { story = [] } = simplest?.verdict ?? verdict;
-  const shown = [
-    ...(story.some(({ leads }) => leads === true) ? LEADER_FACTS : []),
-    // Once it is known which faults are needed, nobody has to guess.
-    ...(simplest === null ? [] : FAULT_FACTS),
-  ];
+  const { story = [], clues = [] } = verdict;
+  const { nodeNames } = run.config.system;
+  const told = story.some(({ leads }) => leads === true) ? LEADER_FACTS : [];
+  const circumstances = situationFacts(verdict, violation, nodeNames).filter(
+    ([name]) => !told.includes(name),
+  );
+  const situation = isViolation && h('div', { class: 'situation' }, facts(circumstances));
   return h('header', { class: `verdict ${verdict.verdict}` }, [
     h('p', { class: 'kicker' }, [badge(verdict.verdict), h('span', null, meaningOf(verdict))]),
     h('h1', null, pageHeadline(verdict)),
@@ -190,20 +187,12 @@ export function verdictSection(
       (violation?.related ?? []).map(({ operation }) => operation),
     ),
     expectedViolation(run, verdict),
-    isViolation &&
-      h(
-        'div',
-        { class: 'situation' },
-        facts(
-          situationFacts(verdict, violation, run.config.system.nodeNames).filter(
-            ([name]) => !shown.includes(name),
-          ),
-        ),
-      ),
-    advice(simplest?.verdict.advice ?? verdict.advice, verdict.advice?.contrast),
-    simplest === null
-      ? storyTable(verdict, (node) => nodeName(node, run.config.system.nodeNames), true)
-      : simplestRun(simplest, run.config.system.nodeNames),
+    simplestRun(simplest),
+    // The clues tell the circumstances that matter.
+    clues.length === 0 && situation,
+    diagnosis(verdict, nodeNames),
+    storyTable(verdict, (node) => nodeName(node, nodeNames)),
+    clues.length > 0 && situation,
     reasonList(verdict),
     !isViolation && numbers(run, verdict),
     nextSteps(run, verdict, violation, simplest),

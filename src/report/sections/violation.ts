@@ -131,7 +131,7 @@ function relatedTable({ operation, related }: Violation, names: Names): Html {
 
 /** Explains the earliest violation that clients saw; nothing if there is none. */
 export function violationSection(
-  verdict: Pick<VerdictFile, 'check'>,
+  verdict: Pick<VerdictFile, 'check' | 'findings'>,
   violation: Violation | null,
   around: { readonly nodeLogs: readonly LogLine[]; readonly messages: readonly MessageLine[] },
   names: Names = {},
@@ -144,7 +144,8 @@ export function violationSection(
     'violation',
     'What went wrong',
     // Otherwise the headline, or the picture of the cycle, has the whole explanation.
-    isLongerThanCycle(counterexample) && h('p', { class: 'explanation' }, explanation),
+    (isLongerThanCycle(counterexample) || verdict.findings?.[0]?.kind === 'trace finding') &&
+      h('p', { class: 'explanation' }, explanation),
     violation === null &&
       h(
         'p',

@@ -44,14 +44,24 @@ export function adviceFor(
   const wrong = answers.at(-1);
   if (wrong === undefined) return null;
   if (!reads.includes(wrong.f)) return TWICE;
-  const missing = answers
-    .slice(0, -1)
-    .findLast((answer) => !reads.includes(answer.f) && !hasValue(wrong, writtenBy(answer)));
+  const missing = findMissedWrite(answers, reads);
   if (missing === undefined) return null;
   return {
     rule: READ_RULE,
     look: whereIs(missing, { history, wrong, reads, ...wording }),
   };
+}
+
+/** If the last of these answers is that of a read: the last write before it that it lacks. */
+export function findMissedWrite(
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): HistoryEvent | undefined {
+  const wrong = answers.at(-1);
+  if (wrong === undefined || !reads.includes(wrong.f)) return undefined;
+  return answers
+    .slice(0, -1)
+    .findLast((answer) => !reads.includes(answer.f) && !hasValue(wrong, writtenBy(answer)));
 }
 
 interface Wording {

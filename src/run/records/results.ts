@@ -1,5 +1,11 @@
 import type { ProcessIdentity } from '../../base/process-identity.ts';
-import type { Advice, StoryEvent, TraceCheck, TraceFinding } from '../../contract/trace-check.ts';
+import type {
+  Advice,
+  Clue,
+  StoryEvent,
+  TraceCheck,
+  TraceFinding,
+} from '../../contract/trace-check.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { FindingLabel } from '../findings/finding.ts';
@@ -58,7 +64,7 @@ export interface Ending {
 }
 
 /** What the nodes' traces showed. */
-export interface InvariantsRecord extends Omit<TraceCheck, 'story' | 'advice'> {
+export interface InvariantsRecord extends Omit<TraceCheck, 'story' | 'clues' | 'advice'> {
   readonly findings: readonly (TraceFinding & {
     /** When the invariant was broken. Null if the nodes' clocks cannot tell. */
     readonly atNs: number | null;
@@ -67,6 +73,12 @@ export interface InvariantsRecord extends Omit<TraceCheck, 'story' | 'advice'> {
 
 /** What a node did. */
 export interface StoryLine extends Omit<StoryEvent, 'time'> {
+  /** On the run's clock. */
+  readonly atNs: number;
+}
+
+/** One of the few events that decide a violation. */
+export interface ClueLine extends Omit<Clue, 'time'> {
   /** On the run's clock. */
   readonly atNs: number;
 }
@@ -164,6 +176,8 @@ export interface VerdictFile {
    * there is no violation, or if no traces explain it.
    */
   readonly story?: readonly StoryLine[];
+  /** The few events that decide that violation. Missing if no traces show them. */
+  readonly clues?: readonly ClueLine[];
   /**
    * The likely cause of the first violation, and where to look for it. Missing if the violation
    * matches no known pattern.

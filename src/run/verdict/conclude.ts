@@ -4,7 +4,7 @@ import { messageOf } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
-import { type Advice, brokenAtNs } from '../../contract/trace-check.ts';
+import { type Advice, brokenAtNs, type WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../findings/advice.ts';
@@ -12,7 +12,13 @@ import type { CheckSummary } from '../findings/check-summary.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import { phasesOf } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
-import type { Ending, InvariantsRecord, StoryLine, VerdictFile } from '../records/results.ts';
+import type {
+  ClueLine,
+  Ending,
+  InvariantsRecord,
+  StoryLine,
+  VerdictFile,
+} from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
 import { checkEvents, checkGuarantee } from './check-history.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
@@ -21,7 +27,14 @@ import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
-import { acknowledgedAlone, leadersBefore, withAnswers, wrongAnswersOf } from './story.ts';
+import {
+  acknowledgedAlone,
+  findStaleRead,
+  leadersBefore,
+  withAnswers,
+  withRead,
+  wrongAnswersOf,
+} from './story.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /**
@@ -56,11 +69,14 @@ export function conclude(records: RunRecords): VerdictFile {
   // The cycle is the story of transactions.
   const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
   const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
-  const traces = readTraces(records, faults, ending, violatedNs);
   const last = contradicting.at(-1);
   // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
   const isLinearizable = workload.guarantee === undefined;
   const alone = isLinearizable ? acknowledgedAlone(history, faults, reads, last?.time) : null;
+  const staleRead =
+    isLinearizable && alone === null ? findStaleRead(history, contradicting, reads) : null;
+  const traces = readTraces(records, faults, ending, violatedNs, staleRead);
+  const clues = withRead(traces.clues, contradicting, staleRead);
   const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
   const story = withAnswers(background, contradicting, alone);
   const isOrder = last !== undefined && check?.verdict !== 'violation';
@@ -133,6 +149,7 @@ export function conclude(records: RunRecords): VerdictFile {
     },
     check,
     ...(story.length === 0 ? {} : { story }),
+    ...(clues.length === 0 ? {} : { clues }),
     ...(advice === null ? {} : { advice }),
     ...(facts.stream === null ? {} : { stream: facts.stream }),
     ...(propagation === null ? {} : { propagation }),
@@ -213,6 +230,7 @@ function leadersSeen(
 interface ReadTraces {
   readonly invariants: InvariantsRecord | null;
   readonly story: readonly StoryLine[];
+  readonly clues: readonly ClueLine[];
   readonly advice: Advice | null;
 }
 
@@ -222,6 +240,7 @@ function readTraces(
   faults: readonly FaultRecord[],
   { how }: Ending,
   violatedNs: number | undefined,
+  read: WrongRead | null,
 ): ReadTraces {
   const { nodes } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
@@ -229,6 +248,14 @@ function readTraces(
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
   const traced = checkTraces({
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
+    ...(hasMoment &&
+      read && {
+        wrongRead: {
+          node: read.node,
+          calledNs: read.calledNs + traceNs,
+          answeredNs: read.answeredNs + traceNs,
+        },
+      }),
     nodes,
     nodeNames: run.config.system.nodeNames,
     // In containers, trace times come from wall clocks, which may be skewed.
@@ -236,13 +263,18 @@ function readTraces(
     // If the harness was killed or failed, some traces may be shorter than others.
     isComplete: how === 'complete' || how === 'interrupted',
   });
-  if (traced === null || traced.events === 0) return { invariants: null, story: [], advice: null };
+  if (traced === null || traced.events === 0)
+    return { invariants: null, story: [], clues: [], advice: null };
   const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
   const findings = traced.findings.map((finding) => {
     const atNs = traceNs === undefined || isSkewed ? null : brokenAtNs(finding) - traceNs;
     return { ...finding, atNs };
   });
-  const { story = [], advice = null, ...rest } = traced;
-  const lines = story.map(({ time, ...event }) => ({ ...event, atNs: time - (traceNs ?? 0) }));
-  return { invariants: { ...rest, findings }, story: lines, advice };
+  const { story = [], clues = [], advice = null, ...rest } = traced;
+  const onRunClock = <T extends { readonly time: number }>({ time, ...event }: T) => ({
+    ...event,
+    atNs: time - (traceNs ?? 0),
+  });
+  const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
+  return { invariants: { ...rest, findings }, ...told };
 }

@@ -65,6 +65,23 @@ function facts(changes: Partial<RunFacts> = {}): RunFacts {
 }
 
 describe('the sentence of a run', () => {
+  it('is the first broken rule of an observed Raft, even after a wrong answer', () => {
+    const stale = {
+      key: 'k',
+      atNs: 1,
+      violatingOperation: 0,
+      explanation: 'a stale read',
+      partialLinearization: [],
+    };
+    const check = { ...CHECK, verdict: 'violation', counterexamples: [stale] } as const;
+    const findings = [{ invariant: 'log matching', message: 'm', events: [], atNs: 2 }];
+    const traced = { events: 9, unread: [], diskFailures: [], starts: {}, findings };
+    const listKinds = (invariants: RunFacts['invariants']) =>
+      judge(facts({ check, invariants })).findings?.map(({ kind }) => kind);
+    expect(listKinds({ ...traced, rules: {} })).toEqual(['trace finding', 'counterexample']);
+    expect(listKinds(traced)).toEqual(['counterexample', 'trace finding']);
+  });
+
   it('uses the singular for one', () => {
     const one = { ...CHECK, operations: 1, partitions: 1 };
     expect(judge(facts({ check: one })).sentence).toBe(

@@ -86,6 +86,7 @@ export function judge(facts: RunFacts): Judgement {
 
 /**
  * Violations that clients saw come first, because they need no knowledge of the store's internals.
+ * But for a Raft that was observed, a broken rule comes before them, as their likely cause.
  * Both these and broken invariants are listed earliest first. Failed restarts and outages come
  * last, so the first finding shows whether there is anything worse.
  */
@@ -99,9 +100,12 @@ function findViolations(facts: RunFacts): Finding[] {
     ({ invariant, isAtStart = false, atNs, message: detail }) =>
       ({ kind: 'trace finding', invariant, isAtStart, atNs, detail }) as const,
   );
+  const broken = traced.filter(({ isAtStart }) => !isAtStart);
+  const leading = invariants?.rules === undefined ? 0 : 1;
   return [
+    ...broken.slice(0, leading),
     ...counterexamples,
-    ...traced.filter(({ isAtStart }) => !isAtStart),
+    ...broken.slice(leading),
     ...findDivergence(facts),
     ...wrongAnswers,
     ...failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),

@@ -83,7 +83,9 @@ test('a story tells messages, disks, and the state of all nodes (seed 1)', async
   const plan = planRun({ ...OPTIONS, rate: 400, concurrency: 10, settings, faults: [] });
   const { story = [] } = await simulate(plan);
   const told = (text: RegExp) => story.findLast((line) => text.test(line.text));
-  expect(told(/^votes for n/)?.message).toMatch(/^From n\d in term \d: RequestVote, with an empty/);
+  expect(told(/^votes for n/)?.message).toMatch(
+    /^From n\d in term \d: RequestVote with lastLogIndex 0/,
+  );
   expect(told(/^reports entries up to \d+ as synced$/)).toBeDefined();
   const { node = 0, from = 0, text = '', message, states = {} } = told(/has acknowledged/) ?? {};
   const [committed, , acknowledged] = text.match(/\d+/g) ?? [];

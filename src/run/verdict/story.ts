@@ -1,9 +1,11 @@
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
+import type { WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { findMissedWrite } from '../findings/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
-import type { LeaderRecord, StoryLine } from '../records/results.ts';
+import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 import type { LogOrderProblem } from './log-order.ts';
 
 /**
@@ -35,6 +37,7 @@ export function acknowledgedAlone(
 
 /** More answers would hide what matters. */
 const MAX_ANSWERS = 6;
+const MAX_CLUE_ANSWERS = 3;
 
 /**
  * The answers to clients that contradict each other, if there are some. The last one in the list is
@@ -77,6 +80,37 @@ export function withAnswers(
     return [{ node, atNs, text, ...(isWrong ? { isWrong } : { isPremise: true }) }];
   });
   return [...traced, ...told].sort((a, b) => a.atNs - b.atNs);
+}
+
+/** The wrong one of these answers, if it is that of a read that missed a write. */
+export function findStaleRead(
+  history: readonly HistoryEvent[],
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): WrongRead | null {
+  const wrong = answers.at(-1);
+  if (wrong?.node === undefined || findMissedWrite(answers, reads) === undefined) return null;
+  const { node, process, time: answeredNs = 0 } = wrong;
+  const call = history.findLast(
+    ({ type, process: caller, time = 0 }) =>
+      type === 'invoke' && caller === process && time < answeredNs,
+  );
+  return call?.time === undefined ? null : { node, calledNs: call.time, answeredNs };
+}
+
+/** Adds the answers around a stale read to what the traces show of it. */
+export function withRead(
+  traced: readonly ClueLine[],
+  answers: readonly HistoryEvent[],
+  read: WrongRead | null,
+): readonly ClueLine[] {
+  if (read === null || traced.length === 0 || traced.some(({ isWrong }) => isWrong)) return traced;
+  const text = `is asked by process ${answers.at(-1)?.process}`;
+  const told = withAnswers([], answers.slice(-MAX_CLUE_ANSWERS)).map(
+    ({ isPremise, ...line }) => line,
+  );
+  const call = { node: read.node, atNs: read.calledNs, text };
+  return [...traced, call, ...told].sort((a, b) => a.atNs - b.atNs);
 }
 
 function answerText({ process, f, key, value, logIndex }: HistoryEvent): string {

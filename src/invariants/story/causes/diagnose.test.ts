@@ -1,0 +1,215 @@
+import { expect, test } from 'vitest';
+import { checkObserved } from '../../check-traces.ts';
+import type { RaftEvent, TraceLine } from '../../events.ts';
+import { checkMessages, type Script } from '../../testing/conversation.ts';
+
+type Play = Parameters<typeof checkMessages>[0];
+
+/** Node 2 is elected in term 2 by node 3. */
+const elect = (script: Script) => script.askVote(2, 3, 2, [2, 1])();
+/** Node 1 sends its third entry, and announces it as committed. */
+const commitThird = (script: Script) => script.append(1, 3, 1, [2, 1], [1], 3);
+const refuseVote = (script: Script, term: number) =>
+  script.call(
+    2,
+    3,
+    { type: 'RequestVote', term, lastLogIndex: 2, lastLogTerm: 1 },
+    { voteGranted: false },
+  )();
+
+const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
+  [
+    'without checking that votedFor is empty',
+    (script) => {
+      elect(script);
+      script.askVote(1, 3, 2, [2, 1])();
+    },
+  ],
+  [
+    'clears votedFor when it becomes a follower',
+    (script) => {
+      elect(script);
+      script.append(2, 3, 2, [2, 1], [])();
+      script.askVote(1, 3, 2, [2, 1])();
+    },
+  ],
+  [
+    'a candidate probably does not set votedFor to itself',
+    (script) => {
+      elect(script);
+      script.askVote(1, 2, 2, [2, 1])();
+      script.append(2, 3, 2, [2, 1], []);
+    },
+  ],
+  [
+    'lost power right after its answer. No node was seen to lose a term or an entry',
+    (script, restart) => {
+      elect(script);
+      restart(3, true);
+      script.askVote(1, 3, 2, [2, 1])();
+    },
+  ],
+  [
+    'sends its answer before it has written its entries',
+    (script, restart) => {
+      restart(3, false);
+      script.askVote(3, 2, 2, [1, 1]);
+    },
+  ],
+  [
+    'writes its entries without fsync',
+    (script, restart) => {
+      restart(3, true);
+      script.askVote(3, 2, 2, [1, 1]);
+    },
+  ],
+  [
+    'cuts its log after every request',
+    (script) => {
+      script.append(1, 3, 1, [0, 0], [1])();
+      script.askVote(3, 2, 2, [1, 1]);
+    },
+  ],
+  [
+    'accepts AppendEntries without checking the term',
+    (script) => {
+      elect(script);
+      script.append(1, 3, 1, [2, 1], [1])();
+    },
+  ],
+  [
+    'lets lastLogIndex decide although the last terms differ',
+    (script) => {
+      elect(script);
+      script.append(2, 3, 2, [2, 1], [2])();
+      script.askVote(1, 3, 3, [5, 1])();
+    },
+  ],
+  [
+    'does not check that its log reaches prevLogIndex',
+    (script) => script.append(1, 3, 1, [7, 1], [1])(),
+  ],
+  [
+    'stays the leader instead of becoming a follower',
+    (script) => script.append(1, 3, 2, [2, 1], []),
+  ],
+  [
+    'counts a reply without comparing its term',
+    (script) => {
+      const grant = script.askVote(2, 3, 2, [2, 1]);
+      script.askVote(2, 1, 3, [2, 1]);
+      grant();
+      script.append(2, 3, 3, [2, 1], []);
+    },
+  ],
+  [
+    'does not reset its votes',
+    (script) => {
+      elect(script);
+      script.askVote(2, 1, 3, [2, 1]);
+      script.append(2, 3, 3, [2, 1], []);
+    },
+  ],
+  [
+    'without looking at voteGranted',
+    (script) => {
+      refuseVote(script, 2);
+      script.append(2, 3, 2, [2, 1], []);
+    },
+  ],
+  ['sets matchIndex to what it has sent by now', commitThird],
+  [
+    'followers probably report the end of their own log',
+    (script) => {
+      const heartbeat = { term: 1, prevLogIndex: 2, prevLogTerm: 1, entries: [], leaderCommit: 2 };
+      script.call(
+        1,
+        2,
+        { type: 'AppendEntries', ...heartbeat },
+        { success: true, matchIndex: 9 },
+      )();
+      commitThird(script);
+    },
+  ],
+  [
+    'sorts them as strings',
+    (script) => {
+      script.append(1, 2, 1, [2, 1], Array(7).fill(1))();
+      script.append(1, 3, 1, [2, 1], Array(8).fill(1))();
+      script.append(1, 3, 1, [10, 1], [1], 11);
+    },
+  ],
+  [
+    'without checking that the term of that entry is its current term',
+    (script) => {
+      script.append(1, 2, 1, [2, 1], [1], 2);
+      script.askVote(1, 3, 2, [3, 1])();
+      script.append(1, 3, 2, [2, 1], [1], 2)();
+      script.append(1, 3, 2, [3, 1], [], 3);
+    },
+  ],
+];
+
+test.each(MISTAKES)('the values point at the mistake: %s', (guess, play) => {
+  const { advice, clues = [] } = checkMessages(play);
+  expect(advice?.look).toContain(guess);
+  expect(clues.filter(({ isWrong }) => isWrong)).toHaveLength(1);
+});
+
+test('the clues have the deciding messages with their values', () => {
+  const { clues = [] } = checkMessages((script, restart) => {
+    restart(3, true);
+    script.askVote(3, 2, 2, [1, 1]);
+  });
+  expect(clues.map(({ text, messages = [] }) => [text, ...messages])).toEqual([
+    [
+      'acknowledges entries up to 2 in term 1',
+      'From a in term 1: AppendEntries with prevLogIndex 0, prevLogTerm 0, 2 entries, leaderCommit 0',
+    ],
+    ['restarts after a power cut'],
+    ['stands for election in term 2, with a log up to entry 1 of term 1'],
+  ]);
+});
+
+const CONTEXT = { nodes: [1, 2, 3], hasTrueTime: true, isComplete: true };
+
+function listStateLines(...events: readonly (readonly [number, number, RaftEvent])[]): TraceLine[] {
+  return events.map(([node, term, event], time) => {
+    return { time, node, term, incarnation: 1, source: 'state lines', ...event };
+  });
+}
+
+test('of two states, the part that differs is named', () => {
+  const apply = (index: number, sessions: number): RaftEvent => ({
+    ev: 'apply',
+    index,
+    stateHash: JSON.stringify({ data: 'x', sessions }),
+  });
+  const lines = listStateLines(
+    [1, 1, apply(4, 1)],
+    [2, 1, apply(4, 1)],
+    [1, 1, apply(5, 1)],
+    [2, 1, apply(5, 2)],
+  );
+  const { clues, advice } = checkObserved(lines, CONTEXT);
+  expect(clues?.at(-1)?.messages).toEqual(['sessions is 1 on n1, but 2 on n2']);
+  expect(advice?.look).toContain('the same state after entry 4, neither node restarted');
+});
+
+test.each([
+  [1, 'n2 already led term 2 when n1 answered as the leader of term 1'],
+  [2, 'n2 was not yet seen to commit an entry of its own term 2'],
+  [3, 'n3 did not lead when it answered'],
+])('a stale read from node %i is explained by what that node was', (node, guess) => {
+  const leader: RaftEvent = { ev: 'role', role: 'leader' };
+  const lines = listStateLines([1, 1, leader], [2, 2, leader]);
+  const wrongRead = { node, calledNs: 5, answeredNs: 6 };
+  const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 6, wrongRead });
+  expect(advice?.look).toContain(guess);
+});
+
+test('a broken rule is told, even if clients saw a violation earlier', () => {
+  const lines = listStateLines([1, 2, { ev: 'term' }], [1, 1, { ev: 'term' }]);
+  const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 0 });
+  expect(advice?.look).toContain('copies the term of a message even if it is lower');
+});

@@ -1,0 +1,71 @@
+import type { Advice, TraceCheck, WrongRead } from '../../../contract/trace-check.ts';
+import { type Finding, type InvariantName, wrongAmong } from '../../finding.ts';
+import { ruleBehind } from '../../rules.ts';
+import { diagnoseEarlyCommit, diagnoseOldCommit } from './commits.ts';
+import { diagnoseElection } from './elections.ts';
+import { diagnoseLostEntries, diagnoseMismatch } from './logs.ts';
+import { diagnoseRead } from './reads.ts';
+import type { Diagnosis, Records } from './records.ts';
+import { diagnoseDivergence } from './states.ts';
+import { diagnoseOldTerm } from './terms.ts';
+import { diagnoseBadVote, diagnoseLostCommit, diagnoseSecondVote } from './votes.ts';
+
+type Explanation = Pick<TraceCheck, 'clues' | 'advice'>;
+
+/** Each returns null if the events of the finding's source do not have the values that it needs. */
+const DIAGNOSES: Readonly<
+  Partial<Record<InvariantName, (finding: Finding, records: Records) => Diagnosis | null>>
+> = {
+  'terms never decrease': diagnoseOldTerm,
+  'one vote per term': diagnoseSecondVote,
+  'election safety': diagnoseElection,
+  'election restriction': diagnoseBadVote,
+  'log matching': diagnoseMismatch,
+  'acknowledged entries stay': diagnoseLostEntries,
+  'committed on a majority': diagnoseEarlyCommit,
+  'leader commits own term': diagnoseOldCommit,
+  'leader completeness': diagnoseLostCommit,
+  'state machine safety': diagnoseDivergence,
+};
+
+const READ_RULE =
+  'A read includes every write that was acknowledged before it. So only a leader that a majority has just confirmed knows the answer (§8).';
+
+/** The deciding events of a broken rule, and the mistake that they point at. */
+export function explainFinding(finding: Finding, records: Records): Explanation {
+  const diagnosis =
+    DIAGNOSES[finding.invariant]?.(finding, records) ?? listContradiction(finding, records);
+  const general = ruleBehind(finding);
+  return { clues: sortClues(diagnosis), ...(general && { advice: advise(general, diagnosis) }) };
+}
+
+/** The same for a read that missed a write. Nothing if the events do not point at a mistake. */
+export function explainRead(read: WrongRead, records: Records): Explanation {
+  const diagnosis = diagnoseRead(read, records);
+  if (diagnosis === null || diagnosis.guesses.length === 0) return {};
+  return { clues: sortClues(diagnosis), advice: advise({ rule: READ_RULE, look: '' }, diagnosis) };
+}
+
+/** The events that contradict each other, and the restarts between them. */
+function listContradiction({ events }: Finding, records: Records): Diagnosis {
+  const wrong = wrongAmong(events);
+  if (wrong === undefined) return { clues: [], guesses: [] };
+  const others = events.filter((line) => line !== wrong);
+  const first = others.find(({ node }) => node === wrong.node) ?? wrong;
+  const restarts = records.listRestarts(first, wrong);
+  return {
+    clues: [...records.tell(...others, ...restarts), ...records.tellWrong(wrong)],
+    guesses: [],
+  };
+}
+
+/** In the order of time. The wrong event comes last in a diagnosis, and may be in it twice. */
+function sortClues({ clues }: Diagnosis): Diagnosis['clues'] {
+  const unique = new Map(clues.map((clue) => [`${clue.node} ${clue.time} ${clue.text}`, clue]));
+  return [...unique.values()].sort((a, b) => a.time - b.time);
+}
+
+/** General questions are only for values that point at nothing. */
+function advise(general: Advice, { guesses: [look, alternative] }: Diagnosis): Advice {
+  return { ...general, ...(look && { look }), ...(alternative && { alternative }) };
+}

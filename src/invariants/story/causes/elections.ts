@@ -1,0 +1,106 @@
+import { plural } from '../../../base/plural.ts';
+import type { HeardReply, Line } from '../../events.ts';
+import type { Finding } from '../../finding.ts';
+import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
+
+/** More replies would hide those that matter. */
+const MAX_SHOWN = 4;
+
+/** For `election safety`: what a leader counted instead of a majority of its term. */
+export function diagnoseElection({ events }: Finding, records: Records): Diagnosis | null {
+  const listVotes = ({ node, term, time }: Line<'role'>) =>
+    records
+      .list('vote', null, time)
+      .filter((vote) => vote.voteTerm === term && vote.votedFor === node && vote.node !== node);
+  const countVotes = (line: Line<'role'>) =>
+    1 + new Set(listVotes(line).map(({ node }) => node)).size;
+  const leaders = events
+    .filter((line) => line.ev === 'role')
+    .filter((one) => one.role === 'leader');
+  const leader = leaders.findLast((line) => countVotes(line) < records.majority);
+  // Logs may have no votes at all, and the members of the bundled store change.
+  if (leader === undefined || (leader.source !== 'messages' && leader.source !== 'state lines'))
+    return null;
+  const { node, term, time, heard } = leader;
+  const campaign = records.findRole('candidate', node, term, time);
+  if (campaign === undefined) return diagnoseWithoutCampaign(leader, records);
+  const replies = (heard ?? []).filter(({ isYes, inTerm }) => isYes || inTerm === term);
+  const messages = replies.slice(-MAX_SHOWN).map((reply) => {
+    const when = reply.inTerm === term ? 'during this campaign' : 'before this campaign';
+    return `RequestVote reply from ${records.name(reply.from)}, for term ${reply.term}: voteGranted ${reply.isYes}. It arrived ${when}`;
+  });
+  return {
+    clues: [
+      ...records.tell(...leaders.filter((one) => one !== leader), campaign, ...listVotes(leader)),
+      ...records.tellWrong(leader, messages),
+    ],
+    guesses: heard === undefined ? [] : guessMiscount(leader, heard, records),
+  };
+}
+
+function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records): Diagnosis {
+  const { node, term, time, incarnation } = leader;
+  const before = records
+    .list('role', node, time)
+    .findLast((line) => line.term < term && line.role !== 'follower');
+  const restarts = before ? records.listRestarts(before, leader) : [];
+  const isSameProcess = before?.incarnation === incarnation;
+  const reason = `${records.name(node)} was not seen to stand for election in term ${term}`;
+  const other = records.list('role', null, time).find((line) => line.term === term);
+  return {
+    clues: [
+      ...records.tell(before, ...restarts, other?.node === node ? undefined : other),
+      ...records.tellWrong(leader),
+    ],
+    guesses: listFitting(
+      [
+        isSameProcess && before.role === 'leader',
+        `${reason}, but it had led term ${before?.term}. So it probably adopts a higher term from a message, but stays the leader instead of becoming a follower.`,
+      ],
+      [
+        isSameProcess && before.role === 'candidate',
+        `${reason}, but it had in term ${before?.term}. So it probably adopts a higher term from a message, but stays a candidate and goes on counting votes.`,
+      ],
+    ),
+  };
+}
+
+/** Which replies, counted as votes, would have made a majority. */
+function guessMiscount(
+  { node, term }: Line<'role'>,
+  heard: readonly HeardReply[],
+  records: Records,
+): readonly string[] {
+  const { majority, nodes } = records;
+  const valid = heard.filter((reply) => reply.isYes && reply.term === term);
+  const count = (more: readonly HeardReply[]) =>
+    1 + new Set([...valid, ...more].map(({ from }) => from)).size;
+  const old = heard.filter((reply) => reply.isYes && reply.term < term);
+  const late = old.filter(({ inTerm }) => inTerm === term);
+  const kept = old.filter(({ inTerm }) => inTerm < term);
+  const refusals = heard.filter(({ isYes, inTerm }) => !isYes && inTerm === term);
+  const has = `${records.name(node)} had ${plural(count([]), 'vote')} of term ${term}, with its own, and needs ${majority}.`;
+  const guesses = listFitting(
+    [
+      count(late) >= majority,
+      `A vote for term ${late.at(-1)?.term} arrived during the campaign. So it probably counts a reply without comparing its term with the current one.`,
+    ],
+    [
+      1 + valid.length >= majority,
+      `One vote arrived twice. So it probably counts replies instead of voters.`,
+    ],
+    [
+      count(refusals) >= majority,
+      `With the refusals, it would have enough. So it probably counts a reply without looking at voteGranted.`,
+    ],
+    [
+      count(kept) >= majority,
+      `With the votes of its earlier campaigns, it would have enough. So it probably does not reset its votes when it starts an election.`,
+    ],
+    [
+      count([]) === majority - 1,
+      `Its test for a majority of ${nodes.length} is probably off by one, or it counts its own vote twice.`,
+    ],
+  );
+  return withReason(has, guesses);
+}

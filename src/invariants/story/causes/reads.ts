@@ -1,0 +1,82 @@
+import { plural } from '../../../base/plural.ts';
+import type { WrongRead } from '../../../contract/trace-check.ts';
+import type { Line } from '../../events.ts';
+import { type Diagnosis, listFitting, type Records } from './records.ts';
+
+/** For a read that missed a write although no rule was broken: what its node knew meanwhile. */
+export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | null {
+  const { node, answeredNs } = read;
+  const startNs = records.list('start', node, answeredNs).at(-1)?.time ?? 0;
+  const roles = records.list('role', node, answeredNs).filter(({ time }) => time >= startNs);
+  const leaders = records.list('role', null, answeredNs).filter(({ role }) => role === 'leader');
+  const [latest] = leaders.toSorted((a, b) => b.term - a.term);
+  // Ordinary logs show too little.
+  if (latest === undefined || latest.source === 'logs') return null;
+  // A leader may learn of its successor while the answer is on its way.
+  const own = roles.findLast(({ time }) => time <= read.calledNs);
+  const led = [own, roles.at(-1)].find((line) => line?.role === 'leader');
+  return led ? diagnoseLeader(read, led, latest, records) : diagnoseFollower(read, latest, records);
+}
+
+function diagnoseFollower(
+  { node, calledNs, answeredNs }: WrongRead,
+  leader: Line<'role'>,
+  records: Records,
+): Diagnosis {
+  const name = records.name(node);
+  const last = records.list('acknowledge', node, answeredNs).at(-1);
+  const reason = `${name} did not lead when it answered`;
+  const isUntouched = last !== undefined && last.time < calledNs;
+  return {
+    clues: records.tell(leader, last ?? records.list('commit', node, answeredNs).at(-1)),
+    guesses: listFitting(
+      [
+        isUntouched,
+        `${reason}, and accepted no AppendEntries between the call and the answer. So it probably answers reads from its own state, or passes them to a leader that does. A read must go through the log, or wait for a read index from a leader that a majority has confirmed.`,
+      ],
+      [
+        !isUntouched,
+        `${reason}. So it may answer reads before it has applied everything that the leader had committed, or its state may differ from the leader’s, for example because it commits beyond the last entry of a request.`,
+      ],
+    ),
+  };
+}
+
+function diagnoseLeader(
+  { node, calledNs, answeredNs }: WrongRead,
+  led: Line<'role'>,
+  latest: Line<'role'>,
+  records: Records,
+): Diagnosis {
+  const name = records.name(node);
+  const { term, lastIndex = 0 } = led;
+  const isDuring = ({ time }: { readonly time: number }) => time >= calledNs;
+  const lease = records.list('lease', node, answeredNs).findLast(isDuring);
+  const answers = records.list('acknowledge', null, answeredNs).filter((one) => one.term === term);
+  const lastAnswers = [...new Map(answers.map((line) => [line.node, line])).values()];
+  const commit = records.list('commit', node, answeredNs).findLast((line) => line.term === term);
+  const isDeposed = latest.term > term;
+  const deposed = `${records.name(latest.node)} already led term ${latest.term} when ${name} answered as the leader of term ${term}`;
+  const confirmed = lastAnswers.filter(isDuring).length;
+  const count =
+    led.source === 'messages'
+      ? `, and ${plural(confirmed, 'follower')} had answered it since the call`
+      : '';
+  return {
+    clues: records.tell(led, latest, ...(isDeposed ? lastAnswers : [commit]), lease),
+    guesses: listFitting(
+      [
+        isDeposed && lease !== undefined,
+        `${deposed}, by its lease. So the lease probably lasts too long, or a node votes while it lasts.`,
+      ],
+      [
+        isDeposed && lease === undefined,
+        `${deposed}${count}. So a leader probably answers reads without a majority confirming, after the read arrived, that it still leads.`,
+      ],
+      [
+        !isDeposed && (commit?.index ?? 0) <= lastIndex,
+        `${name} was not yet seen to commit an entry of its own term ${term}. So a new leader probably answers reads before it knows what is committed. It must first commit and apply an entry of its own.`,
+      ],
+    ),
+  };
+}

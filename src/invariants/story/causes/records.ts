@@ -1,0 +1,147 @@
+import { type NodeId, nodeName } from '../../../base/network.ts';
+import type { Clue, TraceContext } from '../../../contract/trace-check.ts';
+import { keyOf, type Line, type RaftEvent, type TraceLine } from '../../events.ts';
+import type { Finding, InvariantName } from '../../finding.ts';
+import type { NodeTrace } from '../../read-trace.ts';
+import { messageText, textOf } from '../wording.ts';
+
+/** The events that decide a violation, and the mistakes that would lead to exactly these. */
+export interface Diagnosis {
+  readonly clues: readonly Clue[];
+  /** Sentences that give their reason, the most likely first. Empty if the values do not decide. */
+  readonly guesses: readonly string[];
+}
+
+/** A guess, and whether the values fit it. */
+type Candidate = readonly [fits: boolean, guess: string];
+
+export function listFitting(...candidates: readonly Candidate[]): readonly string[] {
+  return candidates.flatMap(([fits, guess]) => (fits ? [guess] : []));
+}
+
+/** Puts what several guesses have in common before the first one. */
+export function withReason(
+  reason: string,
+  [first, ...others]: readonly string[],
+): readonly string[] {
+  return first === undefined ? [] : [`${reason} ${first}`, ...others];
+}
+
+/** A long run has too many events to keep. Of older ones, only starts and roles are kept. */
+const WINDOW_NS = 60e9;
+/** In real time, the events of one message have different times. */
+const AT_ONCE_NS = 5e6;
+
+/** Answers questions about the events before a violation. */
+export class Records {
+  readonly nodes: readonly NodeId[];
+  readonly majority: number;
+  readonly #context: TraceContext;
+  readonly #findings: readonly Finding[];
+  readonly #lines: readonly TraceLine[];
+
+  /** @param findings all of the run, earliest first */
+  constructor(
+    traces: Iterable<NodeTrace>,
+    findings: readonly Finding[],
+    momentNs: number,
+    context: TraceContext,
+  ) {
+    this.nodes = context.nodes;
+    this.majority = Math.floor(context.nodes.length / 2) + 1;
+    this.#context = context;
+    this.#findings = findings;
+    const isKept = ({ ev, time }: TraceLine) =>
+      ev === 'start' ||
+      ev === 'role' ||
+      (momentNs - WINDOW_NS <= time && time <= momentNs + AT_ONCE_NS);
+    const kept = Array.from(traces, ({ lines }) => lines.filter(isKept));
+    this.#lines = kept.flat().sort((a, b) => a.time - b.time);
+  }
+
+  name(node: NodeId): string {
+    return nodeName(node, this.#context.nodeNames);
+  }
+
+  /** The events of one kind, earliest first; of all nodes if `node` is null. */
+  list<E extends RaftEvent['ev']>(ev: E, node: NodeId | null, untilNs: number): readonly Line<E>[] {
+    return this.#lines.filter(
+      (line): line is Line<E> =>
+        line.ev === ev && (node === null || line.node === node) && line.time <= untilNs,
+    );
+  }
+
+  /** The last event before a moment in which a node took this role in this term. */
+  findRole(
+    role: 'candidate' | 'leader',
+    node: NodeId,
+    term: number,
+    untilNs: number,
+  ): Line<'role'> | undefined {
+    return this.list('role', node, untilNs).findLast(
+      (line) => line.role === role && line.term === term,
+    );
+  }
+
+  /** What a node did with the message that showed its term. Any other event stands for itself. */
+  findDeed(line: TraceLine): TraceLine {
+    if (line.ev !== 'term' || line.source !== 'messages') return line;
+    const deed = this.#lines
+      .slice(this.#lines.indexOf(line) + 1)
+      .find((next) => next.node === line.node && (next.ev !== 'role' || next.role !== 'follower'));
+    return deed?.term === line.term && deed.time - line.time <= AT_ONCE_NS ? deed : line;
+  }
+
+  /** The starts of a node between two of its events. The later event may be one of them. */
+  listRestarts(from: TraceLine, to: TraceLine): readonly Line<'start'>[] {
+    return this.list('start', from.node, to.time).filter(
+      ({ incarnation }) => from.incarnation < incarnation && incarnation <= to.incarnation,
+    );
+  }
+
+  /** How long the process of an event was still seen after it. */
+  measureLifeAfterNs({ node, incarnation, time }: TraceLine): number {
+    const last = this.#lines.findLast(
+      (line) => line.node === node && line.incarnation === incarnation,
+    );
+    return (last?.time ?? time) - time;
+  }
+
+  listFindings(invariant: InvariantName): readonly Finding[] {
+    return this.#findings.filter((finding) => finding.invariant === invariant);
+  }
+
+  /** For each time that the run broke one of these rules, the restarts in between. */
+  listRestartsIn(...invariants: readonly InvariantName[]): readonly (readonly Line<'start'>[])[] {
+    return invariants
+      .flatMap((invariant) => this.listFindings(invariant))
+      .flatMap(({ events }) => {
+        const [first, last] = [events[0], events.at(-1)];
+        const isOneNode = first && last && first !== last && first.node === last.node;
+        return isOneNode ? [this.listRestarts(first, last)] : [];
+      });
+  }
+
+  /** Words events, each of them once. */
+  tell(...lines: readonly (TraceLine | undefined)[]): readonly Clue[] {
+    const { nodeNames } = this.#context;
+    const unique = new Map(lines.flatMap((line) => (line ? [[keyOf(line), line] as const] : [])));
+    return [...unique.values()].flatMap((line) => {
+      const text = textOf(line, true, nodeNames);
+      // The message that changes a role has no value that matters.
+      const messages = line.cause && line.ev !== 'role' && [messageText(line.cause, nodeNames)];
+      return text === null
+        ? []
+        : [{ node: line.node, time: line.time, text, ...(messages && { messages }) }];
+    });
+  }
+
+  /** Words the event that must not happen. */
+  tellWrong(line: TraceLine, messages: readonly string[] = []): readonly Clue[] {
+    return this.tell(line).map((clue) => ({
+      ...clue,
+      ...(messages.length > 0 && { messages }),
+      isWrong: true,
+    }));
+  }
+}

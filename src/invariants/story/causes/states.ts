@@ -1,0 +1,80 @@
+import type { Line, TraceLine } from '../../events.ts';
+import type { Finding } from '../../finding.ts';
+import { isRecord } from '../../sources/message-fields.ts';
+import { type Diagnosis, listFitting, type Records } from './records.ts';
+
+const MAX_PARTS = 3;
+const MAX_LENGTH = 80;
+
+/** For `state machine safety`: which part differs, and what happened since the nodes agreed. */
+export function diagnoseDivergence({ events }: Finding, records: Records): Diagnosis | null {
+  const [one, other] = events.toSorted((a, b) => a.time - b.time);
+  if (one?.ev !== 'apply' || other?.ev !== 'apply') return null;
+  const listApplied = ({ node, time, index }: Line<'apply'>) =>
+    records.list('apply', node, time).filter((line) => line.index < index);
+  const earlier = new Map(
+    listApplied(one).map((line) => [`${line.index} ${line.stateHash}`, line]),
+  );
+  const agreed = listApplied(other).findLast((line) =>
+    earlier.has(`${line.index} ${line.stateHash}`),
+  );
+  const since = [earlier.get(`${agreed?.index} ${agreed?.stateHash}`), agreed];
+  const listSince = <E extends 'start' | 'restore'>(ev: E) =>
+    [one, other].flatMap(({ node, time }, i) =>
+      records
+        .list(ev, node, time)
+        .filter(
+          (line) => line.time > (since[i]?.time ?? 0) && (ev !== 'start' || line.incarnation > 1),
+        )
+        .slice(-1),
+    );
+  const [loads, starts] = [listSince('restore'), listSince('start')];
+  const nameAll = (lines: readonly TraceLine[]) =>
+    [...new Set(lines.map(({ node }) => records.name(node)))].join(' and ');
+  const when = agreed ? `Since both had the same state after entry ${agreed.index}` : 'Before that';
+  const parts = listDifferences(parse(one.stateHash), parse(other.stateHash), 'the state').map(
+    ([path, a, b]) =>
+      `${path} is ${a} on ${records.name(one.node)}, but ${b} on ${records.name(other.node)}`,
+  );
+  return {
+    clues: [
+      ...records.tell(...starts, ...loads, one),
+      ...records.tellWrong(other, parts.slice(0, MAX_PARTS)),
+    ],
+    guesses: listFitting(
+      [
+        loads.length > 0,
+        `${when}, ${nameAll(loads)} loaded a snapshot. So the snapshot probably lacks a part of the state, such as the clients’ sessions, or has the wrong index.`,
+      ],
+      [
+        loads.length === 0 && starts.length > 0,
+        `${when}, ${nameAll(starts)} restarted. So a restart probably skips entries, or applies some twice.`,
+      ],
+      [
+        loads.length === 0 && starts.length === 0,
+        `${when}, neither node restarted or was seen to load a snapshot. So they probably applied different entries, or a command depends on more than the log, such as a clock or the order of a map.`,
+      ],
+    ),
+  };
+}
+
+/** A state line may give any JSON as its hash. */
+function parse(stateHash: string): unknown {
+  try {
+    return stateHash.startsWith('{') ? JSON.parse(stateHash) : stateHash;
+  } catch {
+    return stateHash;
+  }
+}
+
+function listDifferences(one: unknown, other: unknown, path: string): (readonly string[])[] {
+  if (isRecord(one) && isRecord(other)) {
+    return Object.keys({ ...one, ...other }).flatMap((key) =>
+      listDifferences(one[key], other[key], path === 'the state' ? key : `${path}.${key}`),
+    );
+  }
+  const [a, b] = [one, other].map((value) =>
+    typeof value === 'string' ? value : (JSON.stringify(value) ?? 'missing'),
+  );
+  return a === b ? [] : [[path, `${a}`.slice(0, MAX_LENGTH), `${b}`.slice(0, MAX_LENGTH)]];
+}

@@ -1,0 +1,40 @@
+import type { Finding } from '../../finding.ts';
+import { guessLoss } from './losses.ts';
+import { type Diagnosis, listFitting, type Records } from './records.ts';
+
+/** For `terms never decrease`. */
+export function diagnoseOldTerm({ events }: Finding, records: Records): Diagnosis | null {
+  const [before, after] = events;
+  if (before === undefined || after === undefined || after.term >= before.term) return null;
+  const [promise, deed] = [records.findDeed(before), records.findDeed(after)];
+  const restarts = records.listRestarts(before, after);
+  const name = records.name(after.node);
+  const isAlsoWithoutRestart = records
+    .listRestartsIn('terms never decrease')
+    .some((starts) => starts.length === 0);
+  const reason =
+    restarts.length === 0
+      ? `${name} did not restart in between`
+      : 'Later in this run, the same happened without a restart';
+  const terms = `term ${after.term} is lower than its own term ${before.term}`;
+  const unchecked = listFitting(
+    [
+      deed.ev === 'acknowledge',
+      `${reason}. So ${name} probably accepts AppendEntries without checking the term: it must refuse, because ${terms}.`,
+    ],
+    [
+      deed.ev === 'vote',
+      `${reason}. So ${name} probably answers RequestVote without checking the term: it must refuse, because ${terms}.`,
+    ],
+    [
+      deed.ev !== 'acknowledge' && deed.ev !== 'vote',
+      `${reason}. So ${name} probably copies the term of a message even if it is lower than its own.`,
+    ],
+  );
+  return {
+    clues: [...records.tell(promise, ...restarts), ...records.tellWrong(deed)],
+    guesses: isAlsoWithoutRestart
+      ? unchecked
+      : guessLoss(records, 'terms never decrease', before, restarts),
+  };
+}

@@ -1,0 +1,56 @@
+import { nodeName } from '../../base/network.ts';
+import type { ClueLine, VerdictFile } from '../../run/records/results.ts';
+import { moment } from '../format.ts';
+import { type Html, h } from '../html.ts';
+
+/** What to look at first. Only the reader knows the code, so this is a guess. */
+export function advice(given: VerdictFile['advice']): Html {
+  if (given === undefined) return null;
+  const { look, alternative, contrast, rule } = given;
+  return h('div', { class: 'advice' }, [
+    h('h2', null, 'Where to look first'),
+    h('p', { class: 'guess' }, contrast === undefined ? look : `${look} ${contrast}`),
+    alternative !== undefined && h('p', null, [h('strong', null, 'If not: '), alternative]),
+    h('p', null, [h('strong', null, 'The rule: '), rule]),
+  ]);
+}
+
+/** The guess about a violation, beside the few events that it rests on. */
+export function diagnosis(verdict: VerdictFile, nodeNames?: readonly string[]): Html {
+  const { clues = [] } = verdict;
+  if (clues.length === 0) return advice(verdict.advice);
+  return h('div', { class: 'diagnosis' }, [
+    advice(verdict.advice),
+    h('div', { class: 'clues' }, [
+      h('h2', null, 'What the records show'),
+      earlierRule(verdict),
+      h(
+        'ol',
+        null,
+        clues.map((clue) => renderClue(clue, nodeNames)),
+      ),
+    ]),
+  ]);
+}
+
+/** Says so if the clues are about a rule that was broken before the answer in the headline. */
+function earlierRule({ findings, check, invariants }: VerdictFile): Html {
+  const [broken] = invariants?.findings ?? [];
+  const answeredNs = check?.counterexamples[0]?.atNs;
+  if (findings?.[0]?.kind !== 'counterexample' || broken === undefined) return null;
+  if (broken.atNs === null || answeredNs === undefined || broken.atNs > answeredNs) return null;
+  return h('p', null, `Before that answer, '${broken.invariant}' was broken: ${broken.message}.`);
+}
+
+function renderClue(clue: ClueLine, nodeNames: readonly string[] | undefined): Html {
+  const { atNs, node, text, messages = [], isWrong } = clue;
+  return h('li', { class: isWrong === true ? 'wrong' : undefined }, [
+    h('span', { class: 'time' }, moment(atNs)),
+    h('span', null, [
+      h('strong', null, nodeName(node, nodeNames)),
+      ` ${text}`,
+      isWrong === true && h('em', null, ' ✗ must not happen'),
+      messages.map((message) => h('code', null, message)),
+    ]),
+  ]);
+}
