@@ -124,13 +124,23 @@ func (p *Persister) replaceFile() error {
 func (p *Persister) ReadRaftState() []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.saved.RaftState
+	return read(p.saved.RaftState)
 }
 
 func (p *Persister) ReadSnapshot() []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.saved.Snapshot
+	return read(p.saved.Snapshot)
+}
+
+// NeverNil makes a Persister return an empty slice if it has nothing, as that of the course does since 2021.
+var NeverNil = false
+
+func read(saved []byte) []byte {
+	if len(saved) == 0 && !NeverNil {
+		return nil
+	}
+	return append([]byte{}, saved...)
 }
 
 func (p *Persister) RaftStateSize() int { return len(p.ReadRaftState()) }

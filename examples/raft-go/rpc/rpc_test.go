@@ -228,6 +228,16 @@ func TestPersisterIgnoresAnInterruptedSave(t *testing.T) {
 	}
 }
 
+func TestPersisterCanBeNeverNil(t *testing.T) {
+	p := OpenPersister(filepath.Join(t.TempDir(), "n1.state"))
+	defer func() { NeverNil = false }()
+	for _, NeverNil = range []bool{false, true} {
+		if snapshot := p.ReadSnapshot(); (snapshot != nil) != NeverNil || len(snapshot) > 0 {
+			t.Errorf("%#v with NeverNil %v", snapshot, NeverNil)
+		}
+	}
+}
+
 func TestPersister(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "n1.state")
 	OpenPersister(path).Save([]byte("old"), []byte("snapshot"))

@@ -4,8 +4,14 @@ export const RPC_FOLDER = 'splitbrain/rpc';
 /** The Go files that take the place of whole packages of the course, by the package's folder. */
 export const REPLACEMENTS: ReadonlyMap<string, (module: string) => string> = new Map([
   ['labrpc', (module: string) => formatAlias('labrpc', module, 'ClientEnd')],
-  ['tester1', (module: string) => formatAlias('tester', module, 'Persister') + ANNOTATIONS],
+  [
+    'tester1',
+    (module: string) => formatAlias('tester', module, 'Persister') + NEVER_NIL + ANNOTATIONS,
+  ],
 ]);
+
+/** Since 2021, the course's persister returns copies. Solutions rely on these never being nil. */
+const NEVER_NIL = '\nfunc init() { splitbrainrpc.NeverNil = true }\n';
 
 /** Since 2025, a Raft can add notes to the timeline of the course's tester. */
 const ANNOTATIONS = `
@@ -24,7 +30,9 @@ func GetAnnotateTimestamp() int64 { return 0 }
 /** Replaces `persister.go`, which is in the package of the Raft before 2025. */
 export function formatPersister(module: string, original: string): string {
   const [, name = 'raft'] = /^package (\w+)/m.exec(original) ?? [];
-  return formatAlias(name, module, 'Persister');
+  return (
+    formatAlias(name, module, 'Persister') + (/^func clone\(/m.test(original) ? NEVER_NIL : '')
+  );
 }
 
 /** Some solutions read the private fields of the persister, which ours does not have. */
