@@ -12,8 +12,8 @@ export interface BlockEnds {
    */
   readonly early: number;
   /**
-   * An operation of this block that was called after the other block's `early` returned. It shows
-   * that this block comes second.
+   * The operation that forces this block to come second: it was called after an operation of the
+   * other block had returned.
    */
   readonly late: number;
 }

@@ -228,12 +228,11 @@ function toIntervals(events: readonly HistoryEvent[]): Interval[] {
 }
 
 /**
- * Makes up the process names of a file that has none. The names only decide whether files are
- * merged: two files that share a process are checked separately.
+ * Guesses the processes of a file that names none. Files that share a process are never merged.
  *
- * - No operations overlap: the file is probably from one client. Returns [], so it can be merged.
- * - Some overlap: the file may be a whole test. Returns a constant name, so that two files of this
- *   kind share a process and are not merged.
+ * - If no operations overlap, the file is probably from one client. It gets no process name, so it
+ *   can be merged with any file.
+ * - Otherwise it may be a whole test. All such files get the same name, which keeps them apart.
  */
 function guessProcesses(operations: Iterable<Interval>): readonly string[] {
   const sorted = Array.from(operations, ({ callAt, returnAt }) => ({ callAt, returnAt }));

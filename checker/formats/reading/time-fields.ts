@@ -112,8 +112,8 @@ export function createTimeFinder(
         duration: length,
         doubted: text.includes('.') && own !== 's' ? own : undefined,
       });
-      // Add the numbers as bigints, to avoid rounding errors. The 's' is not their real unit. It
-      // only multiplies both numbers by 10^9, which keeps nine decimal places.
+      // Add the numbers as bigints, to avoid rounding errors. Whatever their unit is, converting
+      // them like seconds to nanoseconds keeps nine decimal places.
       const sum = toNanoseconds(text, 's') + factor * toNanoseconds(number, 's');
       const exact = formatTime(sum, 's').replace(/\.?0*$/, '');
       return normalizeTime(sum < 0n ? -1 : exact.length > 15 ? exact : Number(exact), timeUnit);

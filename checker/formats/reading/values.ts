@@ -78,7 +78,7 @@ export class ValueReader {
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
   }
 
-  /** Whether `text` means null. By default, `NA` in a table means null unless a client wrote it. */
+  /** Whether `text` means null. By default, `NA` does, unless it is the value of some write. */
   #isNull(text: string, isWritten: boolean): boolean {
     const { nulls } = this.#reading;
     if (nulls !== null) return nulls.includes(text) && text !== '';

@@ -75,7 +75,7 @@ function restoreTexts(operation: Operation): Operation {
   return { ...operation, input: restoreText(input ?? null) };
 }
 
-/** Strings grouped by length. Finding the strings at one offset takes one lookup per length. */
+/** The written strings, grouped by length. Matching a get's result takes one lookup per length. */
 type TextsByLength = Map<number, Set<string>>;
 
 /** Splits the result of a get into the strings that were put and appended. */

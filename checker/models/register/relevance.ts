@@ -62,8 +62,8 @@ function groupCrashedByValue(
 }
 
 /**
- * Returns the crashed operations whose value nobody observed. A dropped cas does not count as an
- * observer, so dropping `cas(1, 2)` may allow dropping `write(1)` too.
+ * Returns the crashed operations that can be dropped, because nobody observed their value. Only a
+ * crashed `cas(1, 2)` may have observed 1: if the cas is dropped, a crashed `write(1)` is, too.
  */
 function dropUnobserved(crashed: ReadonlyMap<JsonKey, CrashedWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
