@@ -6,11 +6,12 @@ import { TARGET_NAMES, type Target } from '../targets/target.ts';
 
 /**
  * Fields of scenario files. Each can read a value and write it again: nodes are called `n3` in
- * files, and durations have a unit.
+ * files, and durations have a unit. In a message, `<n1>` is a placeholder for the name that the
+ * user's system gives node 1.
  */
 
 const NODE = /^n[1-9]\d*$/;
-const EXPECTED_NODE = 'expected a node, such as n1';
+const EXPECTED_NODE = 'expected a node, such as <n1>';
 
 export const nodeId: z.ZodType<NodeId> = z.codec(
   z.string(EXPECTED_NODE).regex(NODE, EXPECTED_NODE),
@@ -32,7 +33,7 @@ const someNodes = z.codec(z.array(nodeId).min(1), z.strictObject({ nodes: z.arra
 });
 
 const expected = (...names: readonly string[]) => ({
-  error: `expected ${names.join(', ')}, a node such as n1, or several such as [n1, n2]`,
+  error: `expected ${names.join(', ')}, a node such as <n1>, or several such as [<n1>, <n2>]`,
 });
 
 export const target: z.ZodType<Target> = z.union(
@@ -49,7 +50,9 @@ export const linkEnd: z.ZodType<LinkEnd> = z.union(
 );
 
 export const endpoint: z.ZodType<Endpoint> = z.codec(
-  z.string().regex(/^(n[1-9]|c\d)\d*$/, 'expected a node such as n1, or a client host such as c1'),
+  z
+    .string()
+    .regex(/^(n[1-9]|c\d)\d*$/, 'expected a node such as <n1>, or a client host such as c1'),
   z.custom<Endpoint>(),
   {
     decode: (name) => (name.startsWith('n') ? Number(name.slice(1)) : (name as Endpoint)),

@@ -4,12 +4,13 @@ import { linkEnds } from '../faults/links/choice.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
 import { type ConditionName, generalConditions } from './conditions.ts';
+import { describeExpected } from './expected.ts';
 import type { Action, ClientsAction, RunNeeds, Scenario, Step } from './scenario.ts';
 
 const condition = z.union(
   [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* leads$/, { abort: true })],
   {
-    error: `expected ${generalConditions.join(', ')}, or a node, such as n1 leads`,
+    error: `expected ${generalConditions.join(', ')}, or a node, such as <n1> leads`,
   },
 ) as z.ZodType<ConditionName>;
 
@@ -42,7 +43,7 @@ const singleStep = z.strictObject({
   for: duration.optional(),
   heal: z
     .union([z.string(), healedLinks], {
-      error: 'expected a fault such as hold, or { fault: hold, from: n1, to: n2 }',
+      error: 'expected a fault such as hold, or { fault: hold, from: <n1>, to: <n2> }',
     })
     .optional(),
   clients: clients.optional(),
@@ -87,7 +88,8 @@ export const ACTION_KEYS: readonly string[] = [...faultKinds, 'heal', 'clients',
 
 /** @throws z.ZodError */
 export function parseFile(value: unknown): Scenario {
-  const { every, steps, run, ...rest } = scenarioFile.parse(value, { reportInput: true });
+  const options = { reportInput: true, error: describeExpected };
+  const { every, steps, run, ...rest } = scenarioFile.parse(value, options);
   return {
     ...rest,
     run: run && toRunNeeds(run),

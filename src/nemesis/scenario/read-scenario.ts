@@ -36,16 +36,8 @@ export function readScenario(path: string, nodeNames: readonly string[] = []): S
     return { scenario, error };
   } catch (cause) {
     if (!(cause instanceof z.ZodError)) throw cause;
-    throw explain((keys, message) => error(keys, renameNodes(message, nodeNames)), cause);
+    throw explain(error, cause, nodeNames);
   }
-}
-
-/**
- * Undoes `withNodeNumbers` in a message of the schema. All systems share the schema, so it calls
- * nodes n1, n2, … in the values that it quotes and in its examples.
- */
-function renameNodes(message: string, names: readonly string[]): string {
-  return message.replaceAll(/\bn(\d+)\b/g, (_, node) => nodeName(Number(node), names));
 }
 
 /** The seed in a scenario file, without a check of the rest. */
@@ -141,7 +133,11 @@ function withLongFaults(step: unknown): unknown {
   return Object.fromEntries(long);
 }
 
-function explain(error: ScenarioSource['error'], { issues }: z.ZodError): UsageError {
+function explain(
+  error: ScenarioSource['error'],
+  { issues }: z.ZodError,
+  nodeNames: readonly string[],
+): UsageError {
   const unknown = issues.find((issue) => issue.code === 'unrecognized_keys');
   if (unknown !== undefined) {
     const [key = ''] = unknown.keys;
@@ -157,8 +153,11 @@ function explain(error: ScenarioSource['error'], { issues }: z.ZodError): UsageE
   }
   const name = fieldName(issue.path);
   if (issue.input === undefined) return error(issue.path, `'${name}' is missing`);
-  const got = issue.input === null ? 'nothing' : JSON.stringify(issue.input);
-  return error(issue.path, `${name}: ${describeExpected(issue)}, got ${got}${suggestion(issue)}`);
+  const expected = issue.message.replaceAll(/<n(\d)>/g, (_, node) =>
+    nodeName(Number(node), nodeNames),
+  );
+  const got = quoteValue(issue.input, nodeNames);
+  return error(issue.path, `${name}: ${expected}, got ${got}${suggestion(issue)}`);
 }
 
 /**
@@ -172,17 +171,12 @@ function fieldName(path: readonly PropertyKey[]): string {
   return isMain || field === '' ? kind : field;
 }
 
-/** For types that the schema library names in its own words. */
-const EXPECTED: Readonly<Record<string, string>> = {
-  string: 'expected text',
-  number: 'expected a number without quotes',
-  array: 'expected a list',
-  object: 'expected keys and values',
-};
-
-function describeExpected({ message }: z.core.$ZodIssue): string {
-  const type = /expected (\w+)(, received| to have >=1 char)/.exec(message)?.[1] ?? '';
-  return EXPECTED[type] ?? message.replace(/^[A-Z][a-z ]+: /, '').replaceAll('"', "'");
+/** Undoes `withNodeNumbers` in a value that a message quotes. */
+function quoteValue(value: unknown, names: readonly string[]): string {
+  const rename = (text: string) =>
+    text.replace(/^n(\d+)(?= leads$|$)/, (_, node) => nodeName(Number(node), names));
+  if (value === null) return 'nothing';
+  return JSON.stringify(value, (_, part) => (typeof part === 'string' ? rename(part) : part));
 }
 
 /** Suggests the closest allowed value. */
