@@ -44,13 +44,15 @@ function encode(all: readonly WalRecord[]): Buffer {
   return makeSegment(all).bytes;
 }
 
+/** Where each record ends. */
+function listEnds(all: readonly WalRecord[]): number[] {
+  return all.map((_, at) => encode(all.slice(0, at + 1)).length);
+}
+
 /** How many records end within `length` bytes, and where the last of them ends. */
-function wholeUpTo(all: readonly WalRecord[], length: number): { whole: number; bytes: number } {
-  for (let whole = all.length; whole > 0; whole--) {
-    const bytes = encode(all.slice(0, whole)).length;
-    if (bytes <= length) return { whole, bytes };
-  }
-  return { whole: 0, bytes: length < HEADER_BYTES ? 0 : HEADER_BYTES };
+function wholeUpTo(ends: readonly number[], length: number): { whole: number; bytes: number } {
+  const whole = ends.filter((end) => end <= length).length;
+  return { whole, bytes: ends[whole - 1] ?? (length < HEADER_BYTES ? 0 : HEADER_BYTES) };
 }
 
 /** Where the last record starts. */
@@ -79,8 +81,9 @@ describe(`reading a segment of the write-ahead log (seed ${SEED})`, () => {
   it('returns all complete records of a truncated segment and reports a torn tail', () => {
     const property = fc.property(records, (all) => {
       const bytes = encode(all);
+      const ends = listEnds(all);
       for (let length = 0; length < bytes.length; length++) {
-        const { whole, bytes: validBytes } = wholeUpTo(all, length);
+        const { whole, bytes: validBytes } = wholeUpTo(ends, length);
         const end = validBytes === length ? 'clean' : 'torn';
         const { records: found, ended } = recordsOf(bytes.subarray(0, length));
         expect(found).toEqual(all.slice(0, whole));
@@ -99,7 +102,7 @@ describe(`reading a segment of the write-ahead log (seed ${SEED})`, () => {
         const bytes = encode(all);
         const at = drawn % lastAt(all);
         bytes.writeUInt8(bytes.readUInt8(at) ^ flip, at);
-        const { whole, bytes: validBytes } = wholeUpTo(all, at);
+        const { whole, bytes: validBytes } = wholeUpTo(listEnds(all), at);
         const { records: found, ended } = recordsOf(bytes);
         expect(found).toEqual(all.slice(0, whole));
         expect(ended).toMatchObject({ validBytes, end: 'corrupted' });

@@ -55,7 +55,11 @@ export class Invariants {
 
   onTerm(node: NodeId, term: number): void {
     const known = this.#terms.get(node) ?? 0;
-    check(term >= known, 'terms never decrease', `node ${node} went from ${known} to ${term}`);
+    check(
+      term >= known,
+      'terms never decrease',
+      () => `node ${node} went from ${known} to ${term}`,
+    );
     this.#terms.set(node, term);
   }
 
@@ -65,18 +69,19 @@ export class Invariants {
    */
   onLeader(node: NodeId, term: number, log: readonly Entry[], configuration: Configuration): void {
     const other = this.#leaders.get(term) ?? node;
-    check(other === node, 'election safety', `${other} and ${node} both lead term ${term}`);
+    check(other === node, 'election safety', () => `${other} and ${node} both lead term ${term}`);
     this.#leaders.set(term, node);
     const votedFor = (voter: NodeId) => this.#votes.get(`${voter} ${term}`);
     for (const group of voterSets(configuration)) {
       const votes = group.filter((voter) => voter === node || votedFor(voter) === node).length;
-      const detail = `${node} leads term ${term} with ${votes} votes from ${group}`;
+      const detail = () => `${node} leads term ${term} with ${votes} votes from ${group}`;
       check(votes > group.length / 2, 'election safety', detail);
     }
     for (const { entry, inTerm } of this.#committed) {
       if (inTerm >= term) continue;
       const own = log[entry.index - 1];
-      const detail = `${node} leads term ${term} without the committed entry ${placeOf(entry)}`;
+      const detail = () =>
+        `${node} leads term ${term} without the committed entry ${placeOf(entry)}`;
       check(isSame(own, entry), 'leader completeness', detail);
     }
   }
@@ -90,7 +95,7 @@ export class Invariants {
   #vote(voter: NodeId, term: number, candidate: NodeId): void {
     const key = `${voter} ${term}`;
     const other = this.#votes.get(key) ?? candidate;
-    const detail = `${voter} voted for ${other} and for ${candidate} in term ${term}`;
+    const detail = () => `${voter} voted for ${other} and for ${candidate} in term ${term}`;
     check(other === candidate, 'one vote per term', detail);
     this.#votes.set(key, candidate);
   }
@@ -101,18 +106,22 @@ export class Invariants {
   onAppended(log: readonly Entry[], count: number): void {
     for (const entry of log.slice(-count)) {
       const before = log[entry.index - 2]?.term ?? 0;
-      const detail = `entry ${placeOf(entry)} follows an entry of term ${before}`;
+      const detail = () => `entry ${placeOf(entry)} follows an entry of term ${before}`;
       check(
         log[entry.index - 1] === entry,
         'log matching',
-        `entry ${placeOf(entry)} is at another index`,
+        () => `entry ${placeOf(entry)} is at another index`,
       );
       check(before <= entry.term, 'terms never decrease', detail);
       const key = placeOf(entry);
       const { command, configuration } = entry;
       const content = `${before} ${command} ${JSON.stringify(configuration)}`;
       const known = this.#entries.get(key) ?? content;
-      check(known === content, 'log matching', `entry ${key} is both "${known}" and "${content}"`);
+      check(
+        known === content,
+        'log matching',
+        () => `entry ${key} is both "${known}" and "${content}"`,
+      );
       this.#entries.set(key, content);
     }
   }
@@ -120,7 +129,7 @@ export class Invariants {
   /** All servers have the same state after the same number of entries. */
   onState(node: NodeId, index: number, state: string): void {
     const known = this.#states[index] ?? state;
-    const detail = `${node} has another state than the others after entry ${index}`;
+    const detail = () => `${node} has another state than the others after entry ${index}`;
     check(known === state, 'state machine safety', detail);
     this.#states[index] = state;
   }
@@ -130,7 +139,7 @@ export class Invariants {
    * covers.
    */
   onInstalled(node: NodeId, index: number, term: number, state: string): readonly Entry[] {
-    const detail = `${node} installs a wrong state for the snapshot of ${index}/t${term}`;
+    const detail = () => `${node} installs a wrong state for the snapshot of ${index}/t${term}`;
     const isRight =
       this.#states[index] === state && this.#committed[index - 1]?.entry.term === term;
     check(isRight, 'snapshot label equals state', detail);
@@ -142,7 +151,8 @@ export class Invariants {
     for (const entry of entries) {
       const known = this.#committed[entry.index - 1];
       if (known === undefined) this.#committed.push({ entry, inTerm: term });
-      const detail = `${node} applies ${placeOf(entry)}, another server term ${known?.entry.term}`;
+      const detail = () =>
+        `${node} applies ${placeOf(entry)}, another server term ${known?.entry.term}`;
       check(isSame(known?.entry ?? entry, entry), 'state machine safety', detail);
     }
   }
@@ -156,7 +166,7 @@ export class Invariants {
     const holds = (id: NodeId) => isSame(disks[id - 1]?.[entry.index - 1], entry);
     for (const group of voterSets(configuration)) {
       const holders = group.filter(holds).length;
-      const detail = `entry ${placeOf(entry)} is on ${holders} disks of ${group}`;
+      const detail = () => `entry ${placeOf(entry)} is on ${holders} disks of ${group}`;
       check(holders > group.length / 2, 'committed on a majority', detail);
     }
   }
@@ -164,14 +174,15 @@ export class Invariants {
   /** While a leader uses its lease, there is no later leader (thesis 6.4.1). */
   onLease(node: NodeId, term: number): void {
     for (const [later, leader] of this.#leaders) {
-      const detail = `${node} uses a lease of term ${term}, but ${leader} leads term ${later}`;
+      const detail = () =>
+        `${node} uses a lease of term ${term}, but ${leader} leads term ${later}`;
       check(later <= term, 'disjoint leases', detail);
     }
   }
 
   /** A read returns at least everything that was committed when it was requested. */
   onRead(askedAt: number, index: number): void {
-    const detail = `a read at index ${index} was requested when ${askedAt} was committed`;
+    const detail = () => `a read at index ${index} was requested when ${askedAt} was committed`;
     check(index >= askedAt, 'linearizable reads', detail);
   }
 }
@@ -195,10 +206,12 @@ function isSame(one: Entry | undefined, other: Entry): boolean {
   return (
     one?.term === other.term &&
     one.command === other.command &&
-    JSON.stringify(one.configuration) === JSON.stringify(other.configuration)
+    (one.configuration === other.configuration ||
+      JSON.stringify(one.configuration) === JSON.stringify(other.configuration))
   );
 }
 
-function check(holds: boolean, invariant: Invariant, detail: string): void {
-  if (!holds) throw new InvariantBroken(invariant, detail);
+/** `detail` is a function, because building millions of unused messages slows the simulation. */
+function check(holds: boolean, invariant: Invariant, detail: () => string): void {
+  if (!holds) throw new InvariantBroken(invariant, detail());
 }
