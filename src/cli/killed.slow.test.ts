@@ -8,13 +8,13 @@ import { readRecords } from '../run/records/run-records.ts';
 import { conclude } from '../run/verdict/conclude.ts';
 import { findBundledStore } from '../systems/index.ts';
 import {
-  command,
   eventually,
   recordedEvents,
   runFolder,
   start,
   temporaryFolder,
 } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
 
 const SEED = 20_261_218;
 const OPTIONS = [
@@ -33,7 +33,7 @@ describe(`a killed run (seed ${SEED})`, () => {
     for (let kill = 1; kill <= 3; kill++) {
       const afterEvents = random.between(1, Math.round(0.8 * whole.history.length));
       const folder = await killedRun(join(results, `kill-${kill}`), afterEvents);
-      expect((await command('report', folder)).exitCode, `after ${afterEvents} events`).toBe(0);
+      expect((await commandHere('report', folder)).exitCode, `after ${afterEvents} events`).toBe(0);
       const verdict: VerdictFile = JSON.parse(readFileSync(join(folder, 'verdict.json'), 'utf8'));
       expect(verdict.sentence).toMatch(
         /^inconclusive: the run was killed after .* s of 60 s; the \d+ recorded operations are linear/,
@@ -41,16 +41,20 @@ describe(`a killed run (seed ${SEED})`, () => {
       expect(withoutDuration(verdict)).toEqual(
         withoutDuration(conclude(await cutLike(folder, whole))),
       );
-      const checked = await command('check', join(folder, 'history.jsonl'), '--allow-truncated');
+      const checked = await commandHere(
+        'check',
+        join(folder, 'history.jsonl'),
+        '--allow-truncated',
+      );
       expect(checked.exitCode).toBe(0);
     }
-    const listed = await command('list', '--results', join(results, 'kill-1'), '--json');
+    const listed = await commandHere('list', '--results', join(results, 'kill-1'), '--json');
     expect(JSON.parse(listed.stdout)).toMatchObject([{ verdict: 'inconclusive' }]);
   });
 });
 
 async function wholeRun(): Promise<RunRecords> {
-  const { stdout } = await command(
+  const { stdout } = await commandHere(
     'run',
     '--results',
     join(results, 'whole'),

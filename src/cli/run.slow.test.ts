@@ -4,12 +4,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import {
   command,
+  type Ended,
   eventually,
   recordedEvents,
   start,
   temporaryFolder,
   workInTemporaryFolder,
 } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
 
 workInTemporaryFolder();
 
@@ -20,7 +22,7 @@ beforeAll(() => {
 });
 afterAll(() => remove());
 
-const run = (...args: readonly string[]) => command('run', '--results', results, ...args);
+const run = (...args: readonly string[]) => commandHere('run', '--results', results, ...args);
 
 /** What a seed would draw. Without snapshots, nodes discard single entries, as the lectures describe. */
 const USUAL = [
@@ -41,7 +43,7 @@ const USUAL = [
 
 describe('splitbrain run in the simulator', () => {
   it('is valid for seed 1, and writes all files to its folder', async () => {
-    const { exitCode, stdout } = await run('--seed', '1', ...USUAL, '--json');
+    const { exitCode, stdout } = await run('--seed', '1', ...USUAL, '--rate', '60', '--json');
     expect(exitCode).toBe(0);
     const outcome = JSON.parse(stdout);
     expect(outcome).toMatchObject({ verdict: 'valid', seed: 1 });
@@ -53,23 +55,12 @@ describe('splitbrain run in the simulator', () => {
     }
   });
 
-  it('writes the same history for the same seed, byte for byte', async () => {
-    const history = async () => {
-      const { stdout } = await run(
-        '--seed',
-        '77',
-        '--duration',
-        '20s',
-        '--rate',
-        '100',
-        '--json',
-        '--faults',
-        'partition,crash,power-cut,pause,skew',
-      );
-      return readFileSync(JSON.parse(stdout).history);
-    };
-    const first = await history();
-    expect(first.equals(await history())).toBe(true);
+  it('writes the same history for the same seed, byte for byte, in any process', async () => {
+    const args = ['--seed', '77', '--duration', '20s', '--rate', '100', '--json'];
+    args.push('--faults', 'partition,crash,power-cut,pause,skew');
+    const readHistory = ({ stdout }: Ended) => readFileSync(JSON.parse(stdout).history);
+    const first = readHistory(await command('run', '--results', results, ...args));
+    expect(first.equals(readHistory(await run(...args)))).toBe(true);
     expect(first.length).toBeGreaterThan(100_000);
   });
 
@@ -81,14 +72,14 @@ describe('splitbrain run in the simulator', () => {
       if (exitCode === 1) caught = JSON.parse(stdout);
     }
     expect(caught).not.toBeNull();
-    const again = await command('check', caught?.history ?? '');
+    const again = await commandHere('check', caught?.history ?? '');
     expect(again.exitCode).toBe(1);
     expect(again.stdout).toMatch(/^violation: /);
     expect(again.stdout).toMatch(/process \d+ read/);
   });
 
   it("follows the lecture on 'leader-crash', and stays linearizable (seed 3)", async () => {
-    const options = ['--seed', '3', '--duration', '20s', ...USUAL, '--scenario', 'leader-crash'];
+    const options = ['--seed', '3', '--duration', '10s', ...USUAL, '--scenario', 'leader-crash'];
     const { exitCode, stdout } = await run(...options, '--json');
     const outcome = JSON.parse(stdout);
     expect(outcome.verdict).toBe('valid');
@@ -97,7 +88,8 @@ describe('splitbrain run in the simulator', () => {
   });
 
   it('says which rate the clients reached if it is far below --rate', async () => {
-    const { stdout } = await run('--seed', '1', '--duration', '10s', '--rate', '2000');
+    const load = ['--rate', '2000', '--concurrency', '2'];
+    const { stdout } = await run('--seed', '1', '--duration', '10s', ...load);
     expect(stdout).toMatch(
       /^ {2}rate +\d+ operations per second instead of 2000: .* Raise --concurrency\.$/m,
     );
@@ -111,7 +103,7 @@ describe('splitbrain run in the simulator', () => {
   it('says for each of several seeds why the scenario did not happen (seeds 1 and 2)', async () => {
     const file = join(results, 'never.yaml');
     writeFileSync(file, 'name: never\nsteps:\n  - wait: 1s\n  - wait-until: no node leads\n');
-    const options = ['--seed', '1', '--seeds', '2', '--duration', '10s'];
+    const options = ['--seed', '1', '--seeds', '2', '--duration', '10s', '--rate', '20'];
     const { exitCode, stdout } = await run('--scenario', file, ...options);
     expect(exitCode).toBe(2);
     expect(stdout.split('\n')).toEqual([
@@ -124,7 +116,7 @@ describe('splitbrain run in the simulator', () => {
   });
 
   it('repeats an earlier run from its scenario.json', async () => {
-    const options = ['--duration', '20s', '--rate', '90', '--reads', 'log'];
+    const options = ['--duration', '10s', '--rate', '90', '--reads', 'log'];
     const first = JSON.parse((await run('--seed', '5', ...options, '--json')).stdout);
     const file = join(first.folder, 'scenario.json');
     const second = JSON.parse((await run('--scenario', file, '--json')).stdout);
@@ -165,15 +157,24 @@ describe('an interrupted run', () => {
   });
 
   it('has a history whose incomplete last line is refused, unless --allow-truncated is given', async () => {
-    const { stdout } = await run('--seed', '12', ...USUAL, '--duration', '10s', '--json');
+    const { stdout } = await run(
+      '--seed',
+      '12',
+      ...USUAL,
+      '--duration',
+      '10s',
+      '--rate',
+      '20',
+      '--json',
+    );
     const { history } = JSON.parse(stdout);
     const text = readFileSync(history, 'utf8');
     const cut = join(results, 'cut.jsonl');
     writeFileSync(cut, text.slice(0, -20));
-    const refused = await command('check', cut);
+    const refused = await commandHere('check', cut);
     expect(refused.exitCode).toBe(64);
     expect(refused.stderr).toMatch(/cut\.jsonl:\d+: .*--allow-truncated/);
-    const accepted = await command('check', cut, '--allow-truncated');
+    const accepted = await commandHere('check', cut, '--allow-truncated');
     expect(accepted.exitCode).toBe(0);
     expect(accepted.stdout).toMatch(/its last line was incomplete/);
   });

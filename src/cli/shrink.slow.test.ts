@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { command, temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
+import { temporaryFolder, workInTemporaryFolder } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
 
 workInTemporaryFolder();
 
@@ -13,27 +14,28 @@ beforeAll(() => {
 afterAll(() => remove());
 
 const SHORT = ['--seed', '2', '--duration', '12s'];
-const run = (...args: readonly string[]) => command('run', ...SHORT, '--results', results, ...args);
+const run = (...args: readonly string[]) =>
+  commandHere('run', ...SHORT, '--results', results, ...args);
 
 test('a run with stale reads shrinks to one without faults, whose scenario repeats it', async () => {
   const { stdout } = await run('--reads', 'stale', '--faults', 'partition,crash');
   // Such a violation is expected, so nobody looks for its cause without being asked.
   expect(stdout).toMatch(/^violation: /m);
   expect(stdout).not.toContain('simplest');
-  const shrunk = await command('shrink', '2', '--results', results);
+  const shrunk = await commandHere('shrink', '2', '--results', results);
   expect(shrunk.exitCode).toBe(0);
   const [, report = ''] =
     /it fails without any fault\n +(\S+report\.html)/.exec(shrunk.stdout) ?? [];
   expect(readFileSync(report, 'utf8')).toContain('violation');
   // As its page shows it.
   const [, path = ''] = /splitbrain check ([^<]+)</.exec(readFileSync(report, 'utf8')) ?? [];
-  expect((await command('check', path)).exitCode).toBe(1);
+  expect((await commandHere('check', path)).exitCode).toBe(1);
   const { folder } = /^(?<folder>.*)\/shrunk\//.exec(report)?.groups ?? {};
   expect(readFileSync(join(folder ?? '', 'report.html'), 'utf8')).toContain(
     'The simplest run that fails like this',
   );
   const scenario = join(folder ?? '', 'shrunk/scenario.json');
-  const again = await command('run', '--scenario', scenario, '--results', results, '--json');
+  const again = await commandHere('run', '--scenario', scenario, '--results', results, '--json');
   const { reasons } = JSON.parse(again.stdout);
   const first = JSON.parse(readFileSync(report.replace('report.html', 'verdict.json'), 'utf8'));
   expect(reasons).toEqual(first.reasons);
@@ -43,7 +45,7 @@ test('a valid run is refused, and nothing is written', async () => {
   const { stdout } = await run('--faults', 'none', '--json');
   const { folder, verdict } = JSON.parse(stdout);
   expect(verdict).toBe('valid');
-  const { exitCode, stderr } = await command('shrink', folder);
+  const { exitCode, stderr } = await commandHere('shrink', folder);
   expect(exitCode).toBe(64);
   expect(stderr).toContain('has no violation. Only runs that failed can be shrunk.');
   expect(existsSync(join(folder, 'shrunk'))).toBe(false);

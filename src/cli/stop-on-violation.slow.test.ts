@@ -1,11 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-
-workInTemporaryFolder();
-
 import {
-  command,
   eventually,
   recordedEvents,
   runFolder,
@@ -13,6 +9,9 @@ import {
   temporaryFolder,
   workInTemporaryFolder,
 } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
+
+workInTemporaryFolder();
 
 let results: string;
 let remove: () => void;
@@ -25,7 +24,7 @@ const ARGS = ['--stop-on-violation', '--reads', 'stale', '--seed', '1'];
 
 describe('splitbrain run --stop-on-violation', () => {
   it('ends with exit code 1, and says when in its output, verdict.json and the report', async () => {
-    const run = await command('run', '--results', results, ...ARGS);
+    const run = await commandHere('run', '--results', results, ...ARGS);
     expect(run.exitCode).toBe(1);
     expect(run.stdout).toMatch(/^violation: not linearizable: process/m);
     expect(run.stdout).toMatch(
@@ -35,7 +34,7 @@ describe('splitbrain run --stop-on-violation', () => {
       /^ {2}repeat .* run --seed 1 --reads stale --stop-on-violation --results/m,
     );
     expect(run.stderr).toMatch(/^Found a violation at \d\.\d s\. Healing the faults/m);
-    const { exitCode, stdout, stderr } = await command(
+    const { exitCode, stdout, stderr } = await commandHere(
       'run',
       '--results',
       results,
@@ -51,7 +50,7 @@ describe('splitbrain run --stop-on-violation', () => {
     const file = JSON.parse(readFileSync(join(folder, 'verdict.json'), 'utf8'));
     expect(file.stream).toEqual(stream);
     expect(readFileSync(report, 'utf8')).toContain('Check during the run');
-    expect((await command('check', join(folder, 'history.jsonl'))).exitCode).toBe(1);
+    expect((await commandHere('check', join(folder, 'history.jsonl'))).exitCode).toBe(1);
   });
 
   it('leaves the same records as other runs when it is killed', async () => {
@@ -61,7 +60,7 @@ describe('splitbrain run --stop-on-violation', () => {
     child.kill('SIGKILL');
     await child.ended;
     const folder = runFolder(results, 'seed11');
-    expect((await command('report', folder)).exitCode).toBe(0);
+    expect((await commandHere('report', folder)).exitCode).toBe(0);
     const verdict = JSON.parse(readFileSync(join(folder, 'verdict.json'), 'utf8'));
     expect(verdict.sentence).toMatch(
       /^inconclusive: the run was killed after .* are linearizable$/,

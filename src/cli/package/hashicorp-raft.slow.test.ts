@@ -4,7 +4,8 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import { skipsGo } from '../../simulator/wasi/testing/go-programs.ts';
-import { command, temporaryFolder } from '../testing/command.ts';
+import { temporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
 
 const EXAMPLE = join(packageFolder(), 'examples/hashicorp-raft');
 const isSkipped = skipsGo('the example on hashicorp/raft');
@@ -16,7 +17,7 @@ const program = join(folder, 'hashicorp-raft.wasm');
 async function run(node: string) {
   const scenario = join(EXAMPLE, 'issue-695.yaml');
   const options = ['--node', node, '--scenario', scenario, '--results', folder, '--json'];
-  const { exitCode, stdout } = await command('run', ...options);
+  const { exitCode, stdout } = await commandHere('run', ...options);
   const { report, sentence } = JSON.parse(stdout);
   const history = readFileSync(join(report, '../history.jsonl'), 'utf8');
   return { exitCode, sentence, history };

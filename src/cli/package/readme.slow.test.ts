@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { check } from '../../../checker/index.ts';
 import { CHECK_FIELDS, RUN_FIELDS, RUN_FOLDER } from '../../reference/testing/files.ts';
-import { command, temporaryFolder } from '../testing/command.ts';
+import { temporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
@@ -15,7 +16,7 @@ const MISTAKES = [...new Set(TOUR.match(/run --mistake [^$]*? --seed \d+/g))];
 
 it('the first run in the documents is that of its seed', async () => {
   const seed = /npm start -- --seed (\d+)/.exec(FIRST_RUN)?.[1] ?? 'no such command';
-  const { stdout } = await command('run', '--seed', seed, '--results', path);
+  const { stdout } = await commandHere('run', '--seed', seed, '--results', path);
   // The last two lines depend on the folder.
   const lines = stdout.split('\n').slice(0, -2);
   expect(lines).toContainEqual(expect.stringMatching(/^valid: /));
@@ -23,7 +24,7 @@ it('the first run in the documents is that of its seed', async () => {
 });
 
 it.each(MISTAKES)("'%s' is a violation, as the documents show it", async (line) => {
-  const { stdout } = await command(...line.split(' '), '--no-shrink', '--results', path);
+  const { stdout } = await commandHere(...line.split(' '), '--no-shrink', '--results', path);
   const violation = stdout.split('\n').find((one) => one.startsWith('violation: '));
   expect(TOUR).toContain(unbroken(violation ?? 'no violation'));
 });
@@ -33,7 +34,7 @@ it('there is a run for each mistake', () => {
 });
 
 it('the reference describes every file of a run, and what run --json adds to its verdict', async () => {
-  const { stdout } = await command(
+  const { stdout } = await commandHere(
     'run',
     '--seed',
     '1',
@@ -57,7 +58,7 @@ it('the reference describes what check --json adds to the result of a check', as
   ] as const;
   const [file, page] = [join(path, 'history.jsonl'), join(path, 'page.html')];
   writeFileSync(file, events.map((event) => `${JSON.stringify(event)}\n`).join(''));
-  const { stdout } = await command('check', file, '--json', '--report', page);
+  const { stdout } = await commandHere('check', file, '--json', '--report', page);
   const result = check(events, 'register');
   const added = Object.keys(JSON.parse(stdout) as object).filter((key) => !(key in result));
   expect(added).toContain('report');
