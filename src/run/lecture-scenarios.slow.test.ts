@@ -13,7 +13,12 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(results, { recursive: true, force: true }));
 
+/** The folders of the runs so far, which the tests share. */
+const folders = new Map<string, string>();
+
 async function runLecture(scenario: Lecture, seed: number): Promise<string> {
+  const known = folders.get(`${scenario} ${seed}`);
+  if (known !== undefined) return known;
   const { folder, verdict } = await executeRun({
     // A node that receives a snapshot does not remove single entries, but the lectures show exactly that.
     ...planRun(usualRun({ seed, scenario, durationMs: 10_000, settings: { snapshotEvery: 0 } })),
@@ -24,6 +29,7 @@ async function runLecture(scenario: Lecture, seed: number): Promise<string> {
     onProgress: () => {},
   });
   expect(verdict.sentence).toMatch(/^valid: /);
+  folders.set(`${scenario} ${seed}`, folder);
   return folder;
 }
 

@@ -26,7 +26,7 @@ describe('a run in the simulator', () => {
   });
 
   it('finds a violation with stale reads (seed 1)', async () => {
-    const { verdict } = await run({ seed: 1, settings: { reads: 'stale' }, durationMs: 30_000 });
+    const { verdict } = await run({ seed: 1, settings: { reads: 'stale' } });
     expect(verdict.sentence).toMatch(/^violation: not linearizable: process \d+ read/);
     expect(verdict.check?.counterexamples[0]?.key).toMatch(/^k\d+$/);
   });

@@ -12,7 +12,7 @@ describe('a run in the simulator with stopOnViolation', () => {
   it.each([1, 2, 3])(
     'runs to the end if there is no violation, and is the same run as without it (seed %i)',
     async (seed) => {
-      const options = { seed, durationMs: 20_000, rate: 100 } as const;
+      const options = { seed, nodes: 3 };
       const checked = await run({ ...options, stopOnViolation: true });
       const { sentence, stream, check, phases } = checked.verdict;
       expect(sentence).toMatch(/^valid: /);
@@ -25,12 +25,7 @@ describe('a run in the simulator with stopOnViolation', () => {
   it('finds the same violations as without it, but earlier (seeds 1 to 8)', async () => {
     let [violations, earlier] = [0, 0];
     for (let seed = 1; seed <= 8; seed++) {
-      const options = {
-        seed,
-        settings: { reads: 'stale' },
-        durationMs: 30_000,
-        rate: 100,
-      } as const;
+      const options = { seed, nodes: 3, settings: { reads: 'stale' } };
       const whole = await run(options);
       const stopped = await run({ ...options, stopOnViolation: true });
       expect(stopped.verdict.verdict, `seed ${seed}`).toBe(whole.verdict.verdict);

@@ -6,13 +6,15 @@ import { raftKv } from '../../systems/raft-kv/raft-kv.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 
-function configs(options: Partial<RunOptions> = {}) {
+function configs(options: Partial<RunOptions>) {
   return SEEDS.map((seed) => planRun({ seed, ...options }).config);
 }
 
+const DRAWN = configs({});
+
 /** The number of different values that a part of the configuration has over all seeds. */
 function variety(of: (config: ReturnType<typeof configs>[number]) => unknown): number {
-  return new Set(configs().map((config) => JSON.stringify(of(config)))).size;
+  return new Set(DRAWN.map((config) => JSON.stringify(of(config)))).size;
 }
 
 describe('what a seed decides', () => {
@@ -34,7 +36,7 @@ describe('what a seed decides', () => {
   it('does not override what a user chose, and does not depend on it', () => {
     const settings = { reads: 'log', snapshotEvery: 7 };
     const chosen = configs({ rate: 33, keys: 3, settings });
-    for (const [i, drawn] of configs().entries()) {
+    for (const [i, drawn] of DRAWN.entries()) {
       const config = chosen[i];
       expect(config).toMatchObject({ rate: 33, keys: 3, settings });
       expect(config?.concurrency).toBe(drawn.concurrency);
@@ -84,7 +86,7 @@ describe('what a seed decides', () => {
   });
 
   it('gives some runs only one or two kinds of fault, and most of them many', () => {
-    const counts = configs().map(({ faults }) => faults.length);
+    const counts = DRAWN.map(({ faults }) => faults.length);
     expect(counts).toContain(1);
     expect(counts).toContain(2);
     expect(counts.filter((count) => count > 4).length).toBeGreaterThan(30);

@@ -7,8 +7,8 @@ import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { usualRun } from './usual-run.ts';
 
 /**
- * Returns a function that does a run of 20 s in a temporary folder. Options override those of
- * `usualRun`.
+ * Returns a function that does a run of 20 s at 100 operations a second, in a temporary folder.
+ * Options override those of `usualRun`.
  */
 export function runInFolder(): (
   options: RunOptions,
@@ -21,7 +21,7 @@ export function runInFolder(): (
   afterEach(() => rmSync(results, { recursive: true, force: true }));
   return (options, changes = {}) =>
     executeRun({
-      ...planRun(usualRun({ durationMs: 20_000, ...options })),
+      ...planRun(usualRun({ durationMs: 20_000, rate: 100, ...options })),
       results,
       command: 'npx splitbrain run',
       startedAt: new Date('2026-01-02T03:04:05Z'),
