@@ -9,8 +9,15 @@ if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30)
   throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
 }
 
-/** The fraction of cases that a long run tries: half by default, all if a seed offset is set. */
-const LONG_SHARE = SEED_OFFSET > 0 ? 1 : 0.5;
+/**
+ * Which cases to try, in tenths of all. A long run skips those of `npm test`, unless a seed offset
+ * makes them new.
+ */
+const TENTHS = !IS_LONG
+  ? { skipped: 0, tried: 1 }
+  : SEED_OFFSET > 0
+    ? { skipped: 0, tried: 10 }
+    : { skipped: 1, tried: 2 };
 
 /** The random cases that a `*.random.test.ts` file tries. */
 export interface RandomCases {
@@ -27,10 +34,11 @@ export interface RandomCases {
  * Returns the first seed and the number of cases for a random test. The number varies, so a test
  * should assert percentages, never fixed counts.
  *
- * @param longRuns the maximum number of cases in `npm run test:long`. A normal run tries a tenth.
+ * @param allRuns the number of cases in the nightly workflow. `npm test` tries a tenth.
  */
-export function randomCases(longRuns: number, firstSeed: number): RandomCases {
-  const runs = Math.ceil(IS_LONG ? longRuns * LONG_SHARE : longRuns / 10);
-  const seed = firstSeed + SEED_OFFSET;
+export function randomCases(allRuns: number, firstSeed: number): RandomCases {
+  const tenth = Math.ceil(allRuns / 10);
+  const runs = TENTHS.tried * tenth;
+  const seed = firstSeed + SEED_OFFSET + TENTHS.skipped * tenth;
   return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
 }
