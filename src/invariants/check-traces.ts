@@ -19,6 +19,8 @@ import { Records } from './story/causes/records.ts';
 import { contrastOf } from './story/contrast.ts';
 import { storyOf } from './story/story.ts';
 
+const CONSEQUENCES: readonly string[] = ['leader completeness', 'committed entries never change'];
+
 /** What the events of a Raft showed. */
 export interface StoreTraceCheck extends TraceCheck {
   readonly findings: readonly Finding[];
@@ -83,7 +85,11 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
       isComplete: context.isComplete && source !== 'logs',
     });
   }
-  const found = findings.inOrder();
+  // If one event breaks several rules, those that follow from the others come last.
+  const rank = ({ invariant }: Finding) => Number(CONSEQUENCES.includes(invariant));
+  const found = findings
+    .inOrder()
+    .toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b) || rank(a) - rank(b));
   const source =
     found[0]?.events[0]?.source ?? sources.find((one) => one === 'state lines') ?? sources[0];
   const traces = context.nodes.map((node) => {

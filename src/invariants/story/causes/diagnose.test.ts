@@ -94,6 +94,24 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     (script) => script.append(1, 3, 2, [2, 1], []),
   ],
   [
+    'it had led term 1. So it probably adopts a higher term',
+    (script) => {
+      script.askVote(2, 1, 2, [2, 1])();
+      script.append(1, 3, 2, [2, 1], []);
+    },
+  ],
+  [
+    'With the votes of its earlier campaigns',
+    (script) => {
+      elect(script);
+      script.askVote(1, 3, 3, [2, 1])();
+      script.append(1, 3, 3, [2, 1], [3])();
+      script.append(1, 3, 3, [3, 3], [], 3);
+      script.askVote(2, 1, 4, [2, 1]);
+      script.append(2, 3, 4, [2, 1], []);
+    },
+  ],
+  [
     'counts a reply without comparing its term',
     (script) => {
       const grant = script.askVote(2, 3, 2, [2, 1]);

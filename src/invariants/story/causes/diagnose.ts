@@ -24,7 +24,9 @@ const DIAGNOSES: Readonly<
   'acknowledged entries stay': diagnoseLostEntries,
   'committed on a majority': diagnoseEarlyCommit,
   'leader commits own term': diagnoseOldCommit,
-  'leader completeness': diagnoseLostCommit,
+  // Without a majority, no voter needs to have had the entry.
+  'leader completeness': (finding, records) =>
+    diagnoseElection(finding, records) ?? diagnoseLostCommit(finding, records),
   'state machine safety': diagnoseDivergence,
 };
 

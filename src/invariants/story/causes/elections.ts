@@ -38,7 +38,8 @@ export function diagnoseElection({ events }: Finding, records: Records): Diagnos
   };
 }
 
-function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records): Diagnosis {
+/** For a node that acted as the leader of a term in which it had not asked for votes. */
+export function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records): Diagnosis {
   const { node, term, time, incarnation } = leader;
   const before = records
     .list('role', node, time)

@@ -1,6 +1,7 @@
 import { findLogEnd, type Line, type LogEnd, type TraceLine } from '../../events.ts';
 import { nameEntry } from '../../facts/vote-facts.ts';
 import type { Finding } from '../../finding.ts';
+import { diagnoseWithoutCampaign } from './elections.ts';
 import { findLateRequest, guessCut } from './logs.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
@@ -15,6 +16,9 @@ export function diagnoseSecondVote({ events }: Finding, records: Records): Diagn
     line;
   const [first, second] = events.map(findMoment).sort((a, b) => a.time - b.time);
   if (first === undefined || second === undefined) return null;
+  const own = [first, second].find((line) => line.source === 'messages' && isOwnVote(line));
+  const leader = own && records.findRole('leader', own.node, own.term, own.time);
+  if (leader) return diagnoseWithoutCampaign(leader, records);
   const name = records.name(first.node);
   const restarts = records.listRestarts(first, second);
   const obeyed = records
