@@ -1,7 +1,7 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
-import { MIN_DURATION_MS, planPhases } from '../plan/phases.ts';
+import { MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
 import type { VerdictFile } from '../records/results.ts';
 
 /** A scenario that says everything about its run. */
@@ -25,21 +25,78 @@ export function withRun(scenario: WholeScenario, changes: Partial<Needs>): Whole
   return { ...scenario, run: { ...scenario.run, ...changes } };
 }
 
-/**
- * Without the steps that begin after the failure. They cannot have caused it, and in the simulator
- * everything before it stays the same.
- */
-export function untilFailure(scenario: WholeScenario, verdict: VerdictFile): WholeScenario {
-  const { invariants, check, phases } = verdict;
-  const times = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+/** When a run failed, in ms since its start. Null if only the whole run shows the failure. */
+export function findFailureMs({ invariants, check }: VerdictFile): number | null {
+  const [answeredNs, brokenNs] = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
+  // For an observed Raft the broken rule is the failure, even if it was seen later.
+  const times =
+    invariants?.rules && typeof brokenNs === 'number' ? [brokenNs] : [answeredNs, brokenNs];
   const known = times.filter((atNs) => typeof atNs === 'number');
-  const startNs = phases.find(({ name }) => name === 'faults')?.startNs;
-  if (known.length === 0 || startNs === undefined) return scenario;
-  const failedMs = (Math.min(...known) - startNs) / NS_PER_MS;
-  return {
-    ...scenario,
-    steps: scenario.steps.filter(({ atMs = 0 }) => atMs <= Math.max(0, failedMs)),
+  return known.length === 0 ? null : Math.ceil(Math.min(...known) / NS_PER_MS);
+}
+
+/**
+ * Without the steps that begin after the failure, and as short as that allows. They cannot have
+ * caused it, and in the simulator everything before it stays the same.
+ */
+export function untilFailure(scenario: WholeScenario, failedMs: number): readonly WholeScenario[] {
+  const { warmUpMs } = planPhases(scenario.run.durationMs);
+  const steps = scenario.steps.filter(({ atMs = 0 }) => atMs <= Math.max(0, failedMs - warmUpMs));
+  const cut = steps.length < scenario.steps.length ? [{ ...scenario, steps }] : [];
+  const endsMs = steps.map((step) => warmUpMs + findEndMs(step));
+  const endsInTime = (length: number) => {
+    const phases = planPhases(length);
+    return phases.warmUpMs + phases.faultsMs > Math.max(failedMs, ...endsMs);
   };
+  let durationMs = MIN_DURATION_MS;
+  while (!endsInTime(durationMs) && durationMs < scenario.run.durationMs) durationMs += 1000;
+  if (!isTimed(scenario) || durationMs >= scenario.run.durationMs) return cut;
+  // A shorter run has a shorter warm-up, but each step must keep its moment.
+  const laterMs = warmUpMs - planPhases(durationMs).warmUpMs;
+  const moved = steps.map((step) => ({ ...step, atMs: (step.atMs ?? 0) + laterMs }));
+  return [withRun({ ...scenario, steps: moved }, { durationMs }), ...cut];
+}
+
+/**
+ * A short run with only the faults of the last moments before a failure. A change of any fault
+ * changes the timing of everything after it, so a failure that needs some luck is found again
+ * sooner in many short runs than in a few long ones.
+ *
+ * @returns null if that is no shorter
+ */
+export function lastMoments(
+  scenario: WholeScenario,
+  failedMs: number,
+  lengthMs: number,
+): WholeScenario | null {
+  const toMs = failedMs - planPhases(scenario.run.durationMs).warmUpMs;
+  const fromMs = toMs - lengthMs;
+  if (!isTimed(scenario) || fromMs < lengthMs) return null;
+  const rate = scenario.steps.findLast(
+    ({ atMs = 0, action }) => atMs < fromMs && action?.type === 'clients',
+  );
+  const steps = scenario.steps.flatMap((step): Step[] => {
+    const { atMs = 0, action } = step;
+    if (atMs >= fromMs) return atMs <= toMs ? [{ ...step, atMs: atMs - fromMs }] : [];
+    if (action?.type !== 'fault') return step === rate ? [{ ...step, atMs: 0 }] : [];
+    if (action.forMs === undefined) return [{ ...step, atMs: 0 }];
+    const forMs = atMs + action.forMs - fromMs;
+    return forMs > 0 ? [{ atMs: 0, action: { ...action, forMs } }] : [];
+  });
+  return withRun(
+    { ...scenario, steps },
+    { durationMs: shortestDurationMs(Math.max(lengthMs, ...steps.map(findEndMs))) },
+  );
+}
+
+/** When a step with a time, and its fault, are over. */
+function findEndMs({ atMs = 0, limitMs = 0, waitMs = 0, action }: Step): number {
+  return atMs + limitMs + waitMs + ((action?.type === 'fault' && action.forMs) || 0);
+}
+
+/** Whether each step happens once, at a time of its own. */
+function isTimed({ steps, everyMs }: Scenario): boolean {
+  return everyMs === undefined && steps.every(({ atMs }) => atMs !== undefined);
 }
 
 /** Shorter runs, without the steps that would come too late. */

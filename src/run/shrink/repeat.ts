@@ -11,7 +11,8 @@ import { failsLike } from '../verdict/evidence.ts';
 export interface Repeater {
   /** Whether the same plan always gives the same run. */
   readonly isExact: boolean;
-  run(plan: PlannedRun, stop: StopSignal): Promise<VerdictFile>;
+  /** @param untilMs the time of the run at which it may end early */
+  run(plan: PlannedRun, stop: StopSignal, untilMs: number): Promise<VerdictFile>;
 }
 
 /** Follows the runs with processes or containers, each of which takes its real time. */

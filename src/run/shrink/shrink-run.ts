@@ -8,6 +8,7 @@ import { type PlannedRun, planRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson } from '../records/folder.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
+import { failsLike } from '../verdict/evidence.ts';
 import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
 import { type FailedRun, type Simplest, shrink } from './shrink.ts';
 
@@ -100,7 +101,9 @@ async function searchExactly(
   if (best === null) return null;
   const { scenario } = best;
   const plan = planRun({ seed: scenario.run.seed, system: request.plan.system, scenario });
-  return { ...best, outcome: await executeRun({ ...plan, ...shared, stop: { stopped: false } }) };
+  const outcome = await executeRun({ ...plan, ...shared, stop: { stopped: false } });
+  // Trial runs end early, and later events may excuse what looked like a broken rule.
+  return failsLike(outcome.verdict, request.verdict) ? { ...best, outcome } : null;
 }
 
 /** Also counts how often the simplest run fails. After a stop, no other run starts. */

@@ -1,12 +1,15 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import { planPhases } from '../plan/phases.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { failsLike } from '../verdict/evidence.ts';
 import {
   earlier,
   fewerSteps,
+  findFailureMs,
+  lastMoments,
   lessLoad,
   plainer,
   type Reduction,
@@ -35,6 +38,11 @@ export interface ShrinkRequest {
 
 /** What fails in rare moments only may still fail with another seed. */
 const OTHER_SEEDS = 5;
+/** How much of the time before a failure is tried alone, and with how many seeds. */
+const LAST_MOMENTS_MS = [2000, 4000, 8000];
+const SHORT_RUN_SEEDS = 8;
+/** A trial run goes on for so long after the moment at which the failure is expected. */
+const MARGIN_MS = 2000;
 /**
  * With real processes, the timing differs each time, so a run may need several tries to fail again.
  */
@@ -56,40 +64,69 @@ export interface Simplest extends FailedRun {
 export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { plan, stop, repeater, onProgress = () => {} } = request;
   const { system } = plan;
+  const { isExact } = repeater;
   const attempts = new Attempts(system, request);
-  const whole = wholeScenario(plan);
+  const whole = { scenario: wholeScenario(plan), verdict: request.verdict };
   // Many failures need no fault. Where each run takes its real time, finding that out first saves
   // most of the search.
-  let best = repeater.isExact ? null : await attempts.fail({ ...whole, steps: [] }, 1);
-  if (repeater.isExact) best = await attempts.fail(untilFailure(whole, request.verdict), 1);
-  best ??= await attempts.fail(whole, 1);
+  const first = isExact ? cut(whole) : [{ ...whole.scenario, steps: [] }];
+  let best = await findFirst([...first, whole.scenario], whole, 1);
   if (best === null) return null;
-  const reductions = [shorter, fewerSteps, earlier, lessLoad, plainer(system.plainSettings ?? {})];
-  for (const seeds of repeater.isExact ? [1, 1 + OTHER_SEEDS] : [1]) {
+  if (isExact) best = (await findShortRun(best)) ?? best;
+  const simpler = [shorter, fewerSteps, earlier, lessLoad, plainer(system.plainSettings ?? {})];
+  for (const seeds of isExact ? [1, 1 + OTHER_SEEDS] : [1]) {
     for (let last: FailedRun | null = null; last !== best && !stop.stopped; ) {
       last = best;
-      for (const reduction of reductions) best = await reduce(best, reduction, seeds);
+      best = (await findFirst(cut(best), best, 1)) ?? best;
+      for (const reduction of simpler) best = await reduce(best, reduction, seeds);
     }
   }
   return { ...best, isMinimal: !stop.stopped };
+
+  /** Only an exact repetition fails at the same moment. */
+  function findMomentMs({ verdict }: FailedRun): number | null {
+    return isExact ? findFailureMs(verdict) : null;
+  }
+
+  function cut(failure: FailedRun): readonly WholeScenario[] {
+    const failedMs = findMomentMs(failure);
+    return failedMs === null ? [] : untilFailure(failure.scenario, failedMs);
+  }
+
+  async function findShortRun(failure: FailedRun): Promise<FailedRun | null> {
+    const failedMs = findMomentMs(failure) ?? 0;
+    for (const lengthMs of LAST_MOMENTS_MS) {
+      const proposal = lastMoments(failure.scenario, failedMs, lengthMs);
+      if (proposal === null) break;
+      const { warmUpMs } = planPhases(proposal.run.durationMs);
+      const found = await attempts.fail(proposal, SHORT_RUN_SEEDS, warmUpMs + lengthMs);
+      if (found !== null) return found;
+    }
+    return null;
+  }
+
+  /** @param like the failure after whose moment the trial runs may end */
+  async function findFirst(
+    proposals: readonly WholeScenario[],
+    like: FailedRun,
+    seeds: number,
+  ): Promise<FailedRun | null> {
+    for (const proposal of proposals) {
+      const found = await attempts.fail(proposal, seeds, findMomentMs(like));
+      if (found !== null) return found;
+    }
+    return null;
+  }
 
   async function reduce(
     failure: FailedRun,
     reduction: Reduction,
     seeds: number,
   ): Promise<FailedRun> {
-    let least = failure;
-    for (let next: FailedRun | null = least; next !== null; ) {
-      next = null;
-      for (const proposal of reduction(least.scenario)) {
-        next = await attempts.fail(proposal, seeds);
-        if (next === null) continue;
-        least = next;
-        onProgress(least);
-        break;
-      }
-    }
-    return least;
+    const next = await findFirst(reduction(failure.scenario), failure, seeds);
+    if (next === null) return failure;
+    onProgress(next);
+    return await reduce(next, reduction, seeds);
   }
 }
 
@@ -108,25 +145,33 @@ class Attempts {
     this.#repeater = repeater;
   }
 
-  /** @returns the first failure with one of some seeds, beginning with that of the scenario */
-  async fail(scenario: WholeScenario, seeds: number): Promise<FailedRun | null> {
+  /**
+   * @param expectedMs when it should have failed; null to run to the end
+   * @returns the first failure with one of some seeds, beginning with that of the scenario
+   */
+  async fail(
+    scenario: WholeScenario,
+    seeds: number,
+    expectedMs: number | null,
+  ): Promise<FailedRun | null> {
     for (let more = 0; more < seeds; more++) {
       const own = withRun(scenario, { seed: (scenario.run.seed + more) >>> 0 });
       const key = JSON.stringify(own);
       if (this.#tried.has(key)) continue;
       if (this.#stop.stopped) return null;
       this.#tried.add(key);
-      const failure = await this.#try(own);
+      const failure = await this.#try(own, expectedMs);
       if (failure !== null) return failure;
     }
     return null;
   }
 
-  async #try(scenario: WholeScenario): Promise<FailedRun | null> {
+  async #try(scenario: WholeScenario, expectedMs: number | null): Promise<FailedRun | null> {
     try {
       const plan = planRun({ seed: scenario.run.seed, system: this.#system, scenario });
+      const untilMs = (expectedMs ?? Number.POSITIVE_INFINITY) + MARGIN_MS;
       for (let tries = this.#repeater.isExact ? 1 : TRIES; tries > 0; tries--) {
-        const verdict = await this.#repeater.run(plan, this.#stop);
+        const verdict = await this.#repeater.run(plan, this.#stop, untilMs);
         if (failsLike(verdict, this.#original)) return { scenario, verdict };
         if (this.#stop.stopped) return null;
       }

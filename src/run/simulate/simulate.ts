@@ -1,20 +1,24 @@
 import { UsageError } from '../../base/errors.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import type { Progress } from '../phase-runner.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { clusterOptionsOf, recordRun } from '../record-run.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { runFileOf } from '../run.ts';
+import { Stop } from '../stop.ts';
 import { conclude } from '../verdict/conclude.ts';
 
 /**
  * Like `executeRun`, but keeps all records in memory. This is faster, but leaves only the verdict.
  * To get a folder and a report, run the same plan with `executeRun`.
  *
+ * @param untilMs ends the run early, at this time since its start
  * @throws UsageError if the system does not run in the simulator
  */
 export async function simulate(
   { system, config, scenario }: PlannedRun,
   stop: StopSignal = { stopped: false },
+  untilMs: number = Number.POSITIVE_INFINITY,
 ): Promise<VerdictFile> {
   if (system.makeClusterInMemory === undefined) {
     throw new UsageError(`${system.name} does not run in the simulator. Use executeRun.`);
@@ -22,7 +26,11 @@ export async function simulate(
   const runId = `${config.workload}-seed${config.seed}`;
   const options = { ...clusterOptionsOf(config, scenario), runId };
   const { cluster, checkTraces } = system.makeClusterInMemory(options);
-  const orders = { config, scenario, stop, onProgress: () => {} };
+  const end = new Stop(stop);
+  const onProgress = ({ elapsedMs }: Progress) => {
+    if (elapsedMs >= untilMs) end.set();
+  };
+  const orders = { config, scenario, stop: end, onProgress };
   const { events: history, observations } = await recordRun(orders, cluster, null);
   const run = runFileOf({ runId, config, command: '', startedAt: '' });
   return conclude({ run, history, observations, checkTraces });

@@ -30,6 +30,16 @@ it('runs fail alike if they have a violation in common, whatever their reasons s
   expect(failsLike({ ...violate(OUTAGE), verdict: 'error' }, violate(OUTAGE))).toBe(false);
 });
 
+it('an observed Raft fails alike only if the same rule is broken first', () => {
+  const observe = (...found: readonly Finding[]) => {
+    const verdict = violate(...found);
+    return { ...verdict, invariants: { ...verdict.invariants, rules: {} } };
+  };
+  const original = observe(traced('log matching'), STALE, traced('election safety'));
+  expect(failsLike(observe(traced('log matching')), original)).toBe(true);
+  expect(failsLike(observe(traced('election safety'), STALE), original)).toBe(false);
+});
+
 it('a consequence of a violation, or a bug in splitbrain, does not count', () => {
   expect(failsLike(violate(OUTAGE), violate(STALE, OUTAGE))).toBe(false);
   const bug = { kind: 'live check failed', detail: '' } as const;

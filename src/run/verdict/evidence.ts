@@ -24,6 +24,10 @@ export function failsLike(verdict: Judged, other: Judged): boolean {
 function findCauseKeys(judged: Judged): readonly string[] {
   if (judged.verdict !== 'violation') return [];
   const findings = readFindings(judged).filter(({ kind }) => !OWN_BUGS.includes(kind));
+  // The first broken rule of an observed Raft is its verdict. All else may follow from it.
+  if (judged.invariants?.rules !== undefined && findings[0]?.kind === 'trace finding') {
+    return [findings[0].key];
+  }
   const causes = [
     ...findings.filter(({ kind }) => kind === 'counterexample').map(({ key }) => key),
     // The cause is the same whether a node notices it when it starts or later.
