@@ -56,7 +56,7 @@ describe('a violation', () => {
     expect(html).toContain(counterexample?.explanation);
     expect(html).toContain('<tr class="violating">');
     expect(html).toContain('<tr class="writer">');
-    expect(html).toContain('f1 isolated n3 (leader when it began)');
+    expect(html).toContain('f1 at 11.000 s isolated n3 (leader)');
   });
 
   test('is shown with what the nodes printed', () => {

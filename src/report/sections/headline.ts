@@ -3,21 +3,24 @@ import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 
+type Worded = Pick<VerdictFile, 'verdict' | 'sentence' | 'summary'>;
+
 /** The sentence without the word of the verdict, which stands beside it. */
-export function headline(verdict: Pick<VerdictFile, 'verdict' | 'sentence'>): string {
-  const rest = omitVerdict(verdict);
-  // The first word may be the name of a node, such as kv1.
-  return /^[a-z]+\s/.test(rest) ? rest.charAt(0).toUpperCase() + rest.slice(1) : rest;
+export function headline(verdict: Worded): string {
+  return capitalize(omitVerdict(verdict));
+}
+
+/** Leaves a first word as it is if it may be the name of a node, such as kv1. */
+function capitalize(text: string): string {
+  return /^[a-z]+\s/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
 /** The headline at the top of a page. A cycle has its sentences in the picture below. */
-export function pageHeadline(
-  verdict: Pick<VerdictFile, 'verdict' | 'sentence'> & Partial<Pick<VerdictFile, 'check'>>,
-): string {
+export function pageHeadline(verdict: Worded & Partial<Pick<VerdictFile, 'check'>>): string {
   const { kind, anomaly } = verdict.check?.counterexamples[0] ?? {};
   const hasCycle = anomaly !== undefined && anomaly.cycle.length > 0;
-  const sentence = hasCycle ? `${kind}: ${anomaly.name}` : verdict.sentence;
-  return headline({ ...verdict, sentence: sentence.split('\n')[0] ?? '' });
+  if (hasCycle) return capitalize(`${kind}: ${anomaly.name}`);
+  return headline(verdict).split('\n')[0] ?? '';
 }
 
 /** The lines of a node's log with which a sentence ends, to be shown below its headline. */

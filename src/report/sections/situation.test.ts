@@ -19,22 +19,22 @@ test('names all faults that were active', () => {
   expect(situationAt(15e9)).toEqual({
     When: '15.000 s (phase: faults)',
     'Active faults':
-      'f1 isolated n3 (leader when it began); f2 moved the wall clock of n2 by +4000 ms',
+      'f1 at 11.000 s isolated n3 (leader); f2 at 14.000 s moved the wall clock of n2 by +4000 ms',
     'Last known leader': 'n1, term 3',
   });
 });
 
 test('names a fault that has just ended beside one that is active', () => {
   expect(situationAt(17e9)).toMatchObject({
-    'Active faults': 'f2 moved the wall clock of n2 by +4000 ms',
-    'Faults that had just ended': 'f1 isolated n3 (leader when it began), 500 ms earlier',
+    'Active faults': 'f2 at 14.000 s moved the wall clock of n2 by +4000 ms',
+    'Faults that had just ended': 'f1 at 11.000 s isolated n3 (leader), ended 500 ms earlier',
   });
   expect(situationAt(18e9)).not.toHaveProperty('Faults that had just ended');
 });
 
 test('names the last fault if none was active', () => {
   expect(situationAt(50e9)['Active faults']).toBe(
-    'none; the last one, f6 ran the clocks of n4 at 1.5x speed, ended 6.00 s earlier',
+    'none; the last one, f6 at 36.000 s ran the clocks of n4 at 1.5x speed, ended 6.00 s earlier',
   );
   expect(situationAt(5e9)['Active faults']).toBe('none so far');
 });

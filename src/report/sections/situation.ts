@@ -1,6 +1,5 @@
 import { nodeName } from '../../base/network.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { describeEarlierFault } from '../data/fault-targets.ts';
 import type { Violation } from '../data/violation.ts';
 import { duration, moment, operationText, phaseName } from '../format.ts';
 import type { Fact } from './parts.ts';
@@ -67,9 +66,10 @@ function whenText({ phases }: VerdictFile, { toNs }: Span): string {
 /** The active faults, and those that had just ended. If none is active, the last one is named. */
 function faultFacts({ faults }: VerdictFile, { fromNs, toNs }: Span): Fact[] {
   const begun = faults.flatMap((fault) => {
-    const { startNs, endNs } = fault;
-    const name = describeEarlierFault(fault);
-    return startNs === null || startNs > toNs ? [] : [{ name, agoNs: fromNs - (endNs ?? toNs) }];
+    const { id, what, startNs, endNs } = fault;
+    if (startNs === null || startNs > toNs) return [];
+    // The description says who led when the fault began.
+    return [{ name: `${id} at ${moment(startNs)} ${what}`, agoNs: fromNs - (endNs ?? toNs) }];
   });
   const active = begun.filter(({ agoNs }) => agoNs <= 0);
   if (active.length === 0) {
@@ -78,7 +78,7 @@ function faultFacts({ faults }: VerdictFile, { fromNs, toNs }: Span): Fact[] {
     return [[ACTIVE, text ?? 'none so far']];
   }
   const recent = begun.filter(({ agoNs }) => agoNs > 0 && agoNs <= RECENT_NS);
-  const ended = recent.map(({ name, agoNs }) => `${name}, ${duration(agoNs)} earlier`);
+  const ended = recent.map(({ name, agoNs }) => `${name}, ended ${duration(agoNs)} earlier`);
   return [
     [ACTIVE, active.map(({ name }) => name).join('; ')],
     ...(ended.length === 0 ? [] : [[ENDED, ended.join('; ')] as const]),

@@ -96,12 +96,17 @@ export function joinSentence(verdict: string, reason: string): string {
   return `${verdict}: ${reason}`;
 }
 
-/** The inverse of `joinSentence`, for pages and tables that show the verdict separately. */
+/**
+ * For pages and tables that show the verdict separately. Nights and older runs have no `summary`, so
+ * for them this is the inverse of `joinSentence`.
+ */
 export function omitVerdict(stored: {
   readonly verdict: string;
   readonly sentence: string;
+  readonly summary?: string;
 }): string {
-  const { verdict, sentence } = stored;
+  const { verdict, sentence, summary } = stored;
+  if (summary !== undefined) return summary;
   const prefix = joinSentence(verdict, '');
   return sentence.startsWith(prefix) ? sentence.slice(prefix.length) : sentence;
 }

@@ -63,7 +63,10 @@ export interface RunFacts {
 }
 
 type Effects = VerdictFile['effects'];
-type Judgement = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons' | 'findings' | 'effects'>;
+type Judgement = Pick<
+  VerdictFile,
+  'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'effects'
+>;
 
 /** Finds the verdict: violation > error > inconclusive > valid. */
 export function judge(facts: RunFacts): Judgement {
@@ -71,8 +74,15 @@ export function judge(facts: RunFacts): Judgement {
   const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
     const reasons = found.map(describeFinding);
     const findings = found.map((one) => ({ kind: one.kind, key: makeFindingKey(one) }));
-    const sentence = joinSentence(verdict, reasons[0] ?? '');
-    return { verdict, sentence, reasons, findings, effects };
+    const [summary = ''] = reasons;
+    return {
+      verdict,
+      sentence: joinSentence(verdict, summary),
+      summary,
+      reasons,
+      findings,
+      effects,
+    };
   };
   const violations = findViolations(facts);
   if (violations.length > 0) return because('violation', [...violations, ...compareChecks(facts)]);
@@ -80,8 +90,14 @@ export function judge(facts: RunFacts): Judgement {
   if (errors.length > 0) return because('error', errors);
   const doubts = findDoubts(facts, effects);
   if (doubts.length > 0) return because('inconclusive', doubts);
-  const sentence = joinSentence('valid', describeValidRun(facts));
-  return { verdict: 'valid', sentence, reasons: [], effects };
+  const summary = describeValidRun(facts);
+  return {
+    verdict: 'valid',
+    sentence: joinSentence('valid', summary),
+    summary,
+    reasons: [],
+    effects,
+  };
 }
 
 /**
