@@ -2,7 +2,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { NightRecord, Tally } from '../nightly/records.ts';
-import { command, eventually, temporaryFolder } from './testing/command.ts';
+import { eventually, temporaryFolder } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
 import {
   countRuns,
   listNightFolders,
@@ -94,7 +95,7 @@ describe('splitbrain nightly', () => {
       'valid',
       'violation',
     ]);
-    const claims = await command('claims', '--system', results, '--results', results);
+    const claims = await commandHere('claims', '--system', results, '--results', results);
     expect(claims.stdout).toMatch(/^upheld +Confirmed reads/m);
   });
 

@@ -3,9 +3,6 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
-
-workInTemporaryFolder();
-
 import {
   command,
   eventually,
@@ -15,6 +12,9 @@ import {
   temporaryFolder,
   workInTemporaryFolder,
 } from './testing/command.ts';
+import { commandHere } from './testing/command-here.ts';
+
+workInTemporaryFolder();
 
 const { path, remove } = temporaryFolder();
 afterAll(remove);
@@ -39,7 +39,7 @@ function nodesLeft(mark: string): readonly string[] {
 
 describe('run --node', () => {
   test('finds stale reads, and shows what the nodes sent each other', async () => {
-    const { results, running } = run('stale-reads', 'stale');
+    const { results, running } = run('stale-reads', 'stale', '--duration', '10s');
     const { exitCode, stdout } = await running.ended;
     expect([exitCode, stdout.split(':')[0]]).toEqual([1, 'violation']);
     const page = readFileSync(join(runFolder(results), 'report.html'), 'utf8');
@@ -59,7 +59,7 @@ describe('run --node', () => {
     expect((await bad.running.ended).stdout).toMatch(/^violation: not serializable: /);
     const folder = runFolder(bad.results);
     expect(readFileSync(join(folder, 'verdict.json'), 'utf8')).toContain('and stopped the run');
-    const again = await command('check', join(folder, 'history.jsonl'), '--json');
+    const again = await commandHere('check', join(folder, 'history.jsonl'), '--json');
     expect(JSON.parse(again.stdout)).toMatchObject({
       verdict: 'violation',
       consistency: 'serializable',
@@ -73,7 +73,7 @@ describe('run --node', () => {
     running.kill('SIGKILL');
     await running.ended;
     await eventually('all nodes have ended', () => nodesLeft('killed-run').length === 0);
-    expect((await command('report', runFolder(results))).exitCode).toBe(0);
+    expect((await commandHere('report', runFolder(results))).exitCode).toBe(0);
     const verdict = readFileSync(join(runFolder(results), 'verdict.json'), 'utf8');
     expect(JSON.parse(verdict).sentence).toMatch(/^inconclusive: the run was killed/);
   });
@@ -92,7 +92,7 @@ describe('run --node', () => {
     [['--nodes', '70'], /--nodes must be/],
     [['--workload', 'list-append'], /does not support 'list-append'/],
   ])('refuses %j', async (options, message) => {
-    const ended = await command('run', '--node', `node ${program}`, ...options);
+    const ended = await commandHere('run', '--node', `node ${program}`, ...options);
     expect([ended.exitCode, ended.stdout]).toEqual([64, '']);
     expect(ended.stderr).toMatch(message);
   });
@@ -100,7 +100,7 @@ describe('run --node', () => {
 
 test('init and doctor prepare a folder for nights', async () => {
   const folder = join(path, 'store');
-  expect((await command('init', folder, '--node', `node ${program} disk`)).exitCode).toBe(0);
+  expect((await commandHere('init', folder, '--node', `node ${program} disk`)).exitCode).toBe(0);
   const checked = await command('doctor', '--system', folder);
   expect(checked.stdout.split('\n').map((line) => line.slice(0, 7).trim())).toEqual([
     ...['ok', 'ok', 'ok', 'ok', 'ok', 'ok', 'warning', ''],

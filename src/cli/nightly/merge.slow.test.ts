@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { command, temporaryFolder } from '../testing/command.ts';
+import { temporaryFolder } from '../testing/command.ts';
+import { commandHere } from '../testing/command-here.ts';
 import { countRuns, startNight } from '../testing/night.ts';
 
 let folder: string;
@@ -22,7 +23,7 @@ it('two machines share a night, and the merged one has the runs of both', async 
   );
   const runsOf = ({ stdout }: { readonly stdout: string }): number =>
     JSON.parse(stdout).page.nights.at(-1).runs;
-  const merged = await command('nightly', 'merge', ...results, '--results', folder, '--json');
+  const merged = await commandHere('nightly', 'merge', ...results, '--results', folder, '--json');
   expect(shards.map(runsOf).every((runs) => runs > 0)).toBe(true);
   expect(runsOf(merged)).toBe(shards.map(runsOf).reduce((sum, runs) => sum + runs));
   expect(merged.stdout).not.toContain('did not finish');

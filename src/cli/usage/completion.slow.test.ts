@@ -6,9 +6,14 @@ import { BIN, temporaryFolder } from '../testing/command.ts';
 
 let folder: string;
 let remove: () => void;
-beforeAll(() => {
+let env: Readonly<Record<string, string>>;
+beforeAll(async () => {
   ({ path: folder, remove } = temporaryFolder());
   symlinkSync(BIN, join(folder, 'splitbrain'));
+  env = { PATH: `${folder}:${process.env.PATH}`, SHELL: '/bin/bash' };
+  const { stdout, stderr } = await execa('bash', ['-c', 'splitbrain completion'], { env });
+  expect(stderr).toBe('');
+  env = { ...env, COMPLETION: stdout };
 });
 afterAll(() => remove());
 
@@ -19,14 +24,12 @@ afterAll(() => remove());
 async function completionsOf(line: string): Promise<readonly string[]> {
   const words = line.split(' ');
   const script = `
-    source <(splitbrain completion)
+    eval "$COMPLETION"
     [[ $(complete -p splitbrain) =~ -F\\ ([^ ]+) ]]
     COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
     "\${BASH_REMATCH[1]}"
     printf '%s\\n' "\${COMPREPLY[@]}"`;
-  const { stdout, stderr } = await execa('bash', ['-c', script, 'bash', ...words], {
-    env: { PATH: `${folder}:${process.env.PATH}`, SHELL: '/bin/bash' },
-  });
+  const { stdout, stderr } = await execa('bash', ['-c', script, 'bash', ...words], { env });
   // The terminal would show it in the middle of the line.
   expect(stderr).toBe('');
   return stdout.split('\n').filter((word) => word !== '');
