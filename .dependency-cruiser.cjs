@@ -3,6 +3,7 @@
  * `npm run boundaries` fails on an arrow that is not in it.
  */
 const contract = 'src/contract';
+const plural = 'checker/plural.ts';
 const folders = {
   'src/base': [],
   checker: [],
@@ -15,8 +16,8 @@ const folders = {
   'src/simulator': ['src/base', contract],
   'src/processes': ['src/base', 'src/simulator'],
   'src/containers': ['src/base', 'workloads', 'checker', contract],
-  'src/invariants': ['src/base', contract],
-  'src/nemesis': ['src/base', contract],
+  'src/invariants': ['src/base', plural, contract],
+  'src/nemesis': ['src/base', plural, contract],
   'src/systems': [
     'src/base',
     contract,
@@ -59,7 +60,7 @@ const allowed = Object.entries(folders).map(([folder, mayImport]) => ({
   from: { path: `^${folder}/`, pathNot: '/testing/' },
   to: {
     path: '^(src|checker|workloads)/',
-    pathNot: `^(${[folder, ...mayImport].join('|')})/`,
+    pathNot: `^(${[folder, ...mayImport].join('|')})(/|$)`,
   },
 }));
 

@@ -1,4 +1,4 @@
-import { plural } from '../../src/base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import { notOneOf } from '../../src/cli/usage/one-of.ts';
 import { Publisher } from '../page.ts';
 import { MUTANTS, RARE } from './catalogue/index.ts';

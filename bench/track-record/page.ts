@@ -1,4 +1,4 @@
-import { plural } from '../../src/base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, type Stamp, stampsText } from '../page.ts';
 import { BUGS, type KnownBug } from './bugs.ts';

@@ -21,11 +21,6 @@ export function isLongValue(value: Json | undefined): boolean {
   return JSON.stringify(value ?? null).length > MAX_LENGTH;
 }
 
-/** Formats a count with its noun: `1 add`, `2 adds`. */
-export function plural(count: number, one: string, many: string = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
-
 /** Returns `once`, `2 times`, and so on. */
 export function timesText(count: number): string {
   return count === 1 ? 'once' : `${count} times`;

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
+import { plural } from '../../checker/plural.ts';
 import { forFile, forReader } from '../base/command-line.ts';
 import { checkCount } from '../base/count.ts';
-import { plural } from '../base/plural.ts';
 import { formatSeconds } from '../base/time.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';

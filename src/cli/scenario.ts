@@ -1,6 +1,6 @@
 import type { Argv, CommandModule } from 'yargs';
+import { plural } from '../../checker/plural.ts';
 import { UsageError } from '../base/errors.ts';
-import { plural } from '../base/plural.ts';
 import { scenarioPath } from '../nemesis/scenario/named-scenarios.ts';
 import { type PlanOptions, planRun } from '../run/plan/plan.ts';
 import { STORE_OPTIONS, type StoreArguments } from './run/store-options.ts';

@@ -1,5 +1,5 @@
 import type { CommandModule } from 'yargs';
-import { plural } from '../base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import { readSnapshots, readWal, type SnapshotFile, type WalFile } from '../node/host/inspect.ts';
 import type { WalRecord } from '../node/wal/record-types.ts';
 import { print, printJson, printWhileRead, tell } from './terminal/print.ts';

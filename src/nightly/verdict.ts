@@ -1,4 +1,4 @@
-import { plural } from '../base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import type { ClaimRow, FailureRow } from '../report/night/night-page-data.ts';
 import { tallyText } from '../report/night/tally.ts';
 import { FAILED_RESTART, OUTAGE } from '../run/findings/finding.ts';

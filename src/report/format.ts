@@ -3,7 +3,7 @@ import { nameOf } from '../../checker/history/json.ts';
 import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
 import { keyText } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
-import { inflect } from '../base/plural.ts';
+import { inflect } from '../../checker/plural.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { PhaseName } from '../run/records/results.ts';
 import { isRead } from './data/is-read.ts';

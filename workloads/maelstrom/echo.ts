@@ -1,5 +1,5 @@
 import { sameJson } from '../../checker/history/json.ts';
-import { plural } from '../../src/base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import type { Invocation, Workload, WrongAnswer } from '../workload.ts';
 import { listOperations, type RecordedOperation } from './operations.ts';
 

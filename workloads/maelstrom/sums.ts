@@ -1,4 +1,4 @@
-import { plural } from '../../src/base/plural.ts';
+import { plural } from '../../checker/plural.ts';
 import type { Random } from '../../src/base/random.ts';
 import type { Generator, Invocation, Workload, WrongAnswer } from '../workload.ts';
 import { SETTLE_MS } from './elements.ts';

@@ -1,5 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
-import { plural, readText } from '../../history/text.ts';
+import { readText } from '../../history/text.ts';
+import { plural } from '../../plural.ts';
 import type { Violation } from '../model.ts';
 import { type Wording, wordViolation } from '../wording.ts';
 import { computeSumRanges, findCommonDivisor } from './possible-sums.ts';

@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import type { Operation } from '../../history/operation.ts';
-import { plural, timesText, valueText } from '../../history/text.ts';
+import { timesText, valueText } from '../../history/text.ts';
+import { plural } from '../../plural.ts';
 import {
   createWording,
   describeCall,

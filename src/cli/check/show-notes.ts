@@ -1,5 +1,5 @@
 import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
-import { plural } from '../../base/plural.ts';
+import { plural } from '../../../checker/plural.ts';
 
 const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';

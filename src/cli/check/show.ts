@@ -3,9 +3,9 @@ import type { CheckedHistory, HistorySource } from '../../../checker/formats/fil
 import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { type Counterexample, namedModels } from '../../../checker/index.ts';
 import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
+import { plural } from '../../../checker/plural.ts';
 import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
 import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
-import { plural } from '../../base/plural.ts';
 import { consistencyFacts } from '../../run/findings/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './check-files.ts';

@@ -1,4 +1,4 @@
-import { plural } from '../../base/plural.ts';
+import { plural } from '../../../checker/plural.ts';
 import { alignColumns } from '../terminal/table.ts';
 import type { PathResult } from './check-files.ts';
 import { describeDetails, formatName, indent, TRUNCATED } from './show.ts';

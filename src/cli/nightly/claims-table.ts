@@ -1,5 +1,5 @@
 import stringWidth from 'string-width';
-import { plural } from '../../base/plural.ts';
+import { plural } from '../../../checker/plural.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import { describeOtherRuns } from '../../report/night/tally.ts';
 import { alignColumns } from '../terminal/table.ts';

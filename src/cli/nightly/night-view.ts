@@ -1,5 +1,5 @@
+import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
-import { plural } from '../../base/plural.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import { failureKey } from '../../nightly/failures.ts';
 import type { NightOutcome } from '../../nightly/night.ts';

@@ -1,6 +1,6 @@
+import { plural } from '../../../checker/plural.ts';
 import { workloadByName } from '../../../workloads/index.ts';
 import { forReader } from '../../base/command-line.ts';
-import { plural } from '../../base/plural.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';

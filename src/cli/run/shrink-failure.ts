@@ -1,5 +1,5 @@
+import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
-import { inflect, plural } from '../../base/plural.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { writeReport } from '../../report/write.ts';

@@ -1,5 +1,5 @@
+import { plural } from '../../../checker/plural.ts';
 import { type NodeId, type NodeNames, nodeName } from '../../base/network.ts';
-import { plural } from '../../base/plural.ts';
 import { type Cause, findLogEnd, type Line, type TraceLine } from '../events.ts';
 
 /**

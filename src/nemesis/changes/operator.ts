@@ -1,4 +1,4 @@
-import { plural } from '../../base/plural.ts';
+import { plural } from '../../../checker/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId, Order, OrderReply } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';

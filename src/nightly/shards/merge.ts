@@ -1,7 +1,7 @@
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
-import { inflect } from '../../base/plural.ts';
 import { isRunning, thisProcess } from '../../base/process-identity.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';

@@ -1,4 +1,4 @@
-import { inflect } from '../../base/plural.ts';
+import { inflect } from '../../../checker/plural.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { headline } from '../sections/headline.ts';

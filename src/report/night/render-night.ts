@@ -1,4 +1,4 @@
-import { inflect } from '../../base/plural.ts';
+import { inflect } from '../../../checker/plural.ts';
 import { asset } from '../assets.ts';
 import { count, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';

@@ -1,4 +1,4 @@
-import { inflect } from '../../base/plural.ts';
+import { inflect } from '../../../checker/plural.ts';
 import { promiseOf } from '../../run/findings/check-summary.ts';
 import { FAILED_RESTART, OUTAGE } from '../../run/findings/finding.ts';
 import type { ClaimRow } from './night-page-data.ts';

@@ -1,4 +1,4 @@
-import { inflect } from '../../base/plural.ts';
+import { inflect } from '../../../checker/plural.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { ShrunkFile } from '../../run/shrink/shrink-run.ts';
 import { countNoun, moment } from '../format.ts';

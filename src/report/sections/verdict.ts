@@ -1,5 +1,5 @@
+import { inflect } from '../../../checker/plural.ts';
 import { nodeName } from '../../base/network.ts';
-import { inflect } from '../../base/plural.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { promiseOf } from '../../run/findings/check-summary.ts';
 import {

@@ -1,6 +1,6 @@
+import { plural } from '../../../checker/plural.ts';
 import type { Invocation } from '../../../workloads/index.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
-import { plural } from '../../base/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';

@@ -1,4 +1,4 @@
-import { inflect, plural } from '../../base/plural.ts';
+import { inflect, plural } from '../../../checker/plural.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { promiseOf } from './check-summary.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';

@@ -1,5 +1,5 @@
+import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
-import { plural } from '../../base/plural.ts';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 

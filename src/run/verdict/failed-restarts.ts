@@ -1,4 +1,4 @@
-import { inflect } from '../../base/plural.ts';
+import { inflect } from '../../../checker/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 

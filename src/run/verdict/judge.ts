@@ -1,5 +1,5 @@
+import { inflect, plural } from '../../../checker/plural.ts';
 import { nodeName } from '../../base/network.ts';
-import { inflect, plural } from '../../base/plural.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';

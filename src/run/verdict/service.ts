@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
-import { plural } from '../../base/plural.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { Observation } from '../../contract/system.ts';
 import type { PhaseRecord } from '../records/results.ts';

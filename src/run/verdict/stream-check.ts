@@ -4,8 +4,8 @@ import {
   type StreamResult,
   type StreamStatus,
 } from '../../../checker/index.ts';
+import { plural } from '../../../checker/plural.ts';
 import { messageOf } from '../../base/errors.ts';
-import { plural } from '../../base/plural.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 

@@ -1,4 +1,4 @@
-import { plural } from '../../../base/plural.ts';
+import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
 import type { Finding } from '../../finding.ts';
 import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';

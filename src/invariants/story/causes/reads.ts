@@ -1,4 +1,4 @@
-import { plural } from '../../../base/plural.ts';
+import { plural } from '../../../../checker/plural.ts';
 import type { WrongRead } from '../../../contract/trace-check.ts';
 import type { Line } from '../../events.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';

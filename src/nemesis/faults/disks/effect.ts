@@ -1,5 +1,5 @@
+import { plural } from '../../../../checker/plural.ts';
 import type { NodeNames } from '../../../base/network.ts';
-import { plural } from '../../../base/plural.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { endpointName } from '../../targets/links.ts';
 import type { Effect, FaultSnapshots } from '../fault-type.ts';

@@ -1,5 +1,5 @@
+import { plural } from '../../../../checker/plural.ts';
 import { isNode, type NodeNames } from '../../../base/network.ts';
-import { plural } from '../../../base/plural.ts';
 import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
 import { type Snapshot, windows } from '../../cluster-snapshot.ts';
 import { endpointName, type Stream } from '../../targets/links.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { plural } from '../../../../checker/plural.ts';
 import { isNode, type NodeNames } from '../../../base/network.ts';
-import { plural } from '../../../base/plural.ts';
 import type { Random } from '../../../base/random.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
