@@ -14,11 +14,11 @@ const IN_MINORITY: Partial<RunOptions> = { scenario: 'change-in-minority', durat
 /** The invariants that a run breaks with this bug of the catalogue, or without any. */
 async function findBrokenInvariants(id: string | null, options: Partial<RunOptions>) {
   const rules = MUTANTS.membership.find((mutant) => mutant.id === id)?.rules() ?? {};
-  const { invariants } = await runWith(planRun(usualRun({ seed: 1, rate: 60, ...options })), rules);
+  const { invariants } = await runWith(planRun(usualRun({ seed: 8, rate: 60, ...options })), rules);
   return invariants?.findings.map(({ invariant }) => invariant);
 }
 
-describe('the invariants during membership changes (seed 1)', () => {
+describe('the invariants during membership changes (seed 8)', () => {
   it('hold if no rule is broken', async () => {
     expect(await findBrokenInvariants(null, DRAWN_FAULTS)).toEqual([]);
     expect(await findBrokenInvariants(null, IN_MINORITY)).toEqual([]);

@@ -38,6 +38,7 @@ export type Ability =
   | 'block'
   | 'slow'
   | 'hold'
+  | 'hold-type'
   | 'lossy'
   | 'crash'
   | 'pause'
@@ -223,6 +224,11 @@ export interface System {
    * Abilities that are used only if the user asks, because a correct store need not survive them.
    */
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
+  /**
+   * The types of message between nodes that the seed may hold back while others pass. One that is
+   * listed twice is drawn twice as often. Only with the ability `hold-type`.
+   */
+  readonly messageTypes?: readonly string[];
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** Why it is taken for a Raft, as a phrase for the user. Only with the evidence `raft`. */
@@ -352,6 +358,15 @@ export interface Cluster {
   hold(links: readonly Link[]): Promise<void>;
   /** @param jitterMs as for `unblock` */
   release(links: readonly Link[], jitterMs?: number): Promise<void>;
+  /**
+   * Like `hold`, but only for messages of this type between nodes. Others overtake them. Required
+   * for the ability `hold-type`, like `releaseType` and `countHeld`.
+   */
+  holdType?(links: readonly Link[], type: string): Promise<void>;
+  /** @param jitterMs the held messages of each link go on after a random part of this time */
+  releaseType?(links: readonly Link[], type: string, jitterMs?: number): Promise<void>;
+  /** How many messages of this type `holdType` has held on these links since the start. */
+  countHeld?(links: readonly Link[], type: string): Promise<number>;
   /**
    * Makes links between nodes unreliable until `heal`; null makes them reliable again. Required for
    * the ability `lossy`.

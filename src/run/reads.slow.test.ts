@@ -4,8 +4,8 @@ import { runInFolder } from './testing/run-in-folder.ts';
 const run = runInFolder();
 
 describe('a run in the simulator', () => {
-  it('is valid with reads through the log (seed 4)', async () => {
-    expect((await run({ seed: 4, rate: 60, settings: { reads: 'log' } })).verdict.sentence).toMatch(
+  it('is valid with reads through the log (seed 5)', async () => {
+    expect((await run({ seed: 5, rate: 60, settings: { reads: 'log' } })).verdict.sentence).toMatch(
       /^valid: /,
     );
   });

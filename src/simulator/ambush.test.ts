@@ -13,10 +13,11 @@ function ambushed(isUp: boolean) {
       return isUp;
     },
     restart: (node) => calls.push(`restart ${node}`),
+    reconnect: () => {},
   });
   ambush.begin([1, 2, 3]);
   for (let i = 0; i < 10; i++) {
-    ambush.noticed(2, 80);
+    ambush.noticed(2, 'snapshot');
     timeline.advance(50e6);
   }
   timeline.advance(1e9);
@@ -29,4 +30,45 @@ it('kills a node that does something rare, and restarts it', () => {
 
 it('does not restart a node that another fault has taken down', () => {
   expect(ambushed(false)).toEqual({ hit: [], calls: [] });
+});
+
+/** What happens in the second after node 2 has voted for node 1, for 40 seeds. */
+function afterVotes(): readonly (readonly { readonly call: string; readonly atMs: number }[])[] {
+  return Array.from({ length: 40 }, (_, seed) => {
+    const timeline = new Timeline();
+    const calls: { call: string; atMs: number }[] = [];
+    const note = (call: string) => calls.push({ call, atMs: timeline.nowNs() / 1e6 }) > 0;
+    const ambush = new Ambush(new Random(seed), timeline, {
+      crash: (node, _, mayBeStarting) => note(`crash ${node}${mayBeStarting ? ' again' : ''}`),
+      restart: (node) => note(`restart ${node}`),
+      reconnect: (from, to) => note(`reconnect ${from}>${to}`),
+    });
+    ambush.begin([1, 2, 3]);
+    ambush.noticedVote(2, 1);
+    timeline.advance(1e9);
+    return calls;
+  }).filter((calls) => calls.length > 0);
+}
+
+it('kills most voters at once, and restarts them before their candidate connects again', () => {
+  const runs = afterVotes();
+  expect(runs.length).toBeGreaterThan(20);
+  for (const [crash, reconnect, restart] of runs) {
+    expect([crash?.call, reconnect?.call, restart?.call]).toEqual([
+      'crash 2',
+      'reconnect 1>2',
+      'restart 2',
+    ]);
+    expect(crash?.atMs).toBeLessThan(1);
+    expect(restart?.atMs).toBeLessThan(41);
+  }
+});
+
+it('kills some nodes again while they start', () => {
+  const again = afterVotes().filter((calls) => calls.length > 3);
+  expect(again.length).toBeGreaterThan(2);
+  for (const [, , restart, crash, second] of again) {
+    expect([crash?.call, second?.call]).toEqual(['crash 2 again', 'restart 2']);
+    expect((crash?.atMs ?? 0) - (restart?.atMs ?? 0)).toBeLessThan(30);
+  }
 });

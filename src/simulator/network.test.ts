@@ -118,6 +118,51 @@ describe('the simulated network', () => {
     expect((arrivals.length - arrived.size) / MESSAGES).toBeCloseTo(0.1, 1);
   });
 
+  describe('messages that wait', () => {
+    /** Sends a vote and an entry before and after `end`, and returns them as they arrive. */
+    function sendAround(begin: (network: SimNetwork) => void, end: (network: SimNetwork) => void) {
+      const timeline = new Timeline();
+      const network = new SimNetwork(timeline, new Random(1));
+      const arrived: string[] = [];
+      const sendBoth = (round: number) => {
+        for (const type of ['vote', 'entry']) {
+          network.sendInOrder(1, 2, 'requests', '', () => arrived.push(`${type} ${round}`), type);
+        }
+        timeline.advance(100e6);
+        arrived.push('later');
+      };
+      begin(network);
+      sendBoth(1);
+      end(network);
+      sendBoth(2);
+      return arrived.join(', ');
+    }
+    const holdVotes = (network: SimNetwork) => network.holdType([LINK], 'vote');
+
+    test('are overtaken by other types, until they are released or all is healed', () => {
+      const expected = 'entry 1, later, vote 1, vote 2, entry 2, later';
+      expect(sendAround(holdVotes, (network) => network.releaseType([LINK], 'vote'))).toBe(
+        expected,
+      );
+      expect(sendAround(holdVotes, (network) => network.heal())).toBe(expected);
+    });
+
+    test('are lost if their link is cut when they are released', () => {
+      const cut = (network: SimNetwork) => {
+        network.block([LINK]);
+        network.releaseType([LINK], 'vote');
+      };
+      expect(sendAround(holdVotes, cut)).toBe('entry 1, later, later');
+    });
+
+    test('for a new connection keep their order', () => {
+      const reconnect = (network: SimNetwork) => network.reconnect(1, 2, 120);
+      expect(sendAround(reconnect, () => {})).toBe(
+        'later, vote 1, entry 1, vote 2, entry 2, later',
+      );
+    });
+  });
+
   describe('sendInOrder', () => {
     /** Sends one message per millisecond, on two connections in turn. */
     function sendInOrder(seed: number, during: (network: SimNetwork, message: number) => void) {

@@ -1,6 +1,7 @@
 import type { Scheduler, Timer } from '../base/clock.ts';
 import type { Endpoint, Link } from '../base/network.ts';
 import { hashOf, type Random } from '../base/random.ts';
+import { NS_PER_MS } from '../base/time.ts';
 import type { Loss } from '../contract/system.ts';
 
 /** How long a message takes in one direction: most of them, and the few that are late. */
@@ -49,7 +50,14 @@ interface Way {
   /** Whether a new connection is blocked or held. Those that exist may heal later. */
   isBlocked: boolean;
   isHeld: boolean;
+  /** How to send the messages that wait, by their type or by `RECONNECTING`. */
+  readonly waiting: Map<string | symbol, (() => void)[]>;
+  /** How many messages have had to wait since the start, with the same keys. */
+  readonly waited: Map<string | symbol, number>;
 }
+
+/** Messages of all types wait, because their receiver has restarted. */
+const RECONNECTING = Symbol('reconnecting');
 
 /** Returns the next random number below `limit`, for one message. */
 type Draw = (limit: number) => number;
@@ -75,12 +83,20 @@ export class SimNetwork {
   }
 
   /** Sends a message between nodes. It may be lost, duplicated or overtaken. */
-  sendMessage(from: Endpoint, to: Endpoint, carries: Carried, deliver: () => void): void {
-    const stream = this.#way(from, to, carries).main;
+  sendMessage(
+    from: Endpoint,
+    to: Endpoint,
+    carries: Carried,
+    deliver: () => void,
+    type = '',
+  ): void {
+    const way = this.#way(from, to, carries);
+    const stream = way.main;
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
     if (fate < LOST_PER_10K + 100 * dropPercent) return;
+    if (this.#keepWaiting(way, stream, type, deliver)) return;
     const isTwice = fate >= 10_000 - TWICE_PER_10K - 100 * duplicatePercent;
     this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver);
     if (isTwice) this.#deliverAgain(stream, draw(RESENT_US.to), deliver);
@@ -109,13 +125,14 @@ export class SimNetwork {
     carries: Carried,
     connection: string,
     deliver: () => void,
+    type = '',
   ): void {
     const way = this.#way(from, to, carries);
     const stream = connection === '' ? way.main : this.#connection(way, connection);
     const draw = drawsOf(stream);
     const { dropPercent, duplicatePercent, reorderMs } = stream.loss ?? NO_LOSS;
     const fate = draw(10_000);
-    if (fate < 100 * dropPercent) return;
+    if (fate < 100 * dropPercent || this.#keepWaiting(way, stream, type, deliver)) return;
     this.#deliver(stream, draw, draw(1000 * reorderMs + 1), deliver, reorderMs === 0);
     if (fate >= 10_000 - 100 * duplicatePercent) {
       this.#deliverAgain(stream, draw(RESENT_US.to), deliver);
@@ -164,6 +181,30 @@ export class SimNetwork {
     }
   }
 
+  /** Holds back the messages of one type, and lets all others pass. */
+  holdType(links: readonly Link[], type: string): void {
+    for (const { waiting } of this.#findWays(links)) waiting.set(type, waiting.get(type) ?? []);
+  }
+
+  /** @param jitterMs the held messages of each link go on after a random part of this time */
+  releaseType(links: readonly Link[], type: string, jitterMs = 0): void {
+    for (const way of this.#findWays(links)) this.#sendWaiting(way, type, jitterMs);
+  }
+
+  /** How many messages of this type were held on these links since the start. */
+  countHeld(links: readonly Link[], type: string): number {
+    return this.#findWays(links).reduce((sum, { waited }) => sum + (waited.get(type) ?? 0), 0);
+  }
+
+  /** A node has lost its connection to one that died. It keeps its messages until it has a new one. */
+  reconnect(from: Endpoint, to: Endpoint, afterMs: number): void {
+    for (const way of this.#findWays([{ from, to, carries: 'both' }])) {
+      if (way.waiting.has(RECONNECTING)) continue;
+      way.waiting.set(RECONNECTING, []);
+      this.#scheduler.after(NS_PER_MS * afterMs, () => this.#sendWaiting(way, RECONNECTING));
+    }
+  }
+
   disturb(links: readonly Link[], loss: Loss | null): void {
     for (const stream of this.#of(links)) stream.loss = loss;
   }
@@ -176,8 +217,33 @@ export class SimNetwork {
           Object.assign(stream, { isBlocked: false, latencyMs: 0, jitterMs: 0, loss: null });
           this.#release(stream);
         }
+        for (const key of [...each.waiting.keys()]) this.#sendWaiting(each, key);
       }
     }
+  }
+
+  /** @returns whether the message has to wait. It then meets the faults of the time when it goes on */
+  #keepWaiting(way: Way, stream: Stream, type: string, deliver: () => void): boolean {
+    if (way.waiting.size === 0 || stream.isBlocked) return false;
+    const key = way.waiting.has(type) ? type : RECONNECTING;
+    const waiting = way.waiting.get(key);
+    if (waiting === undefined) return false;
+    way.waited.set(key, (way.waited.get(key) ?? 0) + 1);
+    waiting.push(() => {
+      if (this.#keepWaiting(way, stream, type, deliver)) return;
+      this.#deliver(stream, drawsOf(stream), 0, deliver, true);
+    });
+    return true;
+  }
+
+  #sendWaiting(way: Way, key: string | symbol, jitterMs = 0): void {
+    const waiting = way.waiting.get(key) ?? [];
+    way.waiting.delete(key);
+    const sendAll = () => {
+      for (const send of waiting) send();
+    };
+    if (jitterMs === 0) sendAll();
+    else this.#scheduler.after(1000 * drawsOf(way.main)(1000 * jitterMs + 1), sendAll);
   }
 
   /** @param isOrdered whether no later message may arrive first */
@@ -254,7 +320,8 @@ export class SimNetwork {
 
   #makeWay(name: string): Way {
     const main = this.#makeStream(name);
-    return { name, main, others: new Map(), isBlocked: false, isHeld: false };
+    const lists = { others: new Map(), waiting: new Map(), waited: new Map() };
+    return { name, main, ...lists, isBlocked: false, isHeld: false };
   }
 
   /** A new connection meets the faults that are in force. */

@@ -30,6 +30,18 @@ export abstract class NetworkedCluster {
     this.network.release(links, jitterMs);
   }
 
+  async holdType(links: readonly Link[], type: string): Promise<void> {
+    this.network.holdType(links, type);
+  }
+
+  async releaseType(links: readonly Link[], type: string, jitterMs = 0): Promise<void> {
+    this.network.releaseType(links, type, jitterMs);
+  }
+
+  async countHeld(links: readonly Link[], type: string): Promise<number> {
+    return this.network.countHeld(links, type);
+  }
+
   async disturb(links: readonly Link[], loss: Loss | null): Promise<void> {
     this.network.disturb(links, loss);
   }

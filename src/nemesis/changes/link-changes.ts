@@ -13,7 +13,7 @@ interface Stop {
 /** What a fault does to links. */
 export type LinkEffect =
   | ({ readonly kind: 'block' } & Stop)
-  | ({ readonly kind: 'hold' } & Stop)
+  | ({ readonly kind: 'hold'; readonly type?: string | undefined } & Stop)
   | { readonly kind: 'slow'; readonly latencyMs: number; readonly jitterMs: number }
   | ({ readonly kind: 'lossy' } & Loss);
 
@@ -24,6 +24,8 @@ const LATE: readonly LinkEffect['kind'][] = ['slow', 'lossy'];
 interface StreamEffect {
   readonly stream: Stream;
   readonly kind: LinkEffect['kind'];
+  /** Of the messages that it affects. Default: all. */
+  readonly type?: string | undefined;
 }
 
 /**
@@ -34,7 +36,7 @@ interface StreamEffect {
 export class LinkChanges {
   readonly #cluster: Cluster;
   readonly #overlaps = new Overlaps<StreamEffect, LinkEffect>(
-    ({ stream, kind }) => `${kind} ${streamName(stream)}`,
+    ({ stream, kind, type = '' }) => `${kind} ${streamName(stream)} ${type}`,
   );
   /** When the last message of a stream that was slow or unreliable has arrived. */
   readonly #lateUntilNs = new Map<string, number>();
@@ -45,7 +47,8 @@ export class LinkChanges {
   }
 
   apply(fault: string, links: readonly Link[], effect: LinkEffect): Promise<void> {
-    const all = listStreams(links).map((stream) => ({ stream, kind: effect.kind }));
+    const type = effect.kind === 'hold' ? effect.type : undefined;
+    const all = listStreams(links).map((stream) => ({ stream, kind: effect.kind, type }));
     const first = this.#overlaps.begin(fault, all, effect);
     const changed = hasStrength(effect) ? all : first;
     const streams = changed.map(({ stream }) => stream);
@@ -70,6 +73,11 @@ export class LinkChanges {
         own.filter(({ stream }) => linkName(stream) === name),
       );
     }
+  }
+
+  /** How many messages of this type were held on these links since the start. */
+  async countHeld(links: readonly Link[], type: string): Promise<number> {
+    return (await this.#cluster.countHeld?.(listStreams(links), type)) ?? 0;
   }
 
   /** Everything that a fault affects at the moment. */
@@ -122,7 +130,10 @@ export class LinkChanges {
   async #do(streams: readonly Stream[], effect: LinkEffect): Promise<void> {
     if (streams.length === 0) return;
     if (effect.kind === 'block') return await this.#cluster.block(streams);
-    if (effect.kind === 'hold') return await this.#cluster.hold(streams);
+    if (effect.kind === 'hold') {
+      if (effect.type === undefined) return await this.#cluster.hold(streams);
+      return await this.#cluster.holdType?.(streams, effect.type);
+    }
     if (effect.kind === 'lossy') return await this.#cluster.disturb?.(streams, effect);
     await this.#cluster.slow(streams, effect.latencyMs, effect.jitterMs);
   }
@@ -131,7 +142,11 @@ export class LinkChanges {
     if (effect.kind === 'block') {
       return await this.#cluster.unblock(streams, effect.returnJitterMs);
     }
-    if (effect.kind === 'hold') return await this.#cluster.release(streams, effect.returnJitterMs);
+    if (effect.kind === 'hold') {
+      const { type, returnJitterMs } = effect;
+      if (type === undefined) return await this.#cluster.release(streams, returnJitterMs);
+      return await this.#cluster.releaseType?.(streams, type, returnJitterMs);
+    }
     if (effect.kind === 'lossy') return await this.#cluster.disturb?.(streams, null);
     await this.#cluster.unslow(streams);
   }

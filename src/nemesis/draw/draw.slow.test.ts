@@ -10,7 +10,8 @@ import { faultsOf } from '../testing/faults-of.ts';
 import { offerOf } from '../testing/offer.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
 import type { DrawOptions } from './options.ts';
-import type { Pace } from './timing.ts';
+import { drawOutages } from './outages.ts';
+import { type Pace, timingFor } from './timing.ts';
 
 const SEEDS = 100;
 const FIVE = [1, 2, 3, 4, 5];
@@ -31,8 +32,11 @@ function draw(seed: number, options: Partial<DrawOptions> = {}) {
   return bySeed[seed];
 }
 
-function forEachSeed(options: Partial<DrawOptions>, check: (faults: readonly Fault[]) => void) {
-  for (let seed = 0; seed < SEEDS; seed++) check(faultsOf(draw(seed, options)));
+function forEachSeed(
+  options: Partial<DrawOptions>,
+  check: (faults: readonly Fault[], seed: number) => void,
+) {
+  for (let seed = 0; seed < SEEDS; seed++) check(faultsOf(draw(seed, options)), seed);
 }
 
 const endMs = (fault: Fault) => fault.atMs + fault.forMs;
@@ -88,9 +92,20 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
     });
   });
 
-  test(`leaves time between outages, except in pairs and series of leader faults, for ${SEEDS} seeds`, () => {
-    forEachSeed(options, (faults) => {
-      const outages = faults.filter(isOutage);
+  test(`leaves time between outages, except in pairs, series and shapes, for ${SEEDS} seeds`, () => {
+    const timing = timingFor(faultPhaseMs, electionTimeoutMs);
+    forEachSeed(options, (faults, seed) => {
+      const groups = drawOutages(
+        new Random(seed).fork('outages'),
+        { ...DEFAULT, ...options },
+        timing,
+      );
+      const continuesShape = (fault: Fault) =>
+        groups.some(
+          ({ item, atMs, forMs }) =>
+            item.keepsTimes && fault.atMs > atMs && fault.atMs < atMs + forMs,
+        );
+      const outages = faults.filter((fault) => isOutage(fault) && !continuesShape(fault));
       const isShort = (fault: Fault) =>
         isAimedAtLeader(fault) && fault.forMs <= 3 * electionTimeoutMs + 1;
       for (const [i, fault] of outages.entries()) {
@@ -183,7 +198,7 @@ const DRAWN = {
   slow: ['leader', 'nodes'],
   hold: ['leader', 'node'],
   lossy: ['all'],
-  crash: ['all', 'leader', 'node'],
+  crash: ['all', 'leader', 'node', 'nodes'],
   'power-cut': ['all', 'leader', 'node'],
   ambush: ['all'],
   pause: ['leader', 'node'],

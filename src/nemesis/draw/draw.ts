@@ -28,13 +28,13 @@ const JITTER_PERCENT = 30;
  * at least two faults hit the leader for three longest election timeouts or more.
  *
  * Outages are separated by time to recover, except at a relentless pace, in a series of leader
- * faults, and if the second one waits for a moment (see `aimAtMoments`). Other kinds run in
- * parallel, each on its own schedule.
+ * faults, within a shape (see `drawShape`), and if the second one waits for a moment (see
+ * `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
  *
- * A majority of the nodes stays up and connected, with five exceptions that may stop all
+ * A majority of the nodes stays up and connected, with six exceptions that may stop all
  * operations: halves of an even cluster, short blackouts, a leader that sends but hears nothing, a
- * series of leader faults in a cluster of three or four nodes, and a partition while some nodes are
- * removed.
+ * series of leader faults in a cluster of three or four nodes, the shapes, and a partition while
+ * some nodes are removed.
  *
  * @param options with a fault phase of at least `shortestFaultPhaseMs`
  * @throws UsageError if there are too few nodes for one of the kinds
@@ -57,7 +57,8 @@ export function drawScenario(random: Random, options: DrawOptions): Scenario {
   const aimed = withBlackout(faults, options)
     .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, options.nodes)))
     .map((fault) => withJitter(jitter, fault, options));
-  const moments = aimAtMoments(random.fork('moments'), aimed, options);
+  const fixed = outages.filter(({ item }) => item.keepsTimes);
+  const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
   const scenario = timedScenario('drawn', aimed);
   const steps = scenario.steps.map((step, i) => {
     const fault = aimed[i];

@@ -7,6 +7,8 @@ import { averageMs, layOut, leastMs, type Slot, type Span, type Timing } from '.
 /** An entry of a schedule: one fault, or several that belong together. */
 export interface FaultGroup extends Span {
   readonly parts: readonly [Part, ...Part[]];
+  /** Whether its parts depend on each other's times, so that none may wait for a moment. */
+  readonly keepsTimes?: boolean;
 }
 
 export interface Part {

@@ -4,6 +4,7 @@ import { type Fault, getFaultType } from '../faults/list.ts';
 import { type ConditionName, getCondition } from '../scenario/conditions.ts';
 import type { Step } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
+import type { Slot } from './timing.ts';
 
 /** The percentage of outages that wait for a moment. */
 const WAITING_PERCENT = 60;
@@ -21,11 +22,13 @@ type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
  * series of leader faults, they never start before the previous outage is over.
  *
  * @param faults in the order of their times
+ * @param fixed the times in which faults must begin as they were drawn
  */
 export function aimAtMoments(
   random: Random,
   faults: readonly Fault[],
   { system, electionTimeoutMs }: DrawContext,
+  fixed: readonly Slot<unknown>[] = [],
 ): ReadonlyMap<Fault, Moment> {
   const canObserve = (name: ConditionName) =>
     getCondition(name).evidence.every((each) => system?.evidence.has(each) ?? true);
@@ -35,6 +38,7 @@ export function aimAtMoments(
   for (const [i, fault] of outages.entries()) {
     const fromMs = freeMs;
     freeMs = Math.max(freeMs, fault.atMs + fault.forMs);
+    if (fixed.some(({ atMs, forMs }) => fault.atMs >= atMs && fault.atMs < atMs + forMs)) continue;
     const before = outages[i - 1];
     if (before !== undefined && fault.atMs === fromMs) {
       if (canObserve(NEXT_LEADER)) moments.set(fault, untilNextLeader(before, electionTimeoutMs));

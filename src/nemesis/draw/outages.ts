@@ -13,6 +13,7 @@ import {
   placeGroups,
 } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
+import { drawShape } from './shapes.ts';
 import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of further outages that are pairs, if pairs are possible. */
@@ -50,12 +51,15 @@ export function drawOutages(
     second.draw(random, 'leader'),
     ...rest.map((source) => source.draw(random, 'any')),
   ];
+  let turn = 0;
   fill(groups, phase, () => {
     if (options.pace === 'relentless' && groups.length % OUTAGES_PER_REST === 0) {
       const [{ body }] = random.pick(sources).draw(random, 'any').parts;
       const lengthMs = 12 * options.electionTimeoutMs;
       return { parts: [{ body, to: 1 / 6 }], minMs: lengthMs, maxMs: lengthMs };
     }
+    const shape = drawShape(random.fork(`shape ${turn}`), options, sources, turn++);
+    if (shape !== null) return shape;
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
     const pair = random.chance(PAIR_PERCENT)
       ? drawPair(random, sources, options.nodes, timing)

@@ -134,6 +134,7 @@ export type SystemTraits = Pick<
   | 'evidence'
   | 'uncertainAbilities'
   | 'abilitiesOnRequest'
+  | 'messageTypes'
 >;
 
 /** The cluster that faults are drawn for. */

@@ -27,6 +27,9 @@ const KEYS = [1, 2, 5, 10, 20, 50];
 /** Clients must write after the faults. At usual rates, they may first read 150 times in a row. */
 const MIN_HEALED_OPERATIONS = { low: 100, usual: 250 };
 const FEW_KINDS_PERCENT = 25;
+/** Most mistakes in a Raft need one of these, and a program has time for few seeds. */
+const RAFT_KINDS: readonly FaultKind[] = ['partition', 'hold', 'power-cut', 'ambush'];
+const RAFT_KIND_PERCENT = 80;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
 const MAX_RELENTLESS_MS = 300_000;
 /**
@@ -112,14 +115,19 @@ export function drawLoad(
  * @param options with all kinds that the system supports
  */
 export function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
-  const { nodes } = options;
+  const { nodes, system } = options;
+  const percent = (kind: FaultKind) =>
+    system?.evidence.has('raft') === true && RAFT_KINDS.includes(kind) ? RAFT_KIND_PERCENT : 50;
   const possible = options.kinds.filter(
     (kind) => nodes.length >= (FAULT_TYPES[kind].drawing.nodesMin ?? 1),
   );
   const needsOthers = (kind: FaultKind) => FAULT_TYPES[kind].drawing.needsOthers === true;
   const [first, ...others] = random.shuffle(possible.filter((kind) => !needsOthers(kind)));
-  const chosen = first === undefined ? [] : [first, ...others.filter(() => random.chance(50))];
-  chosen.push(...possible.filter((kind) => needsOthers(kind) && random.fork(kind).chance(50)));
+  const chosen =
+    first === undefined ? [] : [first, ...others.filter((kind) => random.chance(percent(kind)))];
+  chosen.push(
+    ...possible.filter((kind) => needsOthers(kind) && random.fork(kind).chance(percent(kind))),
+  );
   // Slow links alone would show little of a store.
   const outages = kindsIn('outages', possible);
   if (outages.length > 0) {

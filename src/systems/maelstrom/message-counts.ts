@@ -72,19 +72,22 @@ export class MessageCounts {
 const MIN_MESSAGES = 200;
 /** A type of message is rare if its share is below 1 in this number. */
 const RARE_ONE_IN = 50;
-/** How often an ambush hits a node that sends one, in percent. */
-const AMBUSH_PERCENT = 30;
 
 /** Finds out which messages nodes hardly ever send each other, such as those of an election. */
 export class RareMessages {
   readonly #counts = new Map<string, number>();
   #total = 0;
 
-  /** @returns how often an ambush hits the sender of this message, in percent */
-  rateRarity(type: string): number {
+  /** The types of all messages so far. */
+  get types(): readonly string[] {
+    return [...this.#counts.keys()].sort();
+  }
+
+  /** @returns whether messages of this type are rare */
+  add(type: string): boolean {
     const count = (this.#counts.get(type) ?? 0) + 1;
     this.#counts.set(type, count);
     this.#total += 1;
-    return this.#total >= MIN_MESSAGES && count * RARE_ONE_IN < this.#total ? AMBUSH_PERCENT : 0;
+    return this.#total >= MIN_MESSAGES && count * RARE_ONE_IN < this.#total;
   }
 }

@@ -25,6 +25,7 @@ import {
 } from '../../simulator/machine.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
+import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
 import { BoundedFile, NodeLog } from './node-log.ts';
 import { setupRequests, usesKeys } from './operations.ts';
@@ -76,6 +77,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly #messages: BoundedFile | null;
   readonly #observer: ProgramObserver;
   readonly #ambush: Ambush;
+  readonly #rareMessages = new RareMessages();
   /** Nodes whose disk has failed since they started. They may stop because of it. */
   readonly #disksFailed = new Set<NodeId>();
   /** Nodes whose disk is full or about to fail just now. */
@@ -109,10 +111,13 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       this.#programs.set(id, this.#makeProgram(id, random.fork(`node ${id}`)));
     }
     this.#ambush = new Ambush(random.fork('ambush'), runtime.clock, {
-      crash: (id, losesUnsynced) => this.#strike(id, losesUnsynced),
+      crash: (id, losesUnsynced, mayBeStarting) => this.#strike(id, losesUnsynced, mayBeStarting),
       restart: (id) => void this.restart(id),
+      reconnect: (from, to, afterMs) => this.network.reconnect(from, to, afterMs),
     });
-    const rareMessages = new RareMessages();
+    config.watch?.listen?.((id, record) => noticeEvent(this.#ambush, id, record));
+    // Most rare messages of a Raft belong to elections, and its events show better moments in them.
+    const rare = config.watch ? 'part' : 'rareMessage';
     this.#router = new Router({
       clock: runtime.clock,
       random,
@@ -120,11 +125,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       nodes: new Map([...this.#programs.values()].map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#onMistake(id, problem),
       onSent: ({ from, to, body, text }) => {
-        this.#ambush.noticed(from.id, rareMessages.rateRarity(body.type));
         this.#messages?.write(
           `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
         );
-        return config.watch?.sent(from.id, to.id, body);
+        const onArrival = config.watch?.sent(from.id, to.id, body);
+        if (this.#rareMessages.add(body.type)) this.#ambush.noticed(from.id, rare);
+        return onArrival;
       },
     });
     this.#observer = new ProgramObserver(this.#programs, this.#router.counts, config.tellsLeader);
@@ -137,6 +143,11 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   /** Whether any node has written to its disk. */
   get hasWritten(): boolean {
     return [...this.#programs.values()].some(({ machine }) => machine.hasWritten);
+  }
+
+  /** The types of the messages that the nodes have sent each other. */
+  get messageTypes(): readonly string[] {
+    return this.#rareMessages.types;
   }
 
   /** What the programs call a node. */
@@ -288,10 +299,9 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   }
 
   /** Stops a node in the middle of its work. False if it is not up. */
-  #strike(id: NodeId, losesUnsynced: boolean): boolean {
+  #strike(id: NodeId, losesUnsynced: boolean, mayBeStarting: boolean): boolean {
     const program = this.#program(id);
-    // Somebody waits for the end of a start.
-    if (!program.isServing) return false;
+    if (!(mayBeStarting ? program.machine.isUp : program.isServing)) return false;
     const hasPower = program.machine.powerCut !== undefined;
     void (losesUnsynced && hasPower ? program.powerCut() : program.kill());
     this.#router.breakConnections(id);

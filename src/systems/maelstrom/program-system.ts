@@ -26,7 +26,7 @@ const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
 const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock'];
 
-const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'lossy'];
+const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'hold-type', 'lossy'];
 const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];
 /** After these, a correct node needs what it had on its disk. */
 const NEED_DISK: readonly Ability[] = ['crash', 'power-cut', 'disk', 'ambush'];
@@ -47,6 +47,8 @@ interface Capabilities {
   readonly hasDisk: boolean;
   /** Null or missing if they are not recognised as a Raft. */
   readonly raft?: RecognisedRaft | null;
+  /** Of the messages that they have sent each other. */
+  readonly messageTypes?: readonly string[];
 }
 
 /**
@@ -80,6 +82,7 @@ export async function programSystem(
     ...(capabilities.raft && { raft: describeRaft(capabilities.raft) }),
     // As processes, the time differs from one start to the next, and so would the faults of a seed.
     ...(isSimulated && failoverMs !== null && { failoverMs }),
+    ...(isSimulated && { messageTypes: weighMessageTypes(capabilities) }),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     workloads: isKeyValue ? ['register'] : [workload],
@@ -105,6 +108,17 @@ export async function programSystem(
         }
       : {}),
   };
+}
+
+/**
+ * The types of message that the seed may hold. Like `lossy`, that changes the order of messages, so
+ * only a Raft has any. Those of elections count three times, because other faults rarely delay them.
+ */
+function weighMessageTypes({ raft, messageTypes = [] }: Capabilities): readonly string[] {
+  if (!raft) return [];
+  const words =
+    raft.dialect && `${raft.dialect.voteLabel} ${raft.dialect.voteReply.kind}`.split(' ');
+  return messageTypes.flatMap((type) => (words?.includes(type) ? [type, type, type] : type));
 }
 
 function makeCluster(
@@ -160,7 +174,8 @@ async function probeCapabilities(
     // This comes last, because some programs end when they get a message that they do not know.
     const tellsLeader = await cluster.canTellLeader();
     const transfersLeadership = tellsLeader && (await cluster.canTransferLeadership());
-    return { usesLinks, hasDisk, tellsLeader, transfersLeadership, raft };
+    const { messageTypes } = cluster;
+    return { usesLinks, hasDisk, tellsLeader, transfersLeadership, raft, messageTypes };
   } finally {
     await cluster.stop();
   }

@@ -31,6 +31,8 @@ export interface ProgramWatch {
    * @returns false for an ordinary line, true for a state line, or what is wrong with a state line
    */
   printed(node: NodeId, line: string): boolean | string;
+  /** Sets the function that gets each event of Raft as it happens. */
+  listen?(listener: (node: NodeId, record: TraceRecord) => void): void;
   close(): void;
 }
 
@@ -54,6 +56,7 @@ export class RaftWatch implements ProgramWatch {
   readonly #states = new Map<NodeId, StateSource>();
   readonly #findNode: NodeFinder;
   readonly #nowNs: () => number;
+  #listener: (node: NodeId, record: TraceRecord) => void = () => {};
 
   /** @param nodesFolder null to keep the events in memory */
   constructor(
@@ -97,12 +100,17 @@ export class RaftWatch implements ProgramWatch {
     return true;
   }
 
+  listen(listener: (node: NodeId, record: TraceRecord) => void): void {
+    this.#listener = listener;
+  }
+
   close(): void {
     this.#events.flush();
   }
 
   #add(node: NodeId, record: TraceRecord): void {
     this.#events.add({ time: this.#nowNs(), node, ...record });
+    this.#listener(node, record);
   }
 }
 

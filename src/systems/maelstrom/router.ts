@@ -84,11 +84,12 @@ export class Router {
       const onArrival = onSent({ from, to: node, body, text });
       const carry = () => {
         this.counts.offered(from.id, node.id, carries);
-        this.network.sendInOrder(from.id, node.id, carries, connection, () => {
+        const arrive = () => {
           this.counts.received(from.id, node.id, carries);
           onArrival?.();
           node.deliver(this.#isKnown(src) ? src : from.name, text);
-        });
+        };
+        this.network.sendInOrder(from.id, node.id, carries, connection, arrive, body.type);
       };
       if (latencyMs === 0) carry();
       else clock.after(latencyMs * NS_PER_MS, carry);

@@ -2,6 +2,7 @@ import type { Ability, ClusterConfig, Evidence, System } from '../../contract/sy
 import { checkTraces } from '../../invariants/check-traces.ts';
 import { tracesIn } from '../../invariants/read-trace.ts';
 import { TraceMemory } from '../../invariants/write-trace.ts';
+import type { PeerMessage } from '../../node/peer-messages.ts';
 import { IMPOSSIBLE_ERRORS } from './client/impossible-errors.ts';
 import { nodeImageName } from './containers/node-image.ts';
 import { storeCluster } from './containers/store-cluster.ts';
@@ -43,6 +44,19 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
   'transfer',
   'membership',
 ]);
+const SIM_ABILITIES: readonly Ability[] = ['hold-type', 'lossy', 'disk', 'ambush'];
+const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
+  'voteRequest',
+  'voteReply',
+  'voteReply',
+  'preVoteReply',
+  'appendRequest',
+  'appendReply',
+  'timeoutNow',
+  'readIndexReply',
+  'snapshotRequest',
+  'snapshotReply',
+];
 const EVIDENCE: ReadonlySet<Evidence> = new Set<Evidence>([
   'leader',
   'clocks',
@@ -78,7 +92,8 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
   return {
     name: 'raft-kv',
     cluster,
-    abilities: cluster === 'sim' ? new Set([...ABILITIES, 'lossy', 'disk', 'ambush']) : ABILITIES,
+    abilities: cluster === 'sim' ? new Set([...ABILITIES, ...SIM_ABILITIES]) : ABILITIES,
+    ...(cluster === 'sim' && { messageTypes: MESSAGE_TYPES }),
     evidence: EVIDENCE,
     workloads: WORKLOADS,
     impossibleErrors: IMPOSSIBLE_ERRORS,

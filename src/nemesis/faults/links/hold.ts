@@ -1,6 +1,9 @@
 import { z } from 'zod';
+import { plural } from '../../../../checker/plural.ts';
+import type { Changes } from '../../changes/changes.ts';
 import { listStreams } from '../../targets/links.ts';
-import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
+import type { Scene } from '../../targets/target.ts';
+import { drawLeaderOrNode, type FaultType, type Plan, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
 import { stoppedEffect } from './effect.ts';
@@ -11,16 +14,27 @@ import { stoppedEffect } from './effect.ts';
  */
 export interface HoldFault extends Timed, LinkChoice, Return {
   readonly kind: 'hold';
+  /** Only messages of this type are held, and others overtake them. Default: all. */
+  readonly type?: string | undefined;
 }
 
 export const hold: FaultType<HoldFault> = {
   describe: 'Messages between nodes are held back, and arrive later in order.',
-  fields: z.strictObject({ ...linkChoice, ...returnFields }),
-  abilities: ['hold'],
+  fields: z.strictObject({ ...linkChoice, type: z.string().min(1).optional(), ...returnFields }),
+  abilities: ['hold', 'hold-type'],
   evidence: [],
   takes: null,
-  problem: stopProblem,
+  variantOf: ({ type }) => ({
+    ability: type === undefined ? 'hold' : 'hold-type',
+    field: 'type',
+    fix: 'Remove it, to hold all messages.',
+  }),
+  problem: (fault) =>
+    fault.type !== undefined && fault.from === 'clients'
+      ? "'type' is only for messages between nodes"
+      : stopProblem(fault),
   plan: (fault, scene, changes) => {
+    if (fault.type !== undefined) return planHoldType(fault, fault.type, scene, changes);
     const { links, nodes, phrase } = chooseLinks(fault, scene);
     const quietFromNs = changes.links.quietFromNs(listStreams(links));
     return {
@@ -48,3 +62,30 @@ export const hold: FaultType<HoldFault> = {
       },
   },
 };
+
+/** Nodes do not count messages by type, so the network says how many it has held. */
+function planHoldType(fault: HoldFault, type: string, scene: Scene, changes: Changes): Plan {
+  const { links, nodes, phrase } = chooseLinks(fault, scene);
+  let [before, held] = [0, 0];
+  return {
+    what: `held ${type} messages ${phrase}`,
+    nodes,
+    unseatsLeader: false,
+    apply: async () => {
+      before = await changes.links.countHeld(links, type);
+      const effect = { kind: 'hold', type, returnJitterMs: fault.jitter } as const;
+      await changes.links.apply(fault.id, links, effect);
+    },
+    heal: async () => {
+      await changes.links.end(fault.id, fault.lag);
+      held = (await changes.links.countHeld(links, type)) - before;
+    },
+    effect: () => ({
+      hadEffect: held > 0,
+      evidence:
+        held === 0
+          ? `no message of the type ${type} was sent`
+          : `${plural(held, 'message')} held back until the fault ended`,
+    }),
+  };
+}

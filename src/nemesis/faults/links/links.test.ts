@@ -36,6 +36,20 @@ describe('a hold', () => {
     expect(records[0]?.evidence).toMatch(/^\d+ messages held back until the fault ended$/);
   });
 
+  test('of one type lets other messages pass, and counts what it held', async () => {
+    const held = { kind: 'hold', target: 'all' } as const;
+    const { cluster, records } = await run(
+      { ...at(100, 500), ...held, type: 'appendRequest' },
+      { ...at(200, 300, 'f2'), ...held, type: 'timeoutNow' },
+    );
+    expect(cluster.calls).toEqual([]);
+    expect(records).toMatchObject([
+      { what: 'held appendRequest messages from and to all nodes', leaderChanged: true },
+      { hadEffect: false, evidence: 'no message of the type timeoutNow was sent' },
+    ]);
+    expect(records[0]?.evidence).toMatch(/^\d+ messages held back until the fault ended$/);
+  });
+
   test('heals link by link if it has a lag, and ends with its last link', async () => {
     const { cluster, records } = await run({
       ...at(100, 500),

@@ -11,16 +11,15 @@ import type {
   SessionOptions,
 } from '../../../contract/system.ts';
 import { TraceFiles, type TraceMemory } from '../../../invariants/write-trace.ts';
-import type { PeerMessage } from '../../../node/peer-messages.ts';
 import type { AdminOrder, AdminReply, Status } from '../../../node/protocol.ts';
 import type { ServerRules } from '../../../node/server.ts';
-import type { TraceRecord } from '../../../node/trace.ts';
 import { Ambush } from '../../../simulator/ambush.ts';
 import { SimNetwork } from '../../../simulator/network.ts';
 import { NetworkedCluster } from '../../../simulator/networked-cluster.ts';
 import { OpenRequests } from '../../../simulator/open-requests.ts';
 import { type DiskFailureRates, SimDisk } from '../../../simulator/sim-disk.ts';
 import { Timeline } from '../../../simulator/timeline.ts';
+import { noticeEvent } from '../../raft-moments.ts';
 import { openSession } from '../client/operations.ts';
 import type { StoreClient } from '../client/store-client.ts';
 import { MISTAKES } from '../mistakes.ts';
@@ -86,10 +85,9 @@ export class SimCluster extends NetworkedCluster implements Cluster {
       report: (node, promise) => this.#traces.write(node, this.clock.nowNs(), promise),
     });
     this.#ambush = new Ambush(random.fork('ambush'), this.clock, {
-      crash: (id, losesUnsynced) => {
+      crash: (id, losesUnsynced, mayBeStarting) => {
         const node = this.#node(id);
-        // Somebody waits for the end of a start.
-        if (!node.isServing) return false;
+        if (!(mayBeStarting ? node.isUp : node.isServing)) return false;
         if (losesUnsynced) node.powerCut();
         else node.kill();
         this.#open.breakAll(id);
@@ -99,6 +97,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         const node = this.#node(id);
         if (!node.isUp) node.start(() => {});
       },
+      reconnect: (from, to, afterMs) => this.network.reconnect(from, to, afterMs),
     });
     for (const id of config.nodes) {
       const node = new SimNode(serverConfigOf(config, id), random.fork(`node ${id}`), {
@@ -106,15 +105,17 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         send: (from, to, isReply, message) => {
           const received = this.#wire?.message(from, message) ?? deepFreeze(message);
           this.#promises.sent(from, to, message);
-          this.network.sendMessage(from, to, isReply ? 'replies' : 'requests', () => {
+          const arrive = () => {
             this.#promises.arrived(from, to, message);
-            this.#ambush.noticed(to, rateMessage(message));
+            if (message.type === 'snapshotRequest') this.#ambush.noticed(to, 'part');
             this.#node(to).receive(from, received);
-          });
+          };
+          const carries = isReply ? 'replies' : 'requests';
+          this.network.sendMessage(from, to, carries, arrive, message.type);
         },
         trace: (from, record) => {
           this.#promises.traced(from, record);
-          this.#ambush.noticed(from, rateEvent(record));
+          noticeEvent(this.#ambush, from, record);
           this.#traces.write(from, this.clock.nowNs(), record);
         },
         died: (from) => this.#open.breakAll(from),
@@ -224,7 +225,9 @@ export class SimCluster extends NetworkedCluster implements Cluster {
 
   async #startNode(id: NodeId): Promise<Error | null> {
     const node = this.#node(id);
-    return node.isUp ? null : await this.clock.wait<Error | null>((done) => node.start(done));
+    if (node.isUp) return null;
+    this.#ambush.leave(id);
+    return await this.clock.wait<Error | null>((done) => node.start(done));
   }
 
   #node(id: NodeId): SimNode {
@@ -232,17 +235,4 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     if (node === undefined) throw new RangeError(`there is no node ${id}`);
     return node;
   }
-}
-
-/** How often an ambush hits a node that does this, in percent. 0 if it is nothing rare. */
-const AMBUSH_PERCENT = { election: 15, truncation: 50, part: 10, snapshot: 80 };
-
-function rateEvent(record: TraceRecord): number {
-  if (record.ev === 'role' && record.role === 'leader') return AMBUSH_PERCENT.election;
-  if (record.ev === 'truncate') return AMBUSH_PERCENT.truncation;
-  return record.ev === 'install' || record.ev === 'restore' ? AMBUSH_PERCENT.snapshot : 0;
-}
-
-function rateMessage({ type }: PeerMessage): number {
-  return type === 'snapshotRequest' ? AMBUSH_PERCENT.part : 0;
 }

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { Random } from '../../base/random.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
+import type { Fault, FaultKind } from '../faults/list.ts';
+import { listFaultKinds } from '../kinds.ts';
+import { checkScenario } from '../scenario/check-scenario.ts';
+import { getTarget } from '../targets/fault-aim.ts';
+import { faultsOf } from '../testing/faults-of.ts';
+import { offerOf } from '../testing/offer.ts';
+import { drawScenario } from './draw.ts';
+
+const RAFT: SystemTraits = {
+  ...offerOf({ evidence: ['raft'] }),
+  cluster: 'sim',
+  messageTypes: ['vote'],
+};
+
+/** The faults of ten seeds. Each scenario can run, and has just the requested kinds. */
+function draw(system: SystemTraits, kinds: readonly FaultKind[]): readonly (readonly Fault[])[] {
+  const context = { system, nodes: [1, 2, 3], faultPhaseMs: 20_000 };
+  return Array.from({ length: 10 }, (_, seed) => {
+    const options = { ...context, kinds, electionTimeoutMs: 200, pace: 'hectic' } as const;
+    const scenario = drawScenario(new Random(seed), options);
+    checkScenario(scenario, context);
+    expect(listFaultKinds(scenario)).toEqual(kinds);
+    return faultsOf(scenario);
+  });
+}
+
+const holdsType = (fault: Fault) => fault.kind === 'hold' && fault.type !== undefined;
+
+test('each seed of a Raft program holds one type of message, and splits the nodes after a blackout', () => {
+  for (const faults of draw(RAFT, ['partition', 'hold', 'power-cut'])) {
+    expect(faults.some(holdsType)).toBe(true);
+    const blackouts = faults.filter((one) => one.kind === 'power-cut' && one.target === 'all');
+    const splits = faults.filter((one) => one.kind === 'partition' && one.groups !== undefined);
+    const rivals = splits.filter((split) =>
+      blackouts.some(({ atMs, forMs }) => atMs + forMs === split.atMs),
+    );
+    expect(rivals.length).toBeGreaterThanOrEqual(2);
+  }
+});
+
+test('no type of message is held if the system names none', () => {
+  expect(draw(offerOf(), ['hold', 'pause']).flat().filter(holdsType)).toEqual([]);
+});
+
+test('a node of any store sometimes crashes again just after its restart', () => {
+  const again = draw(offerOf({ evidence: [] }), ['crash']).flatMap((faults) =>
+    faults.filter((fault, i) => {
+      const next = faults[i + 1];
+      const upMs = (next?.atMs ?? 0) - fault.atMs - fault.forMs;
+      return next && upMs > 0 && upMs <= 100 && getTarget(next) === getTarget(fault);
+    }),
+  );
+  expect(again.length).toBeGreaterThan(10);
+});

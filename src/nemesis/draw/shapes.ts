@@ -1,0 +1,161 @@
+import type { Random } from '../../base/random.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { FaultGroup, FaultSource, Part } from './fault-group.ts';
+import type { DrawOptions } from './options.ts';
+
+/** Draws faults that belong together. Null if the requested kinds or the system cannot do it. */
+type Shape = (
+  random: Random,
+  options: DrawOptions,
+  sources: readonly FaultSource[],
+) => FaultGroup | null;
+
+const ALL = { target: 'all' } as const;
+
+/** The percentage of further outages that have a shape, if any is possible. */
+const SHAPE_PERCENT = 30;
+/** Late messages are listed twice, because each type of message needs its turn. */
+const SHAPES: readonly Shape[] = [
+  drawSecondOutage,
+  drawLateMessages,
+  drawLateMessages,
+  drawRivals,
+  drawPausedLeader,
+  drawRestartedVoters,
+];
+/** A program has time for few seeds, so each of them begins to draw with these. */
+const PROGRAM_SHAPES: readonly Shape[] = [drawRivals, drawLateMessages];
+
+/**
+ * Now and then draws a sequence of faults that is known to break stores, and that independent
+ * faults rarely form. Null otherwise.
+ *
+ * @param turn how often it was called before for this schedule
+ */
+export function drawShape(
+  random: Random,
+  options: DrawOptions,
+  sources: readonly FaultSource[],
+  turn: number,
+): FaultGroup | null {
+  const shapes = [
+    ...(options.system?.evidence.has('raft') === true ? PROGRAM_SHAPES.slice(turn, turn + 1) : []),
+    ...(random.chance(SHAPE_PERCENT) ? random.shuffle(SHAPES) : []),
+  ];
+  for (const shape of shapes) {
+    const group = shape(random, options, sources);
+    if (group !== null) return { ...group, keepsTimes: true };
+  }
+  return null;
+}
+
+/** A node goes down again while it starts, or while it catches up. */
+function drawSecondOutage(random: Random, options: DrawOptions): FaultGroup | null {
+  const kinds = listRestartKinds(options);
+  if (kinds.length === 0) return null;
+  const target = { node: random.pick(options.nodes) };
+  const from = 0.6 + random.pick([0.002, 0.01, 0.03, 0.1]);
+  return lasting(2, 5, options, [
+    { body: { kind: random.pick(kinds), target }, to: 0.6 },
+    { body: { kind: random.pick(kinds), target }, from },
+  ]);
+}
+
+/**
+ * One type of message is held while the leader is away for an election. So these messages arrive in
+ * a later term, or when their senders have given up. Often all links fail before that, so that
+ * no newer message of the same type arrives with them.
+ */
+function drawLateMessages(
+  random: Random,
+  options: DrawOptions,
+  sources: readonly FaultSource[],
+): FaultGroup | null {
+  const { kinds, nodes, system, electionTimeoutMs } = options;
+  const types = system?.messageTypes ?? [];
+  if (!kinds.includes('hold') || types.length === 0) return null;
+  const node = { node: random.pick(nodes) };
+  const links = random.chance(75) ? ALL : random.pick([{ from: node }, { to: node }]);
+  const jitter = random.between(1, Math.ceil(electionTimeoutMs / 2));
+  const [{ body }] = random.pick(sources).draw(random, 'leader').parts;
+  const parts: [Part, ...Part[]] = [
+    { body: { kind: 'hold', ...links, type: random.pick(types), jitter } },
+    { body, from: 0.05, to: 0.6 },
+  ];
+  if (kinds.includes('partition') && random.chance(60)) {
+    parts.push({ body: { kind: 'partition', ...ALL }, from: 0.6, to: 0.98 });
+  }
+  return lasting(4, 6, options, parts);
+}
+
+/**
+ * A few times in a row, all nodes restart, and two groups cannot reach each other. So both have a
+ * candidate for the same term, and the one node that reaches both decides.
+ */
+function drawRivals(random: Random, options: DrawOptions): FaultGroup | null {
+  const { kinds, nodes } = options;
+  const kind = kinds.includes('power-cut') ? 'power-cut' : 'crash';
+  if (!kinds.includes(kind) || !restartsAtOnce(options)) return null;
+  const count = random.between(2, 4);
+  const round = (i: number): [Part, ...Part[]] => {
+    const [, ...others] = random.shuffle(nodes);
+    const groups = [others.splice(0, others.length / 2), others];
+    const [from, backAt, to] = [i / count, (i + 0.1) / count, (i + 1) / count];
+    const blackout = { body: { kind, ...ALL }, from, to: backAt } as const;
+    if (!kinds.includes('partition') || nodes.length < 3) return [blackout];
+    return [blackout, { body: { kind: 'partition', groups }, from: backAt, to }];
+  };
+  const later = Array.from({ length: count - 1 }, (_, i) => round(i + 1));
+  return lasting(2 * count, 2.5 * count, options, [...round(0), ...later.flat()]);
+}
+
+/**
+ * The leader is paused until another one is elected, and then gets the answers that were on their
+ * way to it. See the scenario `stale-read-after-pause`.
+ */
+function drawPausedLeader(random: Random, options: DrawOptions): FaultGroup | null {
+  const { kinds, system, electionTimeoutMs } = options;
+  const reportsLeader = system?.evidence.has('leader') !== false;
+  if (!reportsLeader || !kinds.includes('hold') || !kinds.includes('pause')) return null;
+  const lag = random.between(1, Math.ceil(electionTimeoutMs / 4));
+  return lasting(4, 5, options, [
+    { body: { kind: 'hold', to: 'leader', lag } },
+    { body: { kind: 'pause', target: 'leader' }, from: 0.1, to: 0.95 },
+  ]);
+}
+
+/**
+ * One node misses the last heartbeats of a leader that is then cut off, and others restart. It asks
+ * for their votes while what they have promised to the leader still holds.
+ */
+function drawRestartedVoters(random: Random, options: DrawOptions): FaultGroup | null {
+  const kinds = listRestartKinds(options);
+  const [candidate = 0, , ...voters] = random.shuffle(options.nodes);
+  const canCut = options.kinds.includes('partition') && voters.length > 0;
+  if (kinds.length === 0 || !canCut || !restartsAtOnce(options)) return null;
+  const target = { nodes: voters.sort((a, b) => a - b) };
+  return lasting(3, 4, options, [
+    { body: { kind: 'partition', to: { node: candidate } }, to: 0.22 },
+    { body: { kind: 'partition', target: 'leader' }, from: 0.2 },
+    { body: { kind: random.pick(kinds), target }, from: 0.21, to: 0.24 },
+  ]);
+}
+
+/** Real nodes need longer to start than an election takes. */
+function restartsAtOnce({ system }: DrawOptions): boolean {
+  return system === undefined || getTraits(system).hasVirtualTime;
+}
+
+function listRestartKinds({ kinds }: DrawOptions): readonly ('crash' | 'power-cut')[] {
+  return kinds.filter((kind) => kind === 'crash' || kind === 'power-cut');
+}
+
+/** A group that lasts from `min` to `max` election timeouts. */
+function lasting(
+  min: number,
+  max: number,
+  { electionTimeoutMs }: DrawOptions,
+  parts: readonly [Part, ...Part[]],
+): FaultGroup {
+  return { parts, minMs: min * electionTimeoutMs, maxMs: Math.floor(max * electionTimeoutMs) };
+}
