@@ -17,7 +17,12 @@ claims:
   # Each run tells the store how far its clocks will be off at most, so leases are as long as they can be.
   - name: Reads by lease are linearizable while clocks keep the limit
     set: { reads: lease }
-    evidence: *evidence
+    # A lease matters only if its leader is replaced without noticing, or if a voter forgets its promise.
+    faults: [partition, hold, crash, pause, skew, transfer]
+    evidence:
+      operations: 200000
+      time: 1h
+      faults: { partition: 100, crash: 50, pause: 50, skew: 50, transfer: 20 }
 
   # The clock of the leader is slower than the store was told, so its lease ends too late.
   - name: Reads by lease are linearizable although a clock breaks the limit
