@@ -3,17 +3,23 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { skipsDocker } from '../containers/engine/testing/engine.ts';
-import { command, eventually, start } from './testing/command.ts';
+import { command, eventually, type Started, start } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 
 const isSkipped = await skipsDocker('runs in containers that end early');
 const { results, leftBehind, historyLines } = dockerRuns();
 
+/** Starts the smallest cluster, and waits until its clients are at work. */
+async function startRun(seed: number, ...options: readonly string[]): Promise<Started> {
+  const args = ['--cluster', 'docker', '--nodes', '3', '--results', results, '--seed', `${seed}`];
+  const child = start(['run', ...args, ...options]);
+  await eventually('the run records', () => historyLines(seed) > 500, 120_000);
+  return child;
+}
+
 describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   it('has its traces saved by clean, or kept in Docker if the results folder is gone', async () => {
-    const args = ['run', '--cluster', 'docker', '--results', results, '--seed', '504'];
-    const child = start([...args, '--nodes', '5']);
-    await eventually('the run records', () => historyLines(504) > 500, 120_000);
+    const child = await startRun(504);
     child.kill('SIGKILL');
     await child.ended;
     const name = readdirSync(results).find((folder) => folder.endsWith('-seed504')) ?? 'missing';
@@ -21,7 +27,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
     renameSync(folder, moved);
     expect((await command('clean')).stdout).toMatch(new RegExp(`traces of ${name}.* is gone`));
     // Each node has a volume with its data, and one with its trace.
-    expect(await leftBehind()).toHaveLength(10);
+    expect(await leftBehind()).toHaveLength(6);
     process.env.DOCKER_HOST = 'unix:///no-engine';
     const reported = await command('report', moved);
     delete process.env.DOCKER_HOST;
@@ -40,8 +46,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   });
 
   it('removes everything at once when it is interrupted twice', async () => {
-    const child = start(['run', '--cluster', 'docker', '--results', results, '--seed', '502']);
-    await eventually('the run records', () => historyLines(502) > 500, 120_000);
+    const child = await startRun(502);
     child.kill('SIGINT');
     await new Promise((resolve) => setTimeout(resolve, 300));
     child.kill('SIGINT');
@@ -52,17 +57,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   });
 
   it('is an error when Toxiproxy stops, and keeps the history', async () => {
-    const child = start([
-      'run',
-      '--cluster',
-      'docker',
-      '--results',
-      results,
-      '--seed',
-      '503',
-      '--json',
-    ]);
-    await eventually('the run records', () => historyLines(503) > 500, 120_000);
+    const child = await startRun(503, '--json');
     const run = readdirSync(results).find((folder) => folder.endsWith('-seed503'));
     const ofRun = ['--filter', `label=splitbrain.run=${run}`, '--filter', 'name=toxiproxy'];
     const { stdout: proxies } = await execa('docker', ['ps', '--quiet', ...ofRun]);
