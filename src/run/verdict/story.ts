@@ -89,7 +89,10 @@ export function findStaleRead(
   reads: readonly string[],
 ): WrongRead | null {
   const wrong = answers.at(-1);
-  if (wrong?.node === undefined || findMissedWrite(answers, reads) === undefined) return null;
+  if (wrong?.node === undefined || !reads.includes(wrong.f)) return null;
+  // Another read may have seen a write whose own answer never came.
+  const hasEarlierRead = answers.slice(0, -1).some(({ f }) => reads.includes(f));
+  if (!hasEarlierRead && findMissedWrite(answers, reads) === undefined) return null;
   const { node, process, time: answeredNs = 0 } = wrong;
   const call = history.findLast(
     ({ type, process: caller, time = 0 }) =>

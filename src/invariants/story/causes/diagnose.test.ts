@@ -42,7 +42,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'lost power right after its answer. No node was seen to lose a term or an entry',
+    'lost power, perhaps right after its answer. No node was seen to lose a term or an entry',
     (script, restart) => {
       elect(script);
       restart(3, true);
@@ -68,6 +68,15 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     (script) => {
       script.append(1, 3, 1, [0, 0], [1])();
       script.askVote(3, 2, 2, [1, 1]);
+    },
+  ],
+  [
+    'keeps entries whose term conflicts',
+    (script) => {
+      script.append(1, 3, 1, [2, 1], [1, 1]);
+      script.askVote(2, 1, 2, [2, 1])();
+      script.append(2, 3, 2, [2, 1], [2])();
+      script.askVote(3, 2, 3, [4, 1]);
     },
   ],
   [
@@ -215,7 +224,7 @@ test('of two states, the part that differs is named', () => {
 });
 
 test.each([
-  [1, 'n2 already led term 2 when n1 answered as the leader of term 1'],
+  [1, 'n2 already led term 2 when n1, last seen as the leader of term 1, answered'],
   [2, 'n2 was not yet seen to commit an entry of its own term 2'],
   [3, 'n3 did not lead when it answered'],
 ])('a stale read from node %i is explained by what that node was', (node, guess) => {
@@ -224,6 +233,16 @@ test.each([
   const wrongRead = { node, calledNs: 5, answeredNs: 6 };
   const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 6, wrongRead });
   expect(advice?.look).toContain(guess);
+});
+
+test('a wrong read that waited for new entries points at the state', () => {
+  const lines = listStateLines(
+    [1, 1, { ev: 'role', role: 'leader' }],
+    [2, 1, { ev: 'acknowledge', index: 1 }],
+  );
+  const wrongRead = { node: 2, calledNs: 1, answeredNs: 2 };
+  const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 2, wrongRead });
+  expect(advice?.look).toContain('executed twice');
 });
 
 test('a broken rule is told, even if clients saw a violation earlier', () => {

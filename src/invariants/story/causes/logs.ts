@@ -15,11 +15,16 @@ export function diagnoseLostEntries({ events }: Finding, records: Records): Diag
       .list('acknowledge', held.node, held.time)
       .find(({ term, index }) => term === held.term && index > end.index) ?? held;
   const isExactCut = late?.cause?.lastIndex === end.index;
+  const hasOldTail = 'index' in held && end.index >= held.index && end.term < held.term;
   const guesses = [
+    ...listFitting([
+      hasOldTail,
+      `The log of ${records.name(held.node)} is long enough, but still ends with an entry of the older term ${end.term}. So it probably keeps entries whose term conflicts with those of a request${restarts.length > 0 ? ', at least on its disk' : ''}. It must remove them, and all that follow.`,
+    ]),
     ...(late && (isExactCut || restarts.length === 0) ? [guessCut(records, late)] : []),
     ...guessLoss(records, 'acknowledged entries stay', firstLost, restarts),
     ...listFitting([
-      restarts.length === 0 && late === undefined,
+      restarts.length === 0 && late === undefined && !hasOldTail,
       `${records.name(held.node)} did not restart, and no later leader lacked the entry. So it probably cuts its log for a request that has no conflicting entry, such as a heartbeat or a request that it refuses.`,
     ]),
   ];

@@ -41,7 +41,7 @@ export function guessLoss(
           `${ranOn}, and then crashed ${crash}. So it probably does not write ${what} when it answers, or does not read that back at the start.`,
         ]
       : [
-          `${name} crashed right after its answer, ${crash}. So ${tooLate}.`,
+          `${name} crashed, perhaps right after its answer. That was ${crash}. So ${tooLate}.`,
           ...(rule === 'acknowledged entries stay'
             ? []
             : [`It may not write ${what} at all, or not read that back at the start.`]),
@@ -62,7 +62,7 @@ export function guessLoss(
   const onlyPower = 'No loss was seen after a plain crash, which keeps unsynced writes.';
   const stop = hasLivedOn
     ? `${ranOn}, and then lost power.`
-    : `${name} lost power right after its answer.`;
+    : `${name} lost power, perhaps right after its answer.`;
   const unsynced = hasLivedOn ? noSync : `${noSync}, or answers before the fsync is done`;
   const hasOtherLosses = records
     .listRestartsIn(...RULES.filter((other) => other !== rule))

@@ -3,6 +3,9 @@ import type { WrongRead } from '../../../contract/trace-check.ts';
 import type { Line } from '../../events.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
 
+const WRONG_STATE =
+  'New entries were acknowledged between the call and the answer, and no rule of Raft was seen to break. So the read may have gone through the log, and the state is wrong: a request that the network or a client repeated is probably executed twice (§8), or a follower commits beyond the last entry of a request.';
+
 /** For a read that missed a write although no rule was broken: what its node knew meanwhile. */
 export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | null {
   const { node, answeredNs } = read;
@@ -15,7 +18,17 @@ export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | nul
   // A leader may learn of its successor while the answer is on its way.
   const own = roles.findLast(({ time }) => time <= read.calledNs);
   const led = [own, roles.at(-1)].find((line) => line?.role === 'leader');
-  return led ? diagnoseLeader(read, led, latest, records) : diagnoseFollower(read, latest, records);
+  const { clues, guesses } = led
+    ? diagnoseLeader(read, led, latest, records)
+    : diagnoseFollower(read, latest, records);
+  const replicated = records
+    .list('acknowledge', led ? null : node, answeredNs)
+    .find(
+      ({ time, term, isHeartbeat }) =>
+        time >= read.calledNs && !isHeartbeat && term === (led ?? latest).term,
+    );
+  if (replicated === undefined) return { clues, guesses };
+  return { clues: [...clues, ...records.tell(replicated)], guesses: [WRONG_STATE, ...guesses] };
 }
 
 function diagnoseFollower(
@@ -26,9 +39,12 @@ function diagnoseFollower(
   const name = records.name(node);
   const last = records.list('acknowledge', node, answeredNs).at(-1);
   const reason = `${name} did not lead when it answered`;
+  const restart = records
+    .list('start', node, answeredNs)
+    .findLast(({ time }) => time > leader.time);
   const isUntouched = last !== undefined && last.time < calledNs;
   return {
-    clues: records.tell(leader, last ?? records.list('commit', node, answeredNs).at(-1)),
+    clues: records.tell(leader, restart, last ?? records.list('commit', node, answeredNs).at(-1)),
     guesses: listFitting(
       [
         isUntouched,
@@ -56,7 +72,7 @@ function diagnoseLeader(
   const lastAnswers = [...new Map(answers.map((line) => [line.node, line])).values()];
   const commit = records.list('commit', node, answeredNs).findLast((line) => line.term === term);
   const isDeposed = latest.term > term;
-  const deposed = `${records.name(latest.node)} already led term ${latest.term} when ${name} answered as the leader of term ${term}`;
+  const deposed = `${records.name(latest.node)} already led term ${latest.term} when ${name}, last seen as the leader of term ${term}, answered`;
   const confirmed = lastAnswers.filter(isDuring).length;
   const count =
     led.source === 'messages'

@@ -62,17 +62,23 @@ function isOwnVote(line: TraceLine): boolean {
 }
 
 /** For `election restriction`. */
-export function diagnoseBadVote({ events, entry }: Finding, records: Records): Diagnosis | null {
+export function diagnoseBadVote(finding: Finding, records: Records): Diagnosis | null {
+  const bad = readBadVote(finding);
+  if (bad === null) return null;
+  const { lines, guesses } = examineVoter(records, bad);
+  const candidate = finding.events.at(-2);
+  return {
+    clues: [...records.tell(bad.shown, ...lines, candidate), ...records.tellWrong(bad.vote)],
+    guesses,
+  };
+}
+
+function readBadVote({ events, entry }: Finding): BadVote | null {
   const [vote, candidate, shown] = events.toReversed();
   if (vote?.ev !== 'vote' || candidate?.ev !== 'role' || entry === undefined) return null;
   const { index = candidate.lastIndex, entryTerm = candidate.lastTerm } = { ...vote.cause };
   const offered = findLogEnd({ lastIndex: index, lastTerm: entryTerm });
-  if (offered === null) return null;
-  const voter = examineVoter(records, { shown, vote, own: entry, offered });
-  return {
-    clues: [...records.tell(shown, ...voter.lines, candidate), ...records.tellWrong(vote)],
-    guesses: voter.guesses,
-  };
+  return offered && { shown, vote, own: entry, offered };
 }
 
 /** For `leader completeness`: some node of the new majority had the entry. */
@@ -116,7 +122,7 @@ function examineVoter(records: Records, { shown, vote, own, offered }: BadVote) 
     ...(shown ? guessLoss(records, 'acknowledged entries stay', shown, restarts) : []),
     ...(late ? [guessCut(records, late)] : []),
   ];
-  const comparison = isOwnVote(vote) ? [] : [guessComparison(own, offered)];
+  const comparison = isOwnVote(vote) ? [] : [guessComparison(own, offered, records)];
   const hasLost = records.listFindings('acknowledged entries stay').length > 0;
   return {
     lines: [...restarts, late],
@@ -124,8 +130,13 @@ function examineVoter(records: Records, { shown, vote, own, offered }: BadVote) 
   };
 }
 
-function guessComparison(own: LogEnd, offered: LogEnd): string {
+function guessComparison(own: LogEnd, offered: LogEnd, records: Records): string {
   const ends = `(${nameEntry(offered)}, against ${nameEntry(own)})`;
+  const all = records.listFindings('election restriction').flatMap((one) => readBadVote(one) ?? []);
+  const hasEqualTerms = new Set(all.map((one) => one.own.term === one.offered.term));
+  if (hasEqualTerms.size > 1) {
+    return `The candidate’s log is behind ${ends}. In this run, votes went to logs with a lower last term, and also to shorter logs with the same term. So the voter probably does not compare the logs at all, or not with its own last entry.`;
+  }
   if (offered.term === own.term) {
     return `The candidate’s log has the same last term, but is shorter ${ends}. So the voter probably does not compare lastLogIndex with its own last index when the terms are equal.`;
   }
