@@ -154,7 +154,9 @@ function learnLog(
 ): LogDialect | null {
   const { appends } = first;
   const ends = appends.map(getLastIndex);
-  const emptyIndex = Math.min(...appends.map((one) => getNumber(one, 'prevLogIndex')));
+  // Some heartbeats name entry 0, whatever the log has.
+  const withEntries = appends.filter((one) => getEntries(one).length > 0);
+  const emptyIndex = Math.min(...withEntries.map((one) => getNumber(one, 'prevLogIndex')));
   const lastIndexOffset = getNumber(vote, 'lastLogIndex') - emptyIndex;
   const next = findNextCampaign(sample, first, vote.label);
   const isCalibrated =

@@ -264,6 +264,19 @@ test('if replies do not say what they acknowledge, only the rules of elections a
   });
 });
 
+test('logs are understood if they begin with an entry, and heartbeats name entry 0', () => {
+  const spell: Spelling = (body) => {
+    const shift = (name: string) => (name in body ? { [name]: Number(body[name]) + 1 } : {});
+    const names = ['prevLogIndex', 'lastLogIndex', 'matchIndex'];
+    return Object.assign({ ...body }, ...names.map(shift));
+  };
+  const prelude = (script: Script) => {
+    script.askVote(1, 2, 1, [0, 0])();
+    script.append(1, 2, 1, [-1, 0], []);
+  };
+  expect(learn({ spell, prelude })?.log).toMatchObject({ emptyIndex: 1, lastIndexOffset: 0 });
+});
+
 test('a flag in the replies to heartbeats does not hide the other replies', () => {
   let last: unknown;
   const spell: Spelling = (body) => {

@@ -133,7 +133,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         return onArrival;
       },
     });
-    this.#observer = new ProgramObserver(this.#programs, this.#router.counts, config.tellsLeader);
+    this.#observer = new ProgramObserver(
+      this.#programs,
+      this.#router.counts,
+      config.tellsLeader,
+      (id) => config.watch?.findTerm?.(id),
+    );
   }
 
   protected get network(): SimNetwork {

@@ -11,14 +11,20 @@ export class ProgramObserver {
   readonly #programs: ReadonlyMap<NodeId, ProgramNode>;
   readonly #counts: MessageCounts;
   readonly #tellsLeader: boolean;
+  readonly #findTerm: (node: NodeId) => number | undefined;
   readonly #terms = new LeaderTerms();
 
-  /** @param tellsLeader whether the programs answer `leads` */
+  /**
+   * @param tellsLeader whether the programs answer `leads`
+   * @param findTerm a node's real term. Without it, changes of the leader are counted as terms
+   */
   constructor(
     programs: ReadonlyMap<NodeId, ProgramNode>,
     counts: MessageCounts,
     tellsLeader: boolean,
+    findTerm: (node: NodeId) => number | undefined,
   ) {
+    this.#findTerm = findTerm;
     this.#programs = programs;
     this.#counts = counts;
     this.#tellsLeader = tellsLeader;
@@ -36,7 +42,7 @@ export class ProgramObserver {
       const status: NodeStatus = {
         node: id,
         incarnation: program.starts,
-        ...(this.#tellsLeader && this.#describeRole(leads.get(id) ?? null, terms.get(id))),
+        ...(this.#tellsLeader && this.#describeRole(id, leads.get(id) ?? null, terms.get(id))),
         ...(clock && { clock }),
         ...(hasTraffic && {
           links: this.#counts.links(id, [...this.#programs.keys()]),
@@ -63,12 +69,12 @@ export class ProgramObserver {
   }
 
   #describeRole(
+    node: NodeId,
     leads: boolean | null,
-    term: number | undefined,
+    countedTerm = 0,
   ): Pick<NodeStatus, 'role' | 'term'> {
     if (leads === null) return { role: 'unknown' };
-    return leads
-      ? { role: 'leader', term: term ?? 0 }
-      : { role: 'follower', term: this.#terms.latest };
+    const term = this.#findTerm(node) ?? (leads ? countedTerm : this.#terms.latest);
+    return { role: leads ? 'leader' : 'follower', term };
   }
 }

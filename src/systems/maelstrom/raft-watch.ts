@@ -33,6 +33,8 @@ export interface ProgramWatch {
   printed(node: NodeId, line: string): boolean | string;
   /** Sets the function that gets each event of Raft as it happens. */
   listen?(listener: (node: NodeId, record: TraceRecord) => void): void;
+  /** The highest term that the node has shown, if that is known. */
+  findTerm?(node: NodeId): number | undefined;
   close(): void;
 }
 
@@ -54,6 +56,7 @@ export class RaftWatch implements ProgramWatch {
   readonly #events: ObservedEvents;
   readonly #messages: MessageSource | null;
   readonly #states = new Map<NodeId, StateSource>();
+  readonly #terms = new Map<NodeId, number>();
   readonly #findNode: NodeFinder;
   readonly #nowNs: () => number;
   #listener: (node: NodeId, record: TraceRecord) => void = () => {};
@@ -104,11 +107,17 @@ export class RaftWatch implements ProgramWatch {
     this.#listener = listener;
   }
 
+  findTerm(node: NodeId): number | undefined {
+    return this.#terms.get(node);
+  }
+
   close(): void {
     this.#events.flush();
   }
 
   #add(node: NodeId, record: TraceRecord): void {
+    if (record.ev !== 'gap')
+      this.#terms.set(node, Math.max(record.term, this.#terms.get(node) ?? 0));
     this.#events.add({ time: this.#nowNs(), node, ...record });
     this.#listener(node, record);
   }
