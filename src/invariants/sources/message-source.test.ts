@@ -177,6 +177,11 @@ const CORRECT: Readonly<Record<string, Play>> = {
     script.append(2, 1, 2, [3, 2], [], 3)();
     script.append(1, 3, 1, [2, 1], [], 3);
   },
+  'a thread sends its old term with a commit index of its own later term': (script) => {
+    script.askVote(1, 3, 2, [2, 1])();
+    script.append(1, 3, 2, [2, 1], [2], 2)();
+    script.append(1, 2, 1, [2, 1], [], 3);
+  },
   'a snapshot is inside a request': (script) => {
     script.append(1, 2, 1, [2, 1], [1, 1], 2)();
     const request = {

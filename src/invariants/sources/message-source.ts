@@ -24,7 +24,7 @@ interface SeenNode {
   promisedTerm: number;
   /** `promisedTerm` when its process started. */
   startTerm: number;
-  /** The highest term of the AppendEntries requests that have reached it. */
+  /** The highest term of the leaders whose entries or snapshots may have reached it. */
   receivedTerm: number;
   /** The term in which it was last seen as a candidate or a leader; null for a follower. */
   activeTerm: number | null;
@@ -140,8 +140,8 @@ export class MessageSource {
       this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: node.id });
     }
     this.#lastIndex = Math.max(this.#lastIndex, getLastIndex(request));
-    // A thread may combine its old term with a commit index that a later leader has sent.
-    if (commitOffset === null || term < node.receivedTerm) return;
+    // A thread may combine its old term with a commit index of a later leader, which may be this node.
+    if (commitOffset === null || term < Math.max(node.receivedTerm, node.promisedTerm)) return;
     const index = getNumber(request, 'leaderCommit') - commitOffset;
     if (index <= Math.max(0, node.commits.get(term) ?? 0)) return;
     node.commits.set(term, index);
@@ -225,8 +225,10 @@ export class MessageSource {
   #sendOther(node: SeenNode, to: SeenNode, message: ReadMessage): void {
     const term = getNumber(message, 'term');
     // It may be a snapshot.
-    if (node.commits.has(term) || node.campaigns.has(term))
+    if (node.commits.has(term) || node.campaigns.has(term)) {
       to.possibleLog.allowAnyUpTo(Math.max(this.#lastIndex, getLastIndex(message)));
+      to.receivedTerm = Math.max(to.receivedTerm, term);
+    }
     if (this.#dialect.labels.has(message.label) || isPreVote(message)) return;
     const mayAskForVote = hasNumber(message, 'lastLogIndex') && !node.commits.has(term);
     if (mayAskForVote) node.possibleLog.lead(term);
