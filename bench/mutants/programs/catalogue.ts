@@ -57,12 +57,18 @@ const GO: readonly Entry[] = [
   ],
 ];
 
+/** Some mistakes do no harm while each request reaches to the end of the leader's log. */
+const SMALL_BATCHES = ['server.ts', 'MAX_ENTRIES = 1000', 'MAX_ENTRIES = 4'] as const;
+
 const TYPESCRIPT: readonly Entry[] = [
   [
     'It writes its log, but does not call fsync.',
     ['disk.ts', '    fs.fsyncSync(this.#file);\n', ''],
   ],
-  ['It does not sync the folder after a rename.', ['disk.ts', '    fs.fsyncSync(folder);\n', '']],
+  [
+    'A leader counts acknowledgements of its earlier terms.',
+    ['server.ts', "'leader' || term !== this.disk.currentTerm", "'leader'"],
+  ],
   [
     'A voter wants a later term or a longer log, whichever it gets.',
     [
@@ -96,12 +102,14 @@ const TYPESCRIPT: readonly Entry[] = [
     ],
   ],
   [
-    'A follower commits up to the end of its log, not of the request.',
+    'A follower commits up to the end of its log, not of the request (4 entries a request).',
+    SMALL_BATCHES,
     ['server.ts', 'Math.min(leaderCommit, matchIndex)', 'Math.min(leaderCommit, this.lastIndex)'],
   ],
   ['A leader sorts indexes as text.', ['server.ts', '.sort((a, b) => b - a)', '.sort().reverse()']],
   [
-    'A follower acknowledges its whole log, not the request.',
+    'A follower acknowledges its whole log, not the request (4 entries a request).',
+    SMALL_BATCHES,
     ['server.ts', 'success: true, matchIndex }', 'success: true, matchIndex: this.lastIndex }'],
   ],
 ];
