@@ -14,6 +14,7 @@ const RAFT: SystemTraits = {
   cluster: 'sim',
   messageTypes: ['vote'],
 };
+const RAFT_WITH_LEADER = { ...RAFT, ...offerOf({ evidence: ['raft', 'leader'] }) };
 
 /** The faults of ten seeds. Each scenario can run, and has just the requested kinds. */
 function draw(system: SystemTraits, kinds: readonly FaultKind[]): readonly (readonly Fault[])[] {
@@ -38,6 +39,13 @@ test('each seed of a Raft program holds one type of message, and splits the node
       blackouts.some(({ atMs, forMs }) => atMs + forMs === split.atMs),
     );
     expect(rivals.length).toBeGreaterThanOrEqual(2);
+  }
+});
+
+test('each seed of a Raft program cuts off four leaders in a row', () => {
+  for (const faults of draw(RAFT_WITH_LEADER, ['partition'])) {
+    const cuts = faults.filter((fault) => getTarget(fault) === 'leader' && fault.forMs <= 400);
+    expect(cuts.length).toBeGreaterThanOrEqual(4);
   }
 });
 

@@ -24,7 +24,7 @@ const SHAPES: readonly Shape[] = [
   drawRestartedVoters,
 ];
 /** A program has time for few seeds, so each of them begins to draw with these. */
-const PROGRAM_SHAPES: readonly Shape[] = [drawRivals, drawLateMessages];
+const PROGRAM_SHAPES: readonly Shape[] = [drawDivergingLogs, drawRivals, drawLateMessages];
 
 /**
  * Now and then draws a sequence of faults that is known to break stores, and that independent
@@ -44,9 +44,22 @@ export function drawShape(
   ];
   for (const shape of shapes) {
     const group = shape(random, options, sources);
-    if (group !== null) return { ...group, keepsTimes: true };
+    if (group !== null) return { keepsTimes: true, ...group };
   }
   return null;
+}
+
+/**
+ * One leader after the other is cut off as soon as it is elected. Each goes on appending entries
+ * that nobody else gets, and returns when the others elect the next one.
+ */
+function drawDivergingLogs(random: Random, options: DrawOptions): FaultGroup | null {
+  if (!options.kinds.includes('partition')) return null;
+  const count = random.between(4, 7);
+  const body = { kind: 'partition', target: 'leader' } as const;
+  const cut = (i: number): Part => ({ body, from: i / count, to: (i + 1) / count });
+  const later = Array.from({ length: count - 1 }, (_, i) => cut(i + 1));
+  return { ...lasting(1.5 * count, 2 * count, options, [cut(0), ...later]), keepsTimes: false };
 }
 
 /** A node goes down again while it starts, or while it catches up. */
@@ -157,5 +170,6 @@ function lasting(
   { electionTimeoutMs }: DrawOptions,
   parts: readonly [Part, ...Part[]],
 ): FaultGroup {
-  return { parts, minMs: min * electionTimeoutMs, maxMs: Math.floor(max * electionTimeoutMs) };
+  const toMs = (timeouts: number) => Math.floor(timeouts * electionTimeoutMs);
+  return { parts, minMs: toMs(min), maxMs: toMs(max) };
 }
