@@ -56,6 +56,8 @@ interface MaybeLogEnd {
 interface StateAt {
   readonly index: number;
   readonly stateHash: string;
+  /** A summary of each part of the state. It only shows where two states differ. */
+  readonly stateParts?: Readonly<Record<string, number>>;
 }
 
 /** Events about terms, votes and commits. Every source has some of them. */
@@ -147,6 +149,13 @@ type EntryEvent =
       readonly configuration: Configuration;
     }
   | { readonly ev: 'transfer'; readonly to: NodeId }
+  /** The leader confirmed reads by a round of heartbeats. Each follower had answered some round. */
+  | {
+      readonly ev: 'read';
+      readonly index: number;
+      readonly round: number;
+      readonly answers: readonly (readonly [follower: NodeId, round: number])[];
+    }
   /** The leader served reads at `index` under its lease. */
   | { readonly ev: 'lease'; readonly index: number }
   /** The simulator saw a message that broke a promise to other nodes. */

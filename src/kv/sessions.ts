@@ -40,6 +40,10 @@ export class Sessions {
     return this.#timeMs;
   }
 
+  get checksum(): number {
+    return this.#sessions.checksum;
+  }
+
   /** Advances the replicated time to that of a leader. Removes expired sessions once per minute. */
   advanceTime(atMs: number): void {
     const timeMs = this.#rules.replicatedTimeMs(this.#timeMs, atMs);

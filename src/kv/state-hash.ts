@@ -6,11 +6,17 @@ export class HashedMap<K, V> {
   readonly #map = new OverlayMap<K, Hashed<V>>();
   readonly #sum: SetHash;
   readonly #hashEntry: (key: K, value: V) => TextHash;
+  #checksum = 0;
 
   /** @param sum adds up the hashes of all entries; several maps may share it */
   constructor(sum: SetHash, hashEntry: (key: K, value: V) => TextHash) {
     this.#sum = sum;
     this.#hashEntry = hashEntry;
+  }
+
+  /** A short hash of this map alone. */
+  get checksum(): number {
+    return this.#checksum;
   }
 
   get(key: K): V | undefined {
@@ -23,6 +29,7 @@ export class HashedMap<K, V> {
     const { high, low } = this.#hashEntry(key, value);
     const after = { value, high, low };
     this.#sum.add(after);
+    this.#checksum = (this.#checksum + low - (before?.low ?? 0)) >>> 0;
     this.#map.set(key, after);
   }
 
@@ -30,6 +37,7 @@ export class HashedMap<K, V> {
     const before = this.#map.get(key);
     if (before === undefined) return;
     this.#sum.remove(before);
+    this.#checksum = (this.#checksum - before.low) >>> 0;
     this.#map.delete(key);
   }
 

@@ -52,6 +52,12 @@ export class KvStore {
     return this.#hash.toString(hashText(`t ${this.#sessions.timeMs}`));
   }
 
+  /** What `stateHash` covers, part by part. */
+  get stateParts(): Readonly<Record<string, number>> {
+    const { checksum, timeMs } = this.#sessions;
+    return { valuesHash: this.#values.checksum, sessionsHash: checksum, timeMs };
+  }
+
   /** The value of `key`; null if it has none. */
   get(key: string): Value {
     return this.#values.get(key) ?? null;

@@ -6,7 +6,7 @@ import type { ServerConfig } from './protocol.ts';
 import type { NodeRules } from './rules.ts';
 import type { ServerParts } from './server-parts.ts';
 import { type SnapshotOwner, Snapshots } from './snapshots/snapshots.ts';
-import type { TraceEvent } from './trace.ts';
+import { summarizeState, type TraceEvent } from './trace.ts';
 import type { WalRecord } from './wal/record-types.ts';
 
 type PersistEffect = Extract<Effect, { readonly type: 'persist' }>;
@@ -96,7 +96,7 @@ export class EffectRunner {
     const { configuration } = raft.configuration;
     this.trace({ ev: 'start', lastIndex, lastTerm, votedFor, repairedBytes, configuration });
     const { appliedIndex: index, store } = applier;
-    if (index > 0) this.trace({ ev: 'restore', index, stateHash: store.stateHash });
+    if (index > 0) this.trace({ ev: 'restore', index, ...summarizeState(store) });
   }
 
   trace(event: TraceEvent, cause?: Cause): void {
@@ -145,7 +145,7 @@ export class EffectRunner {
     const { appliedIndex: index, store } = applier;
     const applications = applier.takeFirstApplications();
     const extra = applications.length === 0 ? {} : { firstApplications: applications };
-    this.trace({ ev: 'apply', index, stateHash: store.stateHash, ...extra });
+    this.trace({ ev: 'apply', index, ...summarizeState(store), ...extra });
   }
 }
 

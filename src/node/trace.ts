@@ -1,3 +1,4 @@
+import type { KvStore } from '../kv/index.ts';
 import type { Cause, Configuration, RaftTraceEvent, Role } from '../raft/index.ts';
 
 export type { Role };
@@ -43,16 +44,14 @@ export type TraceEvent =
    * the session commands that were applied for the first time, each as [index, session, sequence
    * number].
    */
-  | {
+  | (StateAt & {
       readonly ev: 'apply';
-      readonly index: number;
-      readonly stateHash: string;
       readonly firstApplications?: readonly (readonly [number, number, number])[];
-    }
+    })
   /** A snapshot was started, of the state after entry `index`. */
-  | { readonly ev: 'capture'; readonly index: number; readonly stateHash: string }
+  | (StateAt & { readonly ev: 'capture' })
   /** The state was replaced by a snapshot, from its own disk or from its leader. */
-  | { readonly ev: 'restore'; readonly index: number; readonly stateHash: string }
+  | (StateAt & { readonly ev: 'restore' })
   /**
    * A server stopped because its disk was full or failed. The message is from the operating system.
    */
@@ -66,3 +65,14 @@ export type TraceEvent =
   | { readonly ev: 'assertion'; readonly message: string }
   /** A server stopped because of an unexpected error. */
   | { readonly ev: 'fatal'; readonly message: string };
+
+/** The state after the entry at `index`. */
+interface StateAt {
+  readonly index: number;
+  readonly stateHash: string;
+  readonly stateParts?: KvStore['stateParts'];
+}
+
+export function summarizeState({ stateHash, stateParts }: KvStore): Omit<StateAt, 'index'> {
+  return { stateHash, stateParts };
+}

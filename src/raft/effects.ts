@@ -111,6 +111,16 @@ export type RaftTraceEvent =
       readonly keepsSuffix: boolean;
       readonly configuration: Configuration;
     }
+  /**
+   * This leader confirmed, at `index`, the reads that arrived before it began this round of
+   * heartbeats. `answers` has the last round that each follower had answered.
+   */
+  | {
+      readonly ev: 'read';
+      readonly index: number;
+      readonly round: number;
+      readonly answers: readonly (readonly [follower: NodeId, round: number])[];
+    }
   /** This leader served reads at `index` under its lease. Nobody else may lead at this moment. */
   | { readonly ev: 'lease'; readonly index: number };
 

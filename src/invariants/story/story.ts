@@ -79,7 +79,7 @@ function collect(
   const requests = new Map<string, Cause>();
   for (const { lines } of traces) {
     const state = new NodeState();
-    for (const line of lines) {
+    for (const [position, line] of lines.entries()) {
       if (line.time > momentNs + AFTER_NS) break;
       const end = line.ev === 'role' && line.role === 'candidate' && findLogEnd(line);
       if (end) {
@@ -92,11 +92,12 @@ function collect(
       const isNeeded = keys.has(keyOf(line));
       const text = textOf(line, isNeeded, names);
       if (text === null) continue;
-      if (isNeeded) needed.push({ line, text });
+      if (isNeeded) needed.push({ line, text, position });
       else if (OF_ENTRIES.includes(line.ev)) {
         // If only clients saw what is wrong, the last entries may matter.
-        if (isAbout || (contradicting.length === 0 && after < upTo)) entries.push({ line, text });
-      } else if (isAbout || line.ev !== 'snapshot') changes.push({ line, text });
+        if (isAbout || (contradicting.length === 0 && after < upTo))
+          entries.push({ line, text, position });
+      } else if (isAbout || line.ev !== 'snapshot') changes.push({ line, text, position });
     }
   }
   return { needed, changes, entries, requests };
@@ -135,6 +136,8 @@ function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[], names: No
 interface Told {
   readonly line: TraceLine;
   readonly text: string;
+  /** Orders the events of one node that have the same time. */
+  readonly position: number;
 }
 
 /** Adds all votes for the leaders among these changes. A few would look like too few. */
@@ -150,13 +153,14 @@ function withVotes(chosen: readonly Told[], changes: readonly Told[]): readonly 
 function joined(entries: readonly Told[], names: NodeNames): Told[] {
   const told: Told[] = [];
   const latest = new Map<string, { readonly place: number; readonly sinceNs: number }>();
-  for (const { line, text } of inOrder(entries)) {
+  for (const { line, text, position } of inOrder(entries)) {
     const about = `${line.node} ${line.ev}`;
     const { place = -1, sinceNs = 0 } = latest.get(about) ?? {};
     const before = told[place]?.line;
     const next = before && line.time - sinceNs <= AT_ONCE_NS ? join(before, line) : null;
-    if (next !== null) told[place] = { line: next, text: textOf(next, false, names) ?? text };
-    else latest.set(about, { place: told.push({ line, text }) - 1, sinceNs: line.time });
+    if (next !== null)
+      told[place] = { line: next, text: textOf(next, false, names) ?? text, position };
+    else latest.set(about, { place: told.push({ line, text, position }) - 1, sinceNs: line.time });
   }
   return told;
 }
@@ -195,7 +199,7 @@ function leadershipOf(line: TraceLine): Pick<StoryEvent, 'leads'> {
 }
 
 function inOrder(told: readonly Told[]): Told[] {
-  return told.toSorted((a, b) => a.line.time - b.line.time);
+  return told.toSorted((a, b) => a.line.time - b.line.time || a.position - b.position);
 }
 
 /** The entries that an event is about. */

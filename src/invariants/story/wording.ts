@@ -54,6 +54,12 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
       return isNeeded ? `labels a snapshot with entry ${line.index}` : null;
     case 'apply':
       return isNeeded ? `applies up to entry ${line.index}` : null;
+    case 'read': {
+      const answers = line.answers.map(([node, round]) => `${name(node)} round ${round}`);
+      return isNeeded
+        ? `confirms reads at entry ${line.index}. They arrived before its heartbeat round ${line.round}. Last answers: ${answers.join(', ')}`
+        : null;
+    }
     case 'lease':
       return isNeeded ? `answers reads by its lease, up to entry ${line.index}` : null;
     default:

@@ -3,7 +3,7 @@ import type { Snapshot } from '../../raft/index.ts';
 import type { Disk, DiskCallback, Host } from '../host.ts';
 import type { ServerConfig } from '../protocol.ts';
 import type { ServerParts } from '../server-parts.ts';
-import type { TraceEvent } from '../trace.ts';
+import { summarizeState, type TraceEvent } from '../trace.ts';
 import { snapshotName } from './snapshot-file.ts';
 import { installSnapshot } from './snapshot-installer.ts';
 import { SnapshotTaker } from './snapshot-taker.ts';
@@ -60,7 +60,7 @@ export class Snapshots {
       indexToLabel: () => server.rules.node.snapshotIndex(applier.appliedIndex, raft.commitIndex),
       configurationAt: (at) => raft.configurationAt(at),
       onCaptured: (at, stateHash) => {
-        owner.trace({ ev: 'capture', index: at, stateHash });
+        owner.trace({ ev: 'capture', index: at, stateHash, stateParts: applier.store.stateParts });
         if (!server.rules.node.compactsOnlyWhenDurable) wal.compact(at);
       },
       onWritten: (at) => this.#newest.add(at),
@@ -100,7 +100,7 @@ export class Snapshots {
   #restore({ index, term }: Snapshot, store: KvStore): void {
     const { applier, clients, wal } = this.#server;
     applier.restore(index, term, store);
-    this.#owner.trace({ ev: 'restore', index, stateHash: store.stateHash });
+    this.#owner.trace({ ev: 'restore', index, ...summarizeState(store) });
     this.#newest.add(index);
     wal.beginSegment();
     clients.onRestored();

@@ -38,7 +38,10 @@ export function finishReadRound(state: RaftState): void {
   const confirms = (id: NodeId) => rules.confirmsRead(progress.get(id)?.ackedRound ?? 0, round);
   if (!quorum.isReached(confirms)) return;
   state.readBatch = null;
-  confirmReads(state, reads, rules.readIndex(index, state.commitIndex));
+  const readIndex = rules.readIndex(index, state.commitIndex);
+  const answers = Array.from(progress, ([id, { ackedRound }]) => [id, ackedRound] as const);
+  state.trace({ ev: 'read', index: readIndex, round, answers });
+  confirmReads(state, reads, readIndex);
 }
 
 /** Thesis 6.4: a follower asks for a read index. The leader queues that like a read of its own. */

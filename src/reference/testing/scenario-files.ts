@@ -75,6 +75,7 @@ const FAULT_FIELDS = {
   order:
     'A list of nodes. In a `split`, they join the first side in this order. `transfer` chooses the first one that does not lead yet.',
   links: 'Cuts exactly these [links](#links).',
+  type: 'For `hold`: only messages of this type are held, and all others pass. Not in containers.',
   lag: 'The links heal one by one, with this duration between them.',
   jitter:
     'For `slow`: how much the latency varies. Otherwise, [connections come back one by one](../write-a-scenario.md#connections-that-come-back-one-by-one) within this duration.',

@@ -34,7 +34,9 @@ export function storyTable(
   const last = story.at(-1);
   if (last === undefined) return null;
   const involved = story.flatMap(({ node, from, to }) => [node, from ?? node, to ?? node]);
-  const nodes = [...new Set(involved)].sort((a, b) => a - b);
+  const nodes = [...new Set(involved)].sort((a, b) =>
+    nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }),
+  );
   const rows = groupSimilarLines([
     ...story.map(
       (line): Row => ({ atNs: line.atNs, group: [line], fault: '', stopped: [], back: [] }),

@@ -13,7 +13,7 @@ export function describeFinding(finding: Finding): string {
     case 'trace finding': {
       const { invariant, isAtStart, atNs, detail } = finding;
       const name = isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
-      const when = atNs === null ? '' : ` (${formatSeconds(atNs)} into the run)`;
+      const when = atNs === null ? '' : ` (${describeMoment(atNs)})`;
       return `${isAtStart ? `${FAILED_RESTART}: ` : ''}${name}: ${detail}${when}`;
     }
     case 'divergence':
@@ -109,4 +109,9 @@ export function omitVerdict(stored: {
   if (summary !== undefined) return summary;
   const prefix = joinSentence(verdict, '');
   return sentence.startsWith(prefix) ? sentence.slice(prefix.length) : sentence;
+}
+
+/** A run begins when its cluster is ready, and the first election comes before that. */
+function describeMoment(atNs: number): string {
+  return atNs < 0 ? 'while the cluster started' : `${formatSeconds(atNs)} into the run`;
 }

@@ -1,3 +1,4 @@
+import { plural } from '../../../../checker/plural.ts';
 import type { HeardReply, Line } from '../../events.ts';
 import type { Finding } from '../../finding.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
@@ -99,12 +100,12 @@ function guessMiscount(
       `Sorted as text, the nodes’ indexes are ${asText.join(', ')}, with ${index} in the middle. So ${name} probably sorts them as strings instead of numbers.`,
     ],
     [
-      isConstant && isOneShort,
+      isConstant && (isOneShort || valid.length === 0),
       `It went wrong at once, and ${count} times in this run. So ${miscount}`,
     ],
     [
-      valid.length === 0,
-      `${name} had no acknowledgement of term ${term} at all. So it probably does not start matchIndex at 0 when it is elected, or commits an entry as soon as it has appended it.`,
+      valid.length === 0 && !isConstant,
+      `${name} had no acknowledgement of term ${term} at all. This run has ${plural(count, 'such commit')} under ${plural(leaders.length, 'leader')}, and all other commits waited for a majority. So a new leader probably starts matchIndex at the end of its own log, like nextIndex, instead of at 0.`,
     ],
     [
       isEnough(valid),
@@ -114,6 +115,6 @@ function guessMiscount(
       isEnough(heard.filter((reply) => reply.term === term && reaches(reply))),
       `With the refusals, ${name} would have a majority. So it probably updates matchIndex without looking at success.`,
     ],
-    [isOneShort && !isConstant, `${name} lacked just one copy. So ${miscount}`],
+    [isOneShort && !isConstant && valid.length > 0, `${name} lacked just one copy. So ${miscount}`],
   );
 }

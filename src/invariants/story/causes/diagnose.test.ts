@@ -64,6 +64,33 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
+    'Its log survived, and its term did not',
+    (script, restart) => {
+      elect(script);
+      script.append(2, 3, 2, [2, 1], [2])();
+      restart(3, true);
+      script.askVote(3, 2, 1, [3, 2]);
+    },
+  ],
+  [
+    'starts matchIndex at the end of its own log',
+    (script) => {
+      elect(script);
+      script.append(2, 3, 2, [2, 1], [2], 3);
+    },
+  ],
+  [
+    'candidates showed their logs after 4 restarts',
+    (script, restart) => {
+      script.append(1, 3, 1, [2, 1], [1], 2)();
+      for (const term of [2, 3, 4, 5]) {
+        restart(3, true);
+        script.askVote(3, 1, term, [3, 1]);
+      }
+      script.askVote(2, 3, 6, [2, 1])();
+    },
+  ],
+  [
     'cuts its log after every request',
     (script) => {
       script.append(1, 3, 1, [0, 0], [1])();
@@ -233,6 +260,27 @@ test.each([
   const wrongRead = { node, calledNs: 5, answeredNs: 6 };
   const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 6, wrongRead });
   expect(advice?.look).toContain(guess);
+});
+
+test.each([
+  [{ index: 4, round: 8 }, '0 followers had answered round 8'],
+  [{ index: 3, round: 7 }, 'its read index is too low'],
+  [{ index: 5, round: 7 }, 'does not wait for its entries'],
+])('a stale read is explained by the round that confirmed it: %o', (round, guess) => {
+  const answers = [
+    [2, 7],
+    [3, 6],
+  ] as const;
+  const lines = listStateLines(
+    [1, 1, { ev: 'role', role: 'leader' }],
+    [1, 1, { ev: 'commit', index: 4 }],
+    [1, 1, { ev: 'apply', index: 4, stateHash: 'x' }],
+    [1, 1, { ev: 'read', ...round, answers }],
+  );
+  const wrongRead = { node: 1, calledNs: 3, answeredNs: 4 };
+  const { advice, clues } = checkObserved(lines, { ...CONTEXT, violatedNs: 4, wrongRead });
+  expect(advice?.look).toContain(guess);
+  expect(clues?.at(-1)?.text).toContain('Last answers: n2 round 7, n3 round 6');
 });
 
 test('a wrong read that waited for new entries points at the state', () => {

@@ -6,7 +6,7 @@ import { diagnoseElection } from './elections.ts';
 import { diagnoseLostEntries, diagnoseMismatch } from './logs.ts';
 import { diagnoseRead } from './reads.ts';
 import type { Diagnosis, Records } from './records.ts';
-import { diagnoseDivergence } from './states.ts';
+import { diagnoseDivergence, diagnoseSnapshot } from './states.ts';
 import { diagnoseOldTerm } from './terms.ts';
 import { diagnoseBadVote, diagnoseLostCommit, diagnoseSecondVote } from './votes.ts';
 
@@ -28,6 +28,7 @@ const DIAGNOSES: Readonly<
   'leader completeness': (finding, records) =>
     diagnoseElection(finding, records) ?? diagnoseLostCommit(finding, records),
   'state machine safety': diagnoseDivergence,
+  'snapshot label equals state': diagnoseSnapshot,
 };
 
 const READ_RULE =

@@ -1,3 +1,4 @@
+import { plural } from '../../../../checker/plural.ts';
 import { formatSeconds } from '../../../base/time.ts';
 import type { Line, TraceLine } from '../../events.ts';
 import type { Records } from './records.ts';
@@ -32,7 +33,7 @@ export function guessLoss(
   const what = FORGOTTEN[rule];
   const lifeNs = records.measureLifeAfterNs(promise);
   const hasLivedOn = lifeNs >= WRITE_NS;
-  const ranOn = `${name} ran on for ${formatSeconds(lifeNs)} or more`;
+  const ranOn = `${name} ran on for ${formatSeconds(lifeNs)} or more after its answer`;
   const tooLate = `it probably sends its answer before it has written ${what}`;
   if (areCrashes(restarts)) {
     const crash = 'without a power cut, so its disk kept everything that it had written';
@@ -59,7 +60,13 @@ export function guessLoss(
     ];
   }
   const noSync = `writes ${what} without fsync (of the file, and of its folder after a rename)`;
-  const onlyPower = 'No loss was seen after a plain crash, which keeps unsynced writes.';
+  const crashes = records
+    .list('start', null, Number.POSITIVE_INFINITY)
+    .filter(({ incarnation, hasLostPower }) => incarnation > 1 && hasLostPower === false).length;
+  const onlyPower =
+    crashes === 0
+      ? ''
+      : ` No loss was seen after the ${plural(crashes, 'plain crash', 'plain crashes')} of this run, in which unsynced writes are kept.`;
   const stop = hasLivedOn
     ? `${ranOn}, and then lost power.`
     : `${name} lost power, perhaps right after its answer.`;
@@ -75,7 +82,7 @@ export function guessLoss(
     ];
   }
   return [
-    `${stop} ${onlyPower} So it probably ${unsynced}.`,
+    `${stop}${onlyPower} So it probably ${unsynced}.`,
     ...(hasOtherLosses ? [] : [`It may not write ${what} at that moment at all.`]),
   ];
 }

@@ -13,7 +13,7 @@ export interface Diagnosis {
 }
 
 /** A guess, and whether the values fit it. */
-type Candidate = readonly [fits: boolean, guess: string];
+export type Candidate = readonly [fits: boolean, guess: string];
 
 export function listFitting(...candidates: readonly Candidate[]): readonly string[] {
   return candidates.flatMap(([fits, guess]) => (fits ? [guess] : []));

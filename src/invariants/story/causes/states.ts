@@ -32,15 +32,9 @@ export function diagnoseDivergence({ events }: Finding, records: Records): Diagn
   const nameAll = (lines: readonly TraceLine[]) =>
     [...new Set(lines.map(({ node }) => records.name(node)))].join(' and ');
   const when = agreed ? `Since both had the same state after entry ${agreed.index}` : 'Before that';
-  const parts = listDifferences(parse(one.stateHash), parse(other.stateHash), 'the state').map(
-    ([path, a, b]) =>
-      `${path} is ${a} on ${records.name(one.node)}, but ${b} on ${records.name(other.node)}`,
-  );
+  const parts = describeDifferences(one, other, records);
   return {
-    clues: [
-      ...records.tell(...starts, ...loads, one),
-      ...records.tellWrong(other, parts.slice(0, MAX_PARTS)),
-    ],
+    clues: [...records.tell(...starts, ...loads, one), ...records.tellWrong(other, parts)],
     guesses: listFitting(
       [
         loads.length > 0,
@@ -56,6 +50,44 @@ export function diagnoseDivergence({ events }: Finding, records: Records): Diagn
       ],
     ),
   };
+}
+
+/** For `snapshot label equals state`: which part of the snapshot differs. */
+export function diagnoseSnapshot({ events }: Finding, records: Records): Diagnosis | null {
+  const [known, snapshot] = events
+    .filter((line) => 'stateHash' in line)
+    .toSorted((a, b) => Number(a.ev !== 'apply') - Number(b.ev !== 'apply'));
+  if (known?.stateParts === undefined || snapshot?.stateParts === undefined) return null;
+  const names = listDifferences(known.stateParts, snapshot.stateParts, 'the state').map(
+    ([path]) => path,
+  );
+  const isPart = names.length < Object.keys(known.stateParts).length;
+  const step =
+    snapshot.ev === 'restore'
+      ? 'saved in a snapshot, or not loaded from it'
+      : 'captured at the moment of the label';
+  return {
+    clues: [
+      ...records.tell(known),
+      ...records.tellWrong(snapshot, describeDifferences(known, snapshot, records)),
+    ],
+    guesses: listFitting([
+      isPart && names.length > 0,
+      `The states differ only in ${names.join(' and ')}. So that is probably not ${step}.`,
+    ]),
+  };
+}
+
+type State = Line<'apply' | 'capture' | 'restore'>;
+
+function describeDifferences(one: State, other: State, records: Records): readonly string[] {
+  const [a, b] = [one, other].map((line) => line.stateParts ?? parse(line.stateHash));
+  return listDifferences(a, b, 'the state')
+    .slice(0, MAX_PARTS)
+    .map(
+      ([path, first, second]) =>
+        `${path} is ${first} on ${records.name(one.node)}, but ${second} on ${records.name(other.node)}`,
+    );
 }
 
 /** A state line may give any JSON as its hash. */

@@ -1,3 +1,4 @@
+import { findLogEnd } from '../../events.ts';
 import type { Finding } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records } from './records.ts';
@@ -31,10 +32,15 @@ export function diagnoseOldTerm({ events }: Finding, records: Records): Diagnosi
       `${reason}. So ${name} probably copies the term of a message even if it is lower than its own.`,
     ],
   );
+  const end = deed.ev === 'role' || deed.ev === 'start' ? findLogEnd(deed) : null;
+  const termOnly = listFitting([
+    end !== null && end.term > after.term,
+    `After its restart, ${name} still had an entry of term ${end?.term}, but was in term ${after.term}. Its log survived, and its term did not. So it probably does not save currentTerm with its log, or does not read it back at the start.`,
+  ]);
+  const losses =
+    termOnly.length > 0 ? termOnly : guessLoss(records, 'terms never decrease', before, restarts);
   return {
     clues: [...records.tell(promise, ...restarts), ...records.tellWrong(deed)],
-    guesses: isAlsoWithoutRestart
-      ? unchecked
-      : guessLoss(records, 'terms never decrease', before, restarts),
+    guesses: isAlsoWithoutRestart ? unchecked : losses,
   };
 }

@@ -6,6 +6,9 @@ import { findLateRequest, guessCut } from './logs.ts';
 import { guessLoss } from './losses.ts';
 import { type Diagnosis, listFitting, type Records, withReason } from './records.ts';
 
+/** If so many logs were whole after a restart, the disk is hardly to blame. */
+const MIN_SHOWN_LOGS = 4;
+
 /** For `one vote per term`. */
 export function diagnoseSecondVote({ events }: Finding, records: Records): Diagnosis | null {
   // Messages show a node's own vote only when it leads, but it gave that vote as a candidate.
@@ -124,10 +127,21 @@ function examineVoter(records: Records, { shown, vote, own, offered }: BadVote) 
   ];
   const comparison = isOwnVote(vote) ? [] : [guessComparison(own, offered, records)];
   const hasLost = records.listFindings('acknowledged entries stay').length > 0;
-  return {
-    lines: [...restarts, late],
-    guesses: hasLost ? [...losses, ...comparison] : [...comparison, ...losses],
-  };
+  const lines = [...restarts, late];
+  if (hasLost) return { lines, guesses: [...losses, ...comparison] };
+  const shownLogs = countLogsAfterRestarts(records);
+  if (restarts.length === 0 || comparison.length === 0 || shownLogs < MIN_SHOWN_LOGS)
+    return { lines, guesses: [...comparison, ...losses] };
+  const kept = `The restart is probably not the cause: in this run, candidates showed their logs after ${shownLogs} restarts, and none had lost an entry.`;
+  return { lines, guesses: comparison.map((guess) => `${guess} ${kept}`) };
+}
+
+/** After how many restarts a node stood for election, which shows where its log ends. */
+function countLogsAfterRestarts(records: Records): number {
+  const campaigns = records
+    .list('role', null, Number.POSITIVE_INFINITY)
+    .filter((line) => line.role === 'candidate' && line.incarnation > 1 && findLogEnd(line));
+  return new Set(campaigns.map(({ node, incarnation }) => `${node} ${incarnation}`)).size;
 }
 
 function guessComparison(own: LogEnd, offered: LogEnd, records: Records): string {

@@ -137,6 +137,7 @@ function describeTrace(event: Trace, term: number): string | null {
     case 'append':
     case 'truncate':
     case 'commit':
+    case 'read':
       return null;
     default:
       return describeUnknown(event);
