@@ -29,6 +29,8 @@ export interface Cause {
   readonly leaderCommit?: number;
   /** The last entry that an observed AppendEntries request covers. */
   readonly lastIndex?: number;
+  /** The term in the observed reply, if it is higher than that of the request. */
+  readonly replyTerm?: number;
 }
 
 /** A reply that had reached a node before an event. It explains the event; no rule reads it. */

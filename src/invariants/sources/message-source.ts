@@ -166,7 +166,7 @@ export class MessageSource {
     const isGrant = vote && reply.label === voteReply.label;
     const isAck = append && log && (forms.length === 1 || reply.label === log.reply.label);
     if (isGrant && !isAck) {
-      if (vote.message.label === voteLabel) this.#vote(node, to.id, vote);
+      if (vote.message.label === voteLabel) this.#vote(node, to.id, vote, reply);
     } else if (isAck && !isGrant) {
       this.#acknowledge(node, to.id, append, reply, log);
     } else if (
@@ -180,12 +180,24 @@ export class MessageSource {
     return hear;
   }
 
-  #vote(node: SeenNode, candidate: NodeId, { message, promisedTerm }: OpenRequest): void {
+  #vote(
+    node: SeenNode,
+    candidate: NodeId,
+    { message, promisedTerm }: OpenRequest,
+    reply: ReadMessage,
+  ): void {
     const term = getNumber(message, 'term');
     this.#follow(node, term, promisedTerm);
     const end = this.#readCandidateEnd(message);
     const cause: Cause | undefined = end
-      ? { from: candidate, type: 'voteRequest', term, index: end.index, entryTerm: end.term }
+      ? {
+          from: candidate,
+          type: 'voteRequest',
+          term,
+          index: end.index,
+          entryTerm: end.term,
+          ...readReplyTerm(reply, term),
+        }
       : undefined;
     this.#add(node, term, { ev: 'vote', voteTerm: term, votedFor: candidate }, cause);
   }
@@ -210,6 +222,7 @@ export class MessageSource {
       entryTerm: prev.term,
       lastIndex: end,
       leaderCommit: getNumber(message, 'leaderCommit'),
+      ...readReplyTerm(reply, term),
     };
     this.#follow(node, term, promisedTerm, cause);
     // Without ids, the reply may belong to another request that ends with the same entry.
@@ -302,6 +315,11 @@ export class MessageSource {
     this.#nodes.set(id, node);
     return node;
   }
+}
+
+function readReplyTerm(reply: ReadMessage, requestTerm: number): Pick<Cause, 'replyTerm'> {
+  const replyTerm = getNumber(reply, 'term');
+  return replyTerm > requestTerm ? { replyTerm } : {};
 }
 
 function readPrev(request: ReadMessage): LogEnd {

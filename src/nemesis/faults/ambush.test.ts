@@ -7,7 +7,7 @@ test('an ambush lasts for its time, and had an effect if a node was hit', async 
   });
   expect(cluster.calls).toEqual(['ambush 1,2,3,4,5', 'end ambush']);
   expect(only).toMatchObject({
-    what: 'lay in ambush for all nodes',
+    what: 'waited for rare moments to crash all nodes',
     hadEffect: true,
     evidence: 'n1 went down and started again',
   });

@@ -27,7 +27,7 @@ export const ambush: FaultType<AmbushFault> = {
     const nodes = resolve(fault.target, scene);
     let hit: readonly NodeId[] = [];
     return {
-      what: `lay in ambush for ${nodesPhrase(nodes, fault.target, scene)}`,
+      what: `waited for rare moments to crash ${nodesPhrase(nodes, fault.target, scene)}`,
       nodes,
       unseatsLeader: false,
       apply: () => changes.ambushes.begin(fault.id, nodes),

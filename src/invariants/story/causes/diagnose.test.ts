@@ -64,6 +64,15 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
+    'its reply says term 3. So c probably answers RequestVote without checking the term',
+    (script, restart) => {
+      script.askVote(2, 3, 3, [2, 1])();
+      restart(3, false);
+      const request = { type: 'RequestVote', term: 2, lastLogIndex: 2, lastLogTerm: 1 };
+      script.call(1, 3, request, { voteGranted: true, term: 3 })();
+    },
+  ],
+  [
     'Its log survived, and its term did not',
     (script, restart) => {
       elect(script);

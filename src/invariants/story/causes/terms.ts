@@ -13,8 +13,11 @@ export function diagnoseOldTerm({ events }: Finding, records: Records): Diagnosi
   const isAlsoWithoutRestart = records
     .listRestartsIn('terms never decrease')
     .some((starts) => starts.length === 0);
-  const reason =
-    restarts.length === 0
+  const replyTerm = deed.cause?.replyTerm ?? after.term;
+  const knowsTerm = replyTerm >= before.term;
+  const reason = knowsTerm
+    ? `${name} had not forgotten its term, because its reply says term ${replyTerm}`
+    : restarts.length === 0
       ? `${name} did not restart in between`
       : 'Later in this run, the same happened without a restart';
   const terms = `term ${after.term} is lower than its own term ${before.term}`;
@@ -41,6 +44,6 @@ export function diagnoseOldTerm({ events }: Finding, records: Records): Diagnosi
     termOnly.length > 0 ? termOnly : guessLoss(records, 'terms never decrease', before, restarts);
   return {
     clues: [...records.tell(promise, ...restarts), ...records.tellWrong(deed)],
-    guesses: isAlsoWithoutRestart ? unchecked : losses,
+    guesses: knowsTerm || isAlsoWithoutRestart ? unchecked : losses,
   };
 }
