@@ -83,7 +83,7 @@ export class Records {
     );
   }
 
-  /** What a node did with the message that showed its term. Any other event stands for itself. */
+  /** For a `term` event from messages, the vote or reply that showed the term. Otherwise `line`. */
   findDeed(line: TraceLine): TraceLine {
     if (line.ev !== 'term' || line.source !== 'messages') return line;
     const deed = this.#lines
