@@ -1,11 +1,20 @@
+import type { Json } from '../history/event.ts';
 import type { Anomaly, Dependency } from './result.ts';
 
 /** A dependency between two transactions, which are given by their rows in the operation table. */
-export interface Edge extends Omit<Dependency, 'reason'> {
+export interface Edge extends Omit<Dependency, 'reason' | 'steps'> {
   /** The key's index in `Transactions.keys`; -1 for a real-time or process edge. */
   readonly key: number;
   /** True if no read proves this edge: the search assumed that one write came before another. */
   readonly isInferred?: boolean;
+  /** The edge's index in the graph, if it is in one. */
+  readonly index?: number;
+  /** For a ww edge of the levels in `weak/`: the transaction whose read demands this order. */
+  readonly reader?: number;
+  /** Under read uncommitted: the value of `from` and the value of `to` that the reader orders. */
+  readonly values?: readonly [Json, Json];
+  /** Under read atomic and causal: the dependencies through which the reader sees `from`. */
+  readonly sight?: readonly Edge[];
 }
 
 /** A read that no order of the transactions can explain. */
@@ -42,6 +51,7 @@ export const READ_ANOMALIES = {
     'Clients see different pasts of one key: committed writes were lost, or copies have diverged.',
   'internal inconsistency':
     'A transaction cannot rely on seeing exactly the writes that it has made so far.',
+  'impossible answer': 'Clients can tell that there is more than one copy of the data.',
   'non-repeatable read': 'Data can change while a transaction is using it.',
 } as const;
 
@@ -59,6 +69,10 @@ const CYCLE_ANOMALIES = {
     'A transaction misses a write that was committed before it began. The write is late, or lost.',
   'read skew':
     'A transaction sees some effects of another one, but not all. It could see money leave one account and never reach the other.',
+  'fractured read':
+    'A transaction sees one write of another transaction, but an older value in place of a second write.',
+  'causality violation':
+    'A process reads a value although it has already seen a later one, directly or through other processes.',
   'long fork': 'Two readers see two independent writes in opposite orders.',
   'write skew':
     'Transactions decide on data that the others change at the same time. A rule that each of them checks can end up broken.',
@@ -76,6 +90,12 @@ export function nameCycle(
   edges: readonly Edge[],
   hasUnreadAppend: boolean,
 ): Omit<Anomaly, 'cycle'> {
+  const sights = edges.flatMap(({ sight }) => (sight === undefined ? [] : [sight]));
+  if (sights.length > 0) {
+    const isDirect = sights.every((sight) => sight.length === 1 && sight[0]?.kind === 'wr');
+    const name = isDirect ? 'fractured read' : 'causality violation';
+    return { name, meaning: CYCLE_ANOMALIES[name] };
+  }
   const kinds = edges.map(({ kind }) => kind);
   const order = (['realtime', 'process'] as const).find((kind) => kinds.includes(kind));
   const type = classifyCycle(kinds);

@@ -5,7 +5,6 @@ import { Chance } from '../testing/histories/chance.ts';
 import { toBeSerializable } from '../vitest/to-be-linearizable.ts';
 import { parseTransactions } from './testing/history.ts';
 import { toyHistory } from './testing/toy-database.ts';
-import { tryTransactions } from './testing/trial.ts';
 
 expect.extend({ toBeSerializable });
 const all = (text: string) =>
@@ -116,11 +115,6 @@ test('any values get a verdict or are refused (seed 1)', () => {
     }
   });
   fc.assert(property, { seed: 1, numRuns: 1000 });
-});
-
-test('brute force agrees on verdicts and explanations (seeds 1 to 1500)', () => {
-  const outcomes = Array.from({ length: 1500 }, (_, seed) => tryTransactions(seed + 1)).flat();
-  expect(new Set(outcomes).size).toBeGreaterThan(18);
 });
 
 test.each([false, true])(

@@ -1,23 +1,25 @@
 import { type CheckOptions, DEFAULT_TIME_LIMIT_MS, NOTHING_ANSWERED } from '../check.ts';
 import type { Json } from '../history/event.ts';
 import { type History, paired } from '../history/operations.ts';
-import { FAIL, OK } from '../history/table/outcomes.ts';
+import { FAIL, MISMATCH, OK } from '../history/table/outcomes.ts';
 import type { Counterexample } from '../result.ts';
-import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY } from './consistency.ts';
-import { type Decision, decide } from './decide.ts';
+import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY, RULES } from './consistency.ts';
+import { decide } from './decide.ts';
+import type { Decision, Task } from './decision.ts';
 import { Explainer, type Explanation } from './explain.ts';
+import { decideLevel, Levels } from './levels.ts';
 import type { TransactionResult } from './result.ts';
 import { Transactions } from './transactions.ts';
 import { findWitnesses } from './versions/reads.ts';
 
 /**
- * The options of `checkTransactions`. The time limit applies only to the search for an order of the
- * writes, because the rest of the check takes linear time.
+ * The options of `checkTransactions`. The time limit applies to the search for an order of the
+ * writes, and to `causal`. The rest of the check takes linear time.
  */
 export interface TransactionOptions extends Pick<CheckOptions, 'timeLimitMs' | 'nowMs'> {
   /**
-   * The level to check. Default: `strict-serializable`. `all` checks every level, and explains the
-   * weakest one that is violated.
+   * The level to check. Default: `strict-serializable`. `all` checks every level, and gives an
+   * example of each kind of anomaly that it finds.
    */
   readonly consistency?: Consistency | 'all';
   /** What every register holds at the start. Default: null. Lists start empty. */
@@ -30,6 +32,9 @@ const ENGINE = 'dependencies';
  * Checks a history of transactions on lists or registers, in Elle's format. The value of each
  * operation is a list of steps, such as `[["append","x",1],["r","y",[2,3]]]`, or `["w","x",1]` for
  * a register. The values written to a key must be unique.
+ *
+ * It also checks a history of single `read`, `write` and `cas` operations, for example whether it
+ * is `sequential` or `causal`.
  *
  * @throws HistoryError if the history contradicts itself, or an operation is not a transaction
  * @throws RangeError if there is no such consistency
@@ -57,33 +62,55 @@ export function analyzeTransactions(
     );
   }
   const startMs = nowMs();
-  const transactions = new Transactions(paired(history).table, initialValue);
+  const transactions = new Transactions(paired(history), initialValue);
   const witnesses = findWitnesses(transactions);
+  const task = { history: transactions, witnesses, nowMs, untilMs: startMs + timeLimitMs };
   const isSilent = countOutcome(transactions, OK) === 0 || transactions.keys.length === 0;
-  const levels = wanted === 'all' ? CONSISTENCIES : [wanted];
-  const decisions: Decision[] = [];
-  for (const [at, level] of levels.entries()) {
-    const stronger = decisions.at(-1);
-    const hasTime = () => nowMs() - startMs < (timeLimitMs * (at + 1)) / levels.length;
-    if (isSilent) decisions.push({ verdict: 'inconclusive', reason: NOTHING_ANSWERED });
-    else if (stronger?.verdict === 'valid') decisions.push(stronger);
-    else decisions.push(decide(transactions, witnesses, level, hasTime));
-  }
-  const weakest = Math.max(
-    0,
-    decisions.findLastIndex(({ verdict }) => verdict === 'violation'),
-  );
-  const [consistency, decision] = [levels[weakest] as Consistency, decisions[weakest] as Decision];
-  const explainer = new Explainer(transactions, witnesses, consistency);
-  const found = decision.verdict === 'violation' ? explainer.explain(decision.finding) : null;
-  const verdicts = levels.map((level, at) => [level, decisions[Math.max(at, weakest)]?.verdict]);
+  const levels = wanted === 'all' ? new Levels(task, isSilent ? decideSilent : decide) : null;
+  const consistency = levels?.decisive ?? (wanted as Consistency);
+  const [checked, decision] = levels?.get(consistency) ?? [
+    consistency,
+    isSilent ? decideSilent() : decideLevel(task, consistency),
+  ];
+  const [finding] = decision.verdict === 'violation' ? decision.findings : [];
+  const found = finding ? new Explainer(transactions, witnesses, checked).explain(finding) : null;
+  const valid = levels?.strongestValid ?? (decision.verdict === 'valid' ? [consistency] : []);
+  const uncheckedCas = valid.some((level) => RULES[level].order !== 'real time')
+    ? countOutcome(transactions, MISMATCH)
+    : 0;
   const result = {
     ...buildResult(transactions, decision, found),
     consistency,
-    ...(wanted === 'all' && { verdicts: Object.fromEntries(verdicts) }),
+    ...(uncheckedCas > 0 && { uncheckedCas }),
+    ...(levels && describeLevels(task, levels)),
     durationMs: nowMs() - startMs,
   };
   return { result, anomalyLines: found?.lines ?? [] };
+}
+
+function decideSilent(): Decision {
+  return { verdict: 'inconclusive', reason: NOTHING_ANSWERED };
+}
+
+function describeLevels({ history, witnesses }: Task, levels: Levels) {
+  const examples = new Map<string, NonNullable<TransactionResult['anomalies']>[number]>();
+  for (const consistency of levels.named.toReversed()) {
+    const decision = levels.checked.get(consistency);
+    if (decision?.verdict !== 'violation') continue;
+    const explainer = new Explainer(history, witnesses, consistency);
+    for (const finding of decision.findings) {
+      if (examples.has(explainer.name(finding))) continue;
+      const { anomaly, lines } = explainer.explain(finding);
+      examples.set(anomaly.name, { ...anomaly, consistency, sentences: lines });
+    }
+  }
+  const verdicts = CONSISTENCIES.map((level) => [level, levels.get(level)[1].verdict]);
+  return {
+    verdicts: Object.fromEntries(verdicts),
+    strongestValid: levels.strongestValid,
+    weakestViolated: levels.weakestViolated,
+    anomalies: [...examples.values()],
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { valueText } from '../history/text.ts';
 import { type Cycle, type Edge, type Finding, nameCycle, READ_ANOMALIES } from './anomalies.ts';
-import type { Consistency } from './consistency.ts';
-import type { Anomaly } from './result.ts';
+import { type Consistency, RULES } from './consistency.ts';
+import type { Anomaly, Dependency } from './result.ts';
 import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
 import { type Version, Writes } from './versions/writes.ts';
@@ -39,7 +39,36 @@ export class Explainer {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows } = finding;
     const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
-    return { anomaly, lines: [sentence], rows: sortDistinct(rows) };
+    return { anomaly, lines: [sentence], rows: this.#addWitnesses(rows) };
+  }
+
+  /** Returns the name of a finding's anomaly, which takes less time than to explain it. */
+  name(finding: Finding): string {
+    return 'edges' in finding ? this.#nameCycle(this.#shorten(finding.edges)).name : finding.name;
+  }
+
+  #nameCycle(edges: readonly Edge[]): Omit<Anomaly, 'cycle'> {
+    return nameCycle(
+      edges,
+      edges.some((edge) => this.#isUnread(edge)),
+    );
+  }
+
+  /** Adds the transactions that prove that the crashed ones among these committed. */
+  #addWitnesses(rows: readonly number[]): number[] {
+    const all = new Set(rows);
+    for (const row of all) all.add(this.#witnesses.get(row) ?? row);
+    return [...all].sort((a, b) => a - b);
+  }
+
+  #findSteps({ from, to, kind, key }: Edge): Pick<Dependency, 'steps'> {
+    if (key < 0) return {};
+    const history = this.#history;
+    const steps = {
+      from: history.findSteps(from, key, kind === 'rw'),
+      to: history.findSteps(to, key, kind === 'wr'),
+    };
+    return { steps };
   }
 
   #explainCycle({ edges: found, support }: Cycle): Explanation {
@@ -52,10 +81,11 @@ export class Explainer {
         to: toId(edge.to),
         kind: edge.kind,
         reason: this.#describeEdge(edge),
+        ...this.#findSteps(edge),
       };
     });
-    const needed = sortDistinct([...edges, ...support].flatMap((edge) => this.#findEvidence(edge)));
-    const rows = sortDistinct(needed.flatMap((row) => [row, this.#witnesses.get(row) ?? row]));
+    const needed = [...edges, ...support].flatMap((edge) => this.#findEvidence(edge));
+    const rows = this.#addWitnesses(needed);
     const lines = cycle.slice(0, MAX_NAMED_TRANSACTIONS).map(({ reason }) => reason);
     const remarks: string[] = [];
     if (cycle.length > MAX_NAMED_TRANSACTIONS)
@@ -74,13 +104,7 @@ export class Explainer {
           : rows.map((row) => history.formatName(row)).join(', ');
       remarks.push(`Any other order of the writes also leads to a cycle, among ${names}.`);
     }
-    const anomaly = {
-      ...nameCycle(
-        edges,
-        edges.some((edge) => this.#isUnread(edge)),
-      ),
-      cycle,
-    };
+    const anomaly = { ...this.#nameCycle(edges), cycle };
     if (remarks.length > 0) lines.push(remarks.join(' '));
     return { anomaly, lines, rows };
   }
@@ -91,6 +115,8 @@ export class Explainer {
    */
   #shorten(cycle: readonly Edge[]): Edge[] {
     const continues = (one: Edge, next: Edge) =>
+      one.to === next.from &&
+      one.reader === undefined &&
       one.kind === next.kind &&
       one.key === next.key &&
       !(one.isInferred || next.isInferred) &&
@@ -113,16 +139,21 @@ export class Explainer {
     if (edge.kind === 'process') return `One process ran ${from} before ${to}.`;
     const writes = this.#getWrites(edge.key);
     const { keyName: key, isList } = writes;
-    const [early, late] = [edge.from, edge.to].map((row) =>
-      valueText(writes.versionBy(row)?.values.at(-1)),
-    );
+    const written = [edge.from, edge.to].map((row) => writes.versionBy(row)?.values.at(-1));
+    const [early, late] = (edge.values ?? written).map(valueText);
     const verb = isList ? 'appended' : 'wrote';
     if (edge.kind === 'wr') return `${from} ${verb} ${early} to ${key}, and ${to} read it.`;
     if (edge.kind === 'ww') {
       const order = `${from} ${verb} ${early} to ${key} before ${to} ${verb} ${late}`;
       if (edge.isInferred) return `Suppose that ${order}.`;
-      if (!isList) return `${order}.`;
-      const reader = history.formatName(findReader(writes, edge));
+      if (!isList && edge.reader === undefined) return `${order}.`;
+      const reader = history.formatName(edge.reader ?? findReader(writes, edge));
+      if (edge.sight !== undefined) {
+        const sight = this.#shorten(edge.sight).slice(0, MAX_NAMED_TRANSACTIONS);
+        const how = sight.map((one) => this.#describeEdge(one)).join(' ');
+        return `${order}, because ${reader} read ${late} although it had seen ${from}. (${how})`;
+      }
+      if (!isList) return `${from} wrote ${early} to ${key}, and ${to} read it and wrote ${late}.`;
       if (!this.#isUnread(edge) || reader === to) return `${order}, as a read by ${reader} shows.`;
       const missing = `without the ${late} that ${to} appended`;
       return reader === from
@@ -140,15 +171,16 @@ export class Explainer {
    * True for a ww edge that leads to an append that nobody read. Such an append must come after all
    * appends that were read.
    */
-  #isUnread({ kind, key, to, isInferred }: Edge): boolean {
-    if (kind !== 'ww' || isInferred) return false;
+  #isUnread({ kind, key, to, isInferred, reader }: Edge): boolean {
+    if (kind !== 'ww' || isInferred || reader !== undefined) return false;
     const writes = this.#getWrites(key);
     return writes.isList && writes.versionBy(to)?.seenBy === -1;
   }
 
   /** Returns the transactions whose results prove an edge. */
   #findEvidence(edge: Edge): readonly number[] {
-    const { from, to, kind, key, isInferred } = edge;
+    const { from, to, kind, key, isInferred, reader, sight = [] } = edge;
+    if (reader !== undefined) return [from, to, reader, ...sight.map((one) => one.to)];
     if (kind !== 'ww' && kind !== 'rw') return [from, to];
     const writes = this.#getWrites(key);
     if (writes.isList)
@@ -168,7 +200,7 @@ export class Explainer {
     let writes = this.#keys.get(key);
     if (writes === undefined) {
       writes = new Writes(this.#history, key);
-      addReads(writes, this.#consistency !== 'read-committed');
+      addReads(writes, RULES[this.#consistency]);
       this.#keys.set(key, writes);
     }
     return writes;
@@ -185,8 +217,4 @@ function findReader(writes: Writes, { from, to }: Edge): number {
 
 function findVersionReadBy({ initial, versions }: Writes, row: number): Version {
   return versions.find(({ readers }) => readers.includes(row)) ?? initial;
-}
-
-function sortDistinct(rows: readonly number[]): number[] {
-  return [...new Set(rows)].sort((a, b) => a - b);
 }

@@ -1,7 +1,8 @@
 import type { Json } from '../history/event.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { isList, type JsonKey, jsonKey, nameOf, sameJson } from '../history/json.ts';
-import type { Operation } from '../history/operation.ts';
+import type { ClockKind, Operation } from '../history/operation.ts';
+import type { Paired } from '../history/paired.ts';
 import {
   APPEND,
   areSteps,
@@ -15,6 +16,8 @@ import {
 import { OK } from '../history/table/outcomes.ts';
 import type { OperationTable } from '../history/table/table.ts';
 import { keyText, valueText } from '../history/text.ts';
+import { SINGLE_OPERATIONS_MODEL } from './result.ts';
+import { hasSingleOperations, SingleOperations } from './single-operations.ts';
 
 const EXAMPLE = '[["append","x",1],["r","y",null]]';
 
@@ -34,6 +37,7 @@ export interface Key {
  */
 export class Transactions {
   readonly table: OperationTable;
+  readonly clock: ClockKind;
   /** The initial value of every register. */
   readonly initialValue: Json;
   readonly keys: Key[] = [];
@@ -50,13 +54,18 @@ export class Transactions {
   /** For each step, the index of the next step on the same key, or -1 if there is none. */
   readonly nextOfKey: Int32Array;
   readonly hasLists: boolean;
+  /** Set if the operations are plain reads, writes and cas, each of which is a transaction. */
+  readonly single: SingleOperations | null;
   readonly #areKeysSets: boolean;
   readonly #numbers = new Map<JsonKey, number>();
   #count = 0;
 
   /** @throws HistoryError if an operation is not a transaction */
-  constructor(table: OperationTable, initialValue: Json) {
+  constructor(history: Paired, initialValue: Json) {
+    this.single = hasSingleOperations(history.table) ? new SingleOperations(history.table) : null;
+    const table = this.single?.table ?? history.table;
     this.table = table;
+    this.clock = history.clock;
     this.initialValue = initialValue;
     let most = 0;
     for (let row = 0; row < table.length; row++) most += this.#getSteps(table.at(row), row).length;
@@ -66,10 +75,13 @@ export class Transactions {
     this.kinds = new Uint8Array(most);
     this.values = new Array(most);
     this.nextOfKey = new Int32Array(most).fill(-1);
-    this.#areKeysSets = !this.#areKeysLabels();
+    this.#areKeysSets = !this.isSingle && !this.#areKeysLabels();
     for (let row = 0; row < table.length; row++) {
       const operation = table.at(row);
-      for (const step of this.#getSteps(operation, row)) this.#add(row, operation, step);
+      for (const step of this.#getSteps(operation, row)) {
+        const kind = this.isSingle ? kindOf(step) : this.#checkStep(row, operation, step);
+        if (kind !== undefined) this.#add(row, operation, step as Step, kind);
+      }
       this.firstSteps[row + 1] = this.#count;
     }
     this.hasLists = this.keys.some(({ kind }) => kind === APPEND);
@@ -98,8 +110,13 @@ export class Transactions {
     return true;
   }
 
-  /** Elle's name for this kind of history. */
+  get isSingle(): boolean {
+    return this.single !== null;
+  }
+
+  /** Elle's name for this kind of history, or the model of single operations. */
   get model(): string {
+    if (this.isSingle) return SINGLE_OPERATIONS_MODEL;
     return this.keys.some(({ kind }) => kind === WRITE) ? 'rw-register' : 'list-append';
   }
 
@@ -110,10 +127,20 @@ export class Transactions {
 
   keyName(key: number): string {
     const { name } = this.keys[key] as Key;
+    if (this.isSingle) return keyText(name as string | null);
     // If the history has both the keys 1 and "1", quote the string to distinguish them.
     const hasTwin =
       typeof name === 'string' && this.#numbers.has(swapNumberAndString(name) ?? Number.NaN);
     return hasTwin ? `key ${valueText(name)}` : keyText(nameOf(name));
+  }
+
+  /** Returns the positions of a transaction's reads or writes of a key, in its list of steps. */
+  findSteps(row: number, key: number, areReads: boolean): number[] {
+    const operation = this.table.at(row);
+    return (this.#getSteps(operation, row) as readonly Step[]).flatMap((step, at) => {
+      const isOfKey = this.#numbers.get(jsonKey(this.#nameKey(operation, step))) === key;
+      return isOfKey && (kindOf(step) === READ) === areReads ? at : [];
+    });
   }
 
   /** Throws a HistoryError that points at the transaction in this row. */
@@ -127,6 +154,10 @@ export class Transactions {
   }
 
   #getSteps(operation: Operation, row: number): readonly Json[] {
+    if (this.single !== null) {
+      const problem = this.single.findProblem(operation);
+      return problem === null ? this.single.getSteps(row) : this.refuse(row, problem);
+    }
     const { f, output } = operation;
     const input = this.#getInvokedSteps(operation, row);
     const steps = output ?? input;
@@ -143,7 +174,8 @@ export class Transactions {
     return steps;
   }
 
-  #add(row: number, operation: Operation, step: Json): void {
+  /** Returns the kind of a step, or undefined for a read that got no answer. */
+  #checkStep(row: number, operation: Operation, step: Json): number | undefined {
     const kind = kindOf(step);
     if (kind === undefined) {
       this.refuse(
@@ -152,11 +184,10 @@ export class Transactions {
       );
     }
     const value = (step as Step)[2];
-    if (kind === READ && this.table.outcomes[row] !== OK) return;
+    if (kind === READ && this.table.outcomes[row] !== OK) return undefined;
     if (kind === READ && (value === undefined || !operation.output)) {
       this.refuse(row, `expected the ok of ${operation.f} to repeat its steps with what they read`);
     }
-    const name = this.#areKeysSets ? [operation.key, (step as Step)[1]] : (step as Step)[1];
     const input = this.#getInvokedSteps(operation, row);
     if (isList(input) && operation.output) {
       const asked = input[this.#count - (this.firstSteps[row] as number)];
@@ -165,6 +196,15 @@ export class Transactions {
         this.refuse(row, `${problem}, got ${valueText(step)}`);
       }
     }
+    return kind;
+  }
+
+  #nameKey(operation: Operation, step: Step): Json {
+    return this.#areKeysSets ? [operation.key, step[1]] : step[1];
+  }
+
+  #add(row: number, operation: Operation, step: Step, kind: number): void {
+    const name = this.#nameKey(operation, step);
     const at = this.#count++;
     let number = this.#numbers.get(jsonKey(name));
     if (number === undefined) {
@@ -176,7 +216,7 @@ export class Transactions {
     this.rows[at] = row;
     this.keyNumbers[at] = number;
     this.kinds[at] = kind;
-    this.values[at] = value;
+    this.values[at] = step[2];
   }
 
   #continueKey(number: number, step: number, kind: number, row: number): void {

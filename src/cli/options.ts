@@ -81,7 +81,7 @@ const COMMON: Readonly<Record<Exclude<keyof CommonArguments, keyof StoreArgument
     requiresArg: true,
     choices: CONSISTENCIES,
     defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
-    describe: `Run transactions, which must be: ${CONSISTENCIES.join(', ')}`,
+    describe: `Check this instead of linearizability: ${CONSISTENCIES.join(', ')}`,
   },
   concurrency: {
     type: 'number',

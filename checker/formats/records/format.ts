@@ -1,3 +1,4 @@
+import { isStepLine, StepsText } from '../../history/steps-text.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { Reading } from '../reading/reading.ts';
 import { EdnRecords } from './jepsen/edn-records.ts';
@@ -19,11 +20,12 @@ import { END_OF_OBJECT } from './unsupported-forms.ts';
  * - `jepsen-log`: a Jepsen log, such as Porcupine's etcd files, or a `history.txt`.
  * - `log`: any other log or table: JSON after a log prefix, logfmt, CSV, or objects in the syntax
  *   of a programming language, such as Python's `{'f': 'read'}`.
+ * - `steps`: the transactions of research checkers, as lines like `r(key,value,session,transaction)`.
  */
-export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log';
+export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log' | 'steps';
 
 /** The names of all formats. */
-export const formatNames: readonly FormatName[] = ['jsonl', 'edn', 'jepsen-log', 'log'];
+export const formatNames: readonly FormatName[] = ['jsonl', 'edn', 'jepsen-log', 'log', 'steps'];
 
 /** Matches the start of plain JSON, without a log prefix. */
 const JSON_LINE = /^[[{\s]*(?:[[{]\s*"|$)/;
@@ -54,6 +56,7 @@ export function detectFormat(
 ): FormatName | null {
   const [first = '', last = ''] = [lines[0], lines.at(-1)];
   const other = hasFields ? 'log' : 'jsonl';
+  if (isStepLine(first)) return 'steps';
   if (TEXT.test(first) && !END_OF_OBJECT.test(first)) {
     if (isJepsenOperation(last)) return 'jepsen-log';
     if (isLog(last, hasFields || lines.length > 1)) return 'log';
@@ -99,6 +102,7 @@ export function createRecords(
   if (format === 'jsonl') return new JsonRecords(file);
   if (format === 'edn') return new EdnRecords(file);
   if (format === 'jepsen-log') return new JepsenLogRecords();
+  if (format === 'steps') return new StepsText();
   const paths = ['f', 'type', 'callAt'].map((field) => reading.paths.get(field) ?? field);
   const isF = (column: string) => column === paths[0] || (paths[0] === 'f' && column === 'F');
   return new LogRecords(({ columns }) => columns.some(isF), cells, paths);

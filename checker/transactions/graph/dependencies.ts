@@ -2,6 +2,13 @@ import type { OperationTable } from '../../history/table/table.ts';
 import type { Version, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
+/** The dependency graph of a history, with the rows of its committed transactions. */
+export interface Dependencies {
+  readonly graph: Graph;
+  readonly byCall: Int32Array;
+  readonly byReturn: Int32Array;
+}
+
 /**
  * Versions of one key that are known to follow each other directly. For example, if T1 writes 1,
  * and T2 reads 1 and writes 2, then the versions 1 and 2 form a chain.
@@ -87,20 +94,34 @@ export function addProcessEdges(
     const before = latest.get(process);
     latest.set(process, row);
     if (before === undefined) continue;
-    if (!hasRealTime || returnsAt[before] === callsAt[row]) graph.add(before, row, PROCESS);
+    if (!hasRealTime || returnsAt[before] === callsAt[row])
+      graph.add(before, graph.snapshotNode(row), PROCESS);
   }
+}
+
+/** Splits rows into those of each process, and keeps their order. */
+export function groupByProcess(table: OperationTable, rows: Int32Array): number[][] {
+  const groups = new Map<number | string, number[]>();
+  for (const row of rows) {
+    const { process } = table.at(row);
+    if (groups.get(process)?.push(row) === undefined) groups.set(process, [row]);
+  }
+  return [...groups.values()];
 }
 
 /**
  * Adds real-time edges between transactions that do not overlap. An edge for each pair would be
  * quadratic, so the edges go through a chain of helper nodes (junctions) that stand for points in
  * time.
+ *
+ * @param toNode returns the node of a transaction that must follow the earlier commits
  */
 export function addRealTimeEdges(
   graph: Graph,
   { callsAt, returnsAt }: OperationTable,
   byCall: Int32Array,
   byReturn: Int32Array,
+  toNode: (row: number) => number,
 ): void {
   let [junction, answered] = [-1, 0];
   const isAnsweredBefore = (row: number) =>
@@ -112,6 +133,6 @@ export function addRealTimeEdges(
       junction = next;
       while (isAnsweredBefore(row)) graph.add(byReturn[answered++] as number, junction, REALTIME);
     }
-    if (junction >= 0) graph.add(junction, row, ONWARD);
+    if (junction >= 0) graph.add(junction, toNode(row), ONWARD);
   }
 }

@@ -35,6 +35,7 @@ export class Graph {
   readonly #snapshotOffset: number;
   readonly #firstEdges: Int32Array;
   #edges: Int32Array;
+  #firstInferred = Number.POSITIVE_INFINITY;
 
   /** @param junctions the maximum number of junction nodes that will be added */
   constructor(rows: number, hasSnapshotNodes: boolean, junctions: number) {
@@ -78,6 +79,36 @@ export class Graph {
     this.#firstEdges[to] = this.nextEdge(--this.edgeCount);
   }
 
+  /** Removes all edges but the first `edgeCount`. */
+  truncate(edgeCount: number): void {
+    if (edgeCount >= this.edgeCount) return;
+    for (let node = 0; node < this.nodeCount; node++) {
+      while (this.firstEdgeTo(node) >= edgeCount)
+        this.#firstEdges[node] = this.nextEdge(this.firstEdgeTo(node));
+    }
+    this.edgeCount = edgeCount;
+  }
+
+  /** Returns a function that removes all edges and junctions that are added from now on. */
+  checkpoint(): () => void {
+    const { edgeCount, nodeCount } = this;
+    return () => {
+      this.truncate(edgeCount);
+      this.nodeCount = nodeCount;
+      this.#firstInferred = Number.POSITIVE_INFINITY;
+    };
+  }
+
+  /** Marks all further edges as inferred: no read shows them. Returns the index of the next edge. */
+  beginInferring(): number {
+    this.#firstInferred = Math.min(this.#firstInferred, this.edgeCount);
+    return this.edgeCount;
+  }
+
+  isInferred(edge: number): boolean {
+    return edge >= this.#firstInferred;
+  }
+
   /** Returns the node's first incoming edge, or -1. Follow `nextEdge` for the others. */
   firstEdgeTo(node: number): number {
     return this.#firstEdges[node] as number;
@@ -95,19 +126,16 @@ export class Graph {
     return (this.#edges[INTS_PER_EDGE * edge + 2] as number) & ((1 << KIND_BITS) - 1);
   }
 
-  /**
-   * Converts a cycle of graph edges to dependencies between transactions. Omits helper edges.
-   *
-   * @param firstInferred the index of the first edge that the search for a write order added
-   */
-  describe(cycle: readonly number[], firstInferred: number = this.edgeCount): Edge[] {
+  /** Converts a cycle of graph edges to dependencies between transactions. Omits helper edges. */
+  describe(cycle: readonly number[]): Edge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);
     return own.map((edge, at) => ({
       from: this.edgeSource(edge) % this.#rows,
       to: this.edgeSource(own[(at + 1) % own.length] as number) % this.#rows,
       kind: KINDS[this.edgeKind(edge)] as Edge['kind'],
       key: (this.#edges[INTS_PER_EDGE * edge + 2] as number) >> KIND_BITS,
-      isInferred: edge >= firstInferred,
+      isInferred: this.isInferred(edge),
+      index: edge,
     }));
   }
 }

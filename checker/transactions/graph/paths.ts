@@ -1,9 +1,12 @@
+import type { Edge } from '../anomalies.ts';
 import { type Graph, ONWARD } from './graph.ts';
 
 /** The search for the shortest cycle stops after visiting this many edges (about a second). */
 const MAX_VISITED_EDGES = 30_000_000;
+/** Examples of anomalies come from at most this many strongly connected components. */
+const MAX_EXAMPLES = 1000;
 
-interface Components {
+export interface Components {
   /** The nodes that `findComponents` visited, in topological order if there is no cycle. */
   readonly order: Int32Array;
   /**
@@ -91,40 +94,51 @@ export class Paths {
 }
 
 /**
- * Returns the edges of the cycle with the fewest transactions. It searches from each node in
- * `roots` in turn. Among equally short cycles, the first one found wins.
+ * Returns the cycle with the fewest transactions, or nothing if there is no cycle. It searches from
+ * each node in `roots` in turn. Among equally short cycles, the first one found wins.
  *
- * @param componentIds the result of `findComponents`. This function modifies it.
+ * @param components the result of `findComponents`. This function modifies it.
+ * @param wantsExamples whether to also return the shortest cycle of each other component
  */
-export function findShortestCycle(
+export function findCycles(
   graph: Graph,
-  componentIds: Int32Array,
+  { componentIds, hasCycle }: Components,
   roots: Int32Array,
-): number[] {
+  wantsExamples = false,
+): Edge[][] {
+  if (!hasCycle) return [];
   const paths = new Paths(graph);
-  let [best, length] = [[] as number[], Number.POSITIVE_INFINITY];
+  const shortest = new Map<number, Edge[]>();
   for (const root of roots) {
-    const componentId = componentIds[root];
-    if (componentId === 0) continue;
+    const componentId = componentIds[root] as number;
+    const group = wantsExamples ? componentId : 1;
+    const length = shortest.get(group)?.length ?? Number.POSITIVE_INFINITY;
+    if (componentId === 0 || length === 2) continue;
     const cycle = paths.find(root, root, (node) => componentIds[node] === componentId, length - 1);
-    if (cycle !== null) [best, length] = [cycle, graph.describe(cycle).length];
-    if (length === 2 || paths.visitedEdges > MAX_VISITED_EDGES) break;
+    const worst = cycle?.map((edge, at) =>
+      findWorstParallelEdge(
+        graph,
+        edge,
+        graph.edgeSource(cycle[(at + 1) % cycle.length] as number),
+      ),
+    );
+    if (worst !== undefined) shortest.set(group, graph.describe(worst));
+    if (shortest.size === MAX_EXAMPLES || paths.visitedEdges > MAX_VISITED_EDGES) break;
     componentIds[root] = 0;
   }
-  return best.map((edge, at) =>
-    findWorstParallelEdge(graph, edge, graph.edgeSource(best[(at + 1) % best.length] as number)),
-  );
+  return [...shortest.values()].sort((a, b) => a.length - b.length);
 }
 
 /**
  * Returns the most severe edge between the two nodes that `edge` connects. A ww edge is more severe
- * than wr, and wr is more severe than rw.
+ * than wr, and wr is more severe than rw. An edge that a read shows is better than an inferred one.
  */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
+  const rank = (one: number) => graph.edgeKind(one) + (graph.isInferred(one) ? ONWARD : 0);
   let worst = edge;
   for (let other = graph.firstEdgeTo(to); other >= 0; other = graph.nextEdge(other)) {
     const isParallel = graph.edgeSource(other) === graph.edgeSource(edge);
-    if (isParallel && graph.edgeKind(other) < graph.edgeKind(worst)) worst = other;
+    if (isParallel && rank(other) < rank(worst)) worst = other;
   }
   return worst;
 }

@@ -5,12 +5,13 @@ const NAMES: Readonly<Record<string, string>> = { '+': 'append', '=': 'w', '?': 
 
 /**
  * Builds one transaction from each text. They run one after another, each in its own process, and
- * are named T0, T2, T4 and so on.
+ * are named T0, T2, T4 and so on. `@a` runs one in the process a.
  *
  * For example, `x+1 y=2 x?[1] fail` appends 1 to x, writes 2 to y, reads [1] from x, and fails.
  */
 export function parseTransactions(...texts: readonly string[]): RecordedEvent[] {
-  return texts.flatMap((text, process): RecordedEvent[] => {
+  return texts.flatMap((text, at): RecordedEvent[] => {
+    const process = /@(\w+)/.exec(text)?.[1] ?? at;
     const steps = [...text.matchAll(/(\w+)([+=?])(\S+)/g)].map(
       ([, key = '', sign = '', value = '']): Step => [NAMES[sign] ?? '', key, JSON.parse(value)],
     );

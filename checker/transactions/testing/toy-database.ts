@@ -17,8 +17,11 @@ export interface Plan {
    * - `checked`: every transaction gets one, and aborts on a write conflict (snapshot isolation).
    * - `unchecked`: every transaction gets one, and write conflicts are ignored.
    * - `steps`: every read gets its own snapshot.
+   * - `gaps`: a transaction misses some of the commits that are younger than its snapshot.
    */
-  readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps';
+  readonly lagging: 'readers' | 'checked' | 'unchecked' | 'steps' | 'gaps';
+  /** The maximum number of steps of a transaction. Default: 4. */
+  readonly maxSteps?: number;
   readonly unknownPercent: number;
 }
 
@@ -86,8 +89,8 @@ class ToyDatabase {
   }
 
   draw(): Step[] {
-    const { keys, writesPerKey, isRegister } = this.#plan;
-    return Array.from({ length: 1 + this.#chance.int(4) }, (): Step => {
+    const { keys, writesPerKey, isRegister, maxSteps = 4 } = this.#plan;
+    return Array.from({ length: 1 + this.#chance.int(maxSteps) }, (): Step => {
       const slot = this.#chance.int(keys);
       const drawn = this.#drawn[slot] ?? 0;
       const key = slot + keys * Math.floor(drawn / writesPerKey);
@@ -110,6 +113,7 @@ class ToyDatabase {
         .some((last) => last.commit >= snapshot),
     );
     if (hasConflict && lagging === 'checked') return null;
+    const extra = lagging === 'gaps' ? this.#chance.int(2 ** lag) : 0;
     return steps.map((step): Step => {
       const [f, key, value] = step;
       const writes = this.#writesTo(key);
@@ -119,7 +123,7 @@ class ToyDatabase {
       }
       const before = lagging === 'steps' ? drawSnapshot() : snapshot;
       const isVisible = (write: { readonly commit: number }) =>
-        write.commit < before || write.commit === commit;
+        write.commit < before || write.commit === commit || (extra >> (write.commit - before)) & 1;
       if (isRegister(key)) return [f, key, writes.findLast(isVisible)?.value ?? null];
       return [f, key, writes.filter(isVisible).map((write) => write.value)];
     });

@@ -5,27 +5,35 @@ import { paired, toOperations } from '../../history/operations.ts';
 import type { Step } from '../../history/steps.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { checkTransactions } from '../check-transactions.ts';
-import { CONSISTENCIES } from '../consistency.ts';
+import { CONSISTENCIES, type Consistency } from '../consistency.ts';
 import { hasExecution } from './brute-force.ts';
 import { type Plan, toyHistory } from './toy-database.ts';
 
 const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (key) => key === 0];
 
 /**
- * Compares the checker with brute force on one small history, at every consistency level. Each
- * counterexample must remain a violation when all other transactions are marked as crashed.
+ * Compares the checker with brute force on one small history, at each level, and for some seeds
+ * also with `all`. Each counterexample must remain a violation when all other transactions are marked as
+ * crashed. Only a history with repeated values may stay undecided.
  *
  * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree
  */
-export function tryTransactions(seed: number): readonly string[] {
+export function tryTransactions(
+  seed: number,
+  levels: readonly Consistency[] = CONSISTENCIES,
+): readonly string[] {
   const chance = new Chance(seed);
-  const isRegister = chance.pick(KINDS_OF_KEY);
-  const events = randomHistory(chance, isRegister);
+  const isSingle = chance.percent(25);
+  const isRegister = isSingle ? () => true : chance.pick(KINDS_OF_KEY);
+  const hasRepeats = isSingle && chance.percent(20);
+  const transactions = randomHistory(chance, isRegister, isSingle);
+  const events = isSingle ? toSingleOperations(chance, transactions, hasRepeats) : transactions;
   const { operations } = toOperations(events);
   const history = paired(events);
   const isAnswered = operations.some(({ outcome }) => outcome === 'ok');
-  return CONSISTENCIES.map((consistency) => {
+  const all = seed % 4 === 0 ? checkTransactions(history, { consistency: 'all' }).verdicts : null;
+  return levels.map((consistency) => {
     const { verdict, anomaly, counterexample } = checkTransactions(history, { consistency });
     const fail = (problem: string) => {
       const lines = events.map((event) => JSON.stringify(event)).join('\n');
@@ -34,12 +42,17 @@ export function tryTransactions(seed: number): readonly string[] {
       );
     };
     const expected = hasExecution(operations, consistency, isRegister) ? 'valid' : 'violation';
-    if (verdict !== (isAnswered ? expected : 'inconclusive')) fail(`${verdict} is wrong`);
+    const isRight = (one: string | undefined) =>
+      one === 'inconclusive' ? hasRepeats || !isAnswered : isAnswered && one === expected;
+    if (!isRight(verdict)) fail(`${verdict} is wrong`);
+    if (all && !isRight(all[consistency])) fail(`${all[consistency]} is wrong, with all`);
     if (anomaly === null || counterexample === null) return verdict;
     const { cycle, name } = anomaly;
     if (cycle.some(({ from, to }, at) => from === to || from !== cycle.at(at - 1)?.to))
       fail('no cycle');
-    const alone = operations.map((one) =>
+    if (cycle.some(({ steps }) => steps?.from.length === 0 || steps?.to.length === 0))
+      fail('a dependency has no steps');
+    const alone = operations.flatMap((one) =>
       counterexample.culprits.includes(one.id) ? one : unknown(one),
     );
     if (hasExecution(alone, consistency, isRegister)) fail('the culprits are no violation');
@@ -47,33 +60,82 @@ export function tryTransactions(seed: number): readonly string[] {
   });
 }
 
-function unknown(operation: Operation): Operation {
-  return { ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
+function unknown(operation: Operation): Operation[] {
+  // The culprits of the checker of registers may rely on single operations that failed.
+  if (operation.f !== 'txn' && ['mismatch', 'fail'].includes(operation.outcome)) return [];
+  return [{ ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY }];
 }
 
-function randomHistory(chance: Chance, isRegister: Plan['isRegister']): RecordedEvent[] {
+function randomHistory(
+  chance: Chance,
+  isRegister: Plan['isRegister'],
+  isSingle: boolean,
+): RecordedEvent[] {
   const plan: Plan = {
-    transactions: 2 + chance.int(5),
-    clients: 1 + chance.int(4),
-    keys: 1 + chance.int(4),
+    transactions: isSingle ? 4 + chance.int(4) : 2 + chance.int(5),
+    clients: 1 + chance.int(isSingle ? 3 : 4),
+    keys: 1 + chance.int(isSingle ? 2 : 4),
     writesPerKey: 100,
     isRegister,
     lag: chance.int(5),
     unknownPercent: chance.pick([0, 10]),
-    lagging: chance.pick(['readers', 'checked', 'checked', 'unchecked', 'steps']),
+    lagging: chance.pick(['readers', 'checked', 'checked', 'unchecked', 'steps', 'gaps', 'gaps']),
+    maxSteps: isSingle ? 1 : 4,
   };
-  const wrongPercent = chance.pick([0, 0, 10, 30]);
+  // Only a few transactions on few keys, with very old reads, tell the weak levels apart.
+  const isCrowded = chance.percent(40);
+  const crowded: Plan = {
+    ...plan,
+    transactions: isSingle ? 7 : 5,
+    clients: 2 + chance.int(3),
+    keys: isSingle ? plan.keys : 2,
+    lag: 6,
+    lagging: chance.pick(['gaps', 'gaps', 'checked', 'steps']),
+  };
+  const wrongPercent = isCrowded ? 0 : chance.pick([0, 0, 10, 30]);
   const spoil = ([f, key, value]: Step): Step => [
     ...([f, key] as const),
     f === 'r' && chance.percent(wrongPercent) ? wrongRead(chance, value) : value,
   ];
   // Sometimes simulate several recorders with a coarse clock, which produces equal times.
-  const isCoarse = chance.percent(20);
-  return [...toyHistory(chance, plan)].map((event, index) => ({
+  const isCoarse = !isSingle && chance.percent(20);
+  const events = [...toyHistory(chance, isCrowded ? crowded : plan)];
+  // Sometimes keep only the order within each process, so that the order of time misleads.
+  if (chance.percent(20)) events.sort((a, b) => Number(a.process) - Number(b.process));
+  return events.map((event, index) => ({
     ...event,
+    index,
     ...(isCoarse && { time: index >> 1, recorder: event.process }),
     ...(event.type === 'ok' && { value: (event.value as readonly Step[]).map(spoil) }),
   }));
+}
+
+/** Turns transactions of one step into reads and writes, and some writes into cas. */
+function toSingleOperations(
+  chance: Chance,
+  events: readonly RecordedEvent[],
+  hasRepeats: boolean,
+): RecordedEvent[] {
+  const casPercent = chance.pick([0, 40]);
+  const fold = (value: Json) => (hasRepeats && value !== null ? Number(value) % 2 : value);
+  const expected = new Map<number | string, Json | undefined>();
+  return events.map((event) => {
+    const { process, type } = event;
+    const [[kind, name, value]] = event.value as [Step];
+    const single = { ...event, key: `k${name}`, value: fold(value) };
+    if (kind === 'r') return { ...single, f: 'read' };
+    if (type === 'invoke') {
+      const before = Number(value) - chance.pick([1, 1, 1, 2]);
+      expected.set(
+        process,
+        chance.percent(casPercent) ? fold(before > 0 ? before : null) : undefined,
+      );
+    }
+    const from = expected.get(process);
+    if (from === undefined) return { ...single, f: 'write' };
+    const mismatch = type === 'fail' && ({ error: 'mismatch' } as const);
+    return { ...single, f: 'cas', value: [from, single.value], ...mismatch };
+  });
 }
 
 function wrongRead(chance: Chance, value: Json): Json {

@@ -13,6 +13,14 @@ export function formatList(list: readonly Json[], end: number = list.length): st
   return `[${start > 0 ? '…, ' : ''}${shown.join(', ')}${start + shown.length < list.length ? ', …' : ''}]`;
 }
 
+/** @throws HistoryError if a read of a list returned something else */
+export function toList({ history, key }: Writes, row: number, value: Json): readonly Json[] {
+  const list = value ?? [];
+  if (isList(list)) return list;
+  const problem = `expected a read of ${history.keyName(key)} to return a list or null`;
+  return history.refuse(row, `${problem}, got ${valueText(value)}`);
+}
+
 /**
  * Finds out which version of a list each read saw. A version is the list after one transaction's
  * appends. The longest read defines the order of the versions, and every other read must be a
@@ -38,12 +46,7 @@ export class ListReads {
    * @param own the elements that the reading transaction itself appended before the read
    */
   findVersion(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
-    const writes = this.#writes;
-    const list = value ?? [];
-    if (!isList(list)) {
-      const problem = `expected a read of ${writes.keyName} to return a list or null`;
-      return writes.history.refuse(row, `${problem}, got ${valueText(value)}`);
-    }
+    const list = toList(this.#writes, row, value);
     const length = list.length - own.length;
     if (length < 0 || !hasAt(list, length, own)) {
       const why = `it had just appended ${formatList(own)} itself`;
@@ -132,16 +135,7 @@ export class ListReads {
     for (const element of list) {
       const writer = writes.findWriter(element)?.row;
       if (writer === undefined) return writes.reportUnwritten(row, element);
-      if (earlier.has(jsonKey(element))) {
-        const why = `${writes.history.formatName(writer)} appended it only once`;
-        return writes.reportWrongRead(
-          'duplicate append',
-          row,
-          `${valueText(element)} twice`,
-          why,
-          writer,
-        );
-      }
+      if (earlier.has(jsonKey(element))) return writes.reportDuplicate(row, element, writer, 2);
       earlier.add(jsonKey(element));
     }
     return null;

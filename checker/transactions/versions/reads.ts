@@ -4,6 +4,7 @@ import { READ } from '../../history/steps.ts';
 import { INFO } from '../../history/table/outcomes.ts';
 import { valueText } from '../../history/text.ts';
 import type { Cycle, Finding, WrongRead } from '../anomalies.ts';
+import { RULES, type Rules, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 import { formatList, ListReads } from './list-reads.ts';
 import { Version, Writes } from './writes.ts';
@@ -15,11 +16,10 @@ const NOTHING: readonly Json[] = [];
  * transaction's writes. Also links versions whose order the reads reveal: a read of `[1, 2]` puts
  * the version that appended 2 right after the version that appended 1.
  *
- * @param hasSnapshots true if each transaction reads from one snapshot, and aborts if it would
- *   overwrite newer data
  * @returns an anomaly that involves only this key, or null
  */
-export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null {
+export function addReads(writes: Writes, rules: Rules): Finding | null {
+  const isRepeatable = readsAtLeast(rules, 'atomic');
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
   const lists = writes.isList ? new ListReads(writes) : null;
   let row = -1;
@@ -45,7 +45,7 @@ export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null 
       lists?.findVersion(row, value, own) ?? findRegisterVersion(writes, row, value, own);
     if (version === null || version === before) continue;
     if (!(version instanceof Version)) return version;
-    if (before !== null && hasSnapshots) {
+    if (before !== null && isRepeatable) {
       const why = `then ${formatRead(writes, value)}, which its own writes do not explain`;
       return writes.reportWrongRead(
         'non-repeatable read',
@@ -58,7 +58,7 @@ export function addReads(writes: Writes, hasSnapshots: boolean): Finding | null 
     before = version;
     beforeValue = value;
   }
-  return hasSnapshots ? addUpdates(writes) : null;
+  return readsAtLeast(rules, 'snapshot') ? addUpdates(writes) : null;
 }
 
 function formatRead(writes: Writes, value: Json): string {
@@ -74,20 +74,14 @@ function findRegisterVersion(
   value: Json,
   own: readonly Json[],
 ): Version | WrongRead | null {
-  const { history, initial, versions } = writes;
+  const { history, initial } = writes;
   const written = own.at(-1);
   if (written !== undefined) {
     if (sameJson(value, written)) return null;
     const why = `it had just written ${valueText(written)} itself`;
     return writes.reportWrongRead('internal inconsistency', row, valueText(value), why);
   }
-  // A key that nobody writes is treated as a register, but the client may use it as a list. So a
-  // read of `[]` counts as a read of the initial version.
-  const isEmptyList =
-    versions.length === 0 &&
-    sameJson(value ?? NOTHING, NOTHING) &&
-    (value !== null || history.hasLists);
-  if (isEmptyList || sameJson(value, history.initialValue)) return initial;
+  if (writes.isInitial(value)) return initial;
   const version = writes.findWriter(value);
   if (version === undefined) return writes.reportUnwritten(row, value);
   if (version.row === row) {
@@ -153,9 +147,11 @@ export function findWitnesses(history: Transactions): ReadonlyMap<number, number
   const witnesses = new Map<number, number>();
   for (const key of keys) {
     const writes = new Writes(history, key);
-    if (writes.repeated === undefined) addReads(writes, false);
+    if (writes.repeated !== undefined) continue;
+    addReads(writes, RULES['read-committed']);
     for (const { row, seenBy } of writes.versions) {
-      if (seenBy >= 0 && table.outcomes[row] === INFO) witnesses.set(row, seenBy);
+      const witness = history.single?.casWitnesses.get(row) ?? seenBy;
+      if (witness >= 0 && table.outcomes[row] === INFO) witnesses.set(row, witness);
     }
   }
   return witnesses;

@@ -92,6 +92,33 @@ export class Writes {
     return version === undefined || this.#hasFailed(version) ? undefined : version;
   }
 
+  /** True if a read of a register returned the value that it had before any write. */
+  isInitial(value: Json): boolean {
+    // A key that nobody writes is treated as a register, but the client may use it as a list. So a
+    // read of `[]` counts as a read of the initial version.
+    const isEmptyList =
+      this.versions.length === 0 &&
+      sameJson(value ?? [], []) &&
+      (value !== null || this.history.hasLists);
+    return isEmptyList || sameJson(value, this.history.initialValue);
+  }
+
+  /** Says why the reads of a key with a `repeated` value cannot be used. */
+  describeRepeated(): string {
+    const initial = this.isList ? '' : ' (its initial value counts)';
+    return `${this.keyName} gets the value ${valueText(this.repeated)} more than once${initial}, so reads do not tell who wrote it; write each value only once`;
+  }
+
+  /** Reports a list that has an element `count` times, which is once more than it was appended. */
+  reportDuplicate(row: number, element: Json, writer: number, count: number): WrongRead {
+    const [read, why] =
+      count === 2
+        ? ['twice', `${this.history.formatName(writer)} appended it only once`]
+        : [`${count} times`, `it was appended only ${count - 1} times`];
+    const elements = `${valueText(element)} ${read}`;
+    return this.reportWrongRead('duplicate append', row, elements, why, writer);
+  }
+
   /** Reports a read of a value that was never written, or was written by a failed transaction. */
   reportUnwritten(row: number, value: Json): WrongRead {
     const failed = this.#writers.get(jsonKey(value));

@@ -20,7 +20,7 @@ function check(text: string, ...options: readonly string[]) {
 test('the history of the guide gets the answer that the guide shows', async () => {
   const { exitCode, stdout } = await check(JSONL, '--consistency', 'all');
   expect(exitCode).toBe(1);
-  expect(stdout).toContain('strongest that holds: snapshot-isolation');
+  expect(stdout).toContain('strongest that holds: strong-snapshot-isolation');
   expect(guide).toContain(stdout.split('\n').slice(1, -2).join('\n'));
 });
 
@@ -39,7 +39,7 @@ test('the page draws the cycle, and keys stay text', async () => {
   await check(JSONL.replaceAll('"x"', '"<i>"'));
   const html = readFileSync(page, 'utf8');
   expect(html.match(/class="edge"/g)).toHaveLength(2);
-  expect(html).toContain('append 2 to &lt;i>');
+  expect(html).toContain('<mark>append 2 to &lt;i></mark>');
   expect(html).not.toContain('<i>');
 });
 
@@ -65,4 +65,32 @@ test.each([
   `{:process 0 :type :invoke :f :init}\n{:process 0 :type :ok :f :init}\n${EDN}`,
 ])('tuples of jepsen.independent and an init are understood (%#)', async (text) => {
   expect((await check(text)).stdout).toContain('write skew');
+});
+
+test('reads and writes that are not linearizable get the strongest level that holds', async () => {
+  const text = [
+    '{:type :invoke :process 0 :f :write :value 1}',
+    '{:type :ok :process 0 :f :write :value 1}',
+    '{:type :invoke :process 1 :f :read :value nil}',
+    '{:type :ok :process 1 :f :read :value nil}\n',
+  ].join('\n');
+  const { exitCode, stdout } = await check(text, '--consistency', 'all');
+  expect(exitCode).toBe(1);
+  expect(stdout).toContain('strongest that holds: sequential\n  weakest that fails: linearizable');
+  expect(readFileSync(page, 'utf8')).toContain('<mark>write 1</mark>');
+  expect((await check(text, '--consistency', 'sequential')).exitCode).toBe(0);
+});
+
+test.each([
+  ['r(1,0,0,0)\nr(2,0,1,1)\nw(2,5,0,0)\nw(1,5,1,1)', 'snapshot-isolation', 0, 'starts as 0'],
+  ['r(1,0,0,0)\nr(2,0,1,1)\nw(2,5,0,0)\nw(1,5,1,1)', 'serializable', 1, 'write skew'],
+  ['w(1,5,0,0)\nr(1,0,0,1)\n', 'causal', 1, 'One process ran T0 before T2'],
+  ['w(1,5,0,0)\nr(1,0,1,1)\n', 'strict-serializable', 2, 'this format has no times'],
+  ['w(1,5,0,-1)\nr(1,5,1,1)\n', 'read-committed', 1, 'aborted read'],
+  ['w(1,9007199254740993,0,0)\nr(1,9007199254740992,1,1)\n', 'causal', 1, 'unwritten value'],
+  ['w(1,5,0,0)\nr(1,5,1,0)\n', 'causal', 64, ':2: expected transaction 0 to stay in session 0'],
+  ['w(1,5,0,0)\nr(1,5', 'causal', 64, ':2: expected r(key,value,session,transaction)'],
+])('the steps %j as %s exit with %i: %s', async (text, level, code, words) => {
+  const { exitCode, stdout, stderr } = await check(text, '--consistency', level);
+  expect([exitCode, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
 });

@@ -1,8 +1,13 @@
 import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
 import { plural } from '../../../checker/plural.ts';
+import { isOfTransactions } from '../../../checker/transactions/result.ts';
 
 const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
+const STEPS =
+  'every key starts as 0, which is shown as null; T4 is the third transaction of the file';
+const NO_TIMES =
+  'this format has no times; choose a level that needs none, such as --consistency serializable';
 const TIES =
   'some calls have the same time as a return and count as concurrent with it, so a finer clock may show more';
 /** Longer lists are shortened. `--json` has them in full. */
@@ -10,11 +15,13 @@ const MAX_LISTED_NAMES = 12;
 
 /** Describes what the reader guessed or ignored. */
 export function describeReading({
+  format,
   notes,
   independent,
   skipped,
   timeUnit,
 }: CheckedHistory): string[] {
+  if (format === 'steps') return [STEPS];
   const { fields, unused, remarks } = notes;
   const parts = [
     ...(fields.length === 0 ? [] : [`read with ${fields.join(', ')}`]),
@@ -39,11 +46,11 @@ export function describeEvidence({ result, evidence }: CheckedHistory): string[]
 }
 
 /** Lists the reasons why a history without a violation may prove less than it seems to. */
-export function describeWeakness({ result, evidence, notes }: CheckedHistory): string[] {
-  if (result.verdict === 'violation') return [];
+export function describeWeakness({ result, evidence, notes, format }: CheckedHistory): string[] {
+  const lines = describeUncheckedCas(result);
+  if (result.verdict === 'violation') return lines;
   const { answers, writtenValues, acquisitions, order } = evidence;
   const [timeouts, ignored] = [listCounts(notes.timeouts), listCounts(evidence.ignoredCas ?? {})];
-  const lines: string[] = [];
   if (timeouts !== '') {
     const fix = 'if one is an answer, say so in --fields: ok=WORD, fail=WORD or mismatch=WORD';
     lines.push(`taken for timeouts, which may or may not have happened: ${timeouts}; ${fix}`);
@@ -58,12 +65,18 @@ export function describeWeakness({ result, evidence, notes }: CheckedHistory): s
       order === 'none'
         ? 'by the times, no operation ended before another began'
         : 'all operations have the same time';
-    lines.push(`${why}, so every store would pass`);
+    lines.push(format === 'steps' ? NO_TIMES : `${why}, so every store would pass`);
   } else if (writtenValues + acquisitions === 0) {
     lines.push('no read showed a written value, so this proves little: every store would pass');
   }
   if (evidence.hasTies === true) lines.push(TIES);
   return lines;
+}
+
+function describeUncheckedCas(result: CheckedHistory['result']): string[] {
+  const count = isOfTransactions(result) ? (result.uncheckedCas ?? 0) : 0;
+  if (count === 0) return [];
+  return [`a cas that found another value is checked only for linearizability; there are ${count}`];
 }
 
 function listSome(names: readonly string[]): string {

@@ -4,9 +4,12 @@ import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { type Counterexample, namedModels } from '../../../checker/index.ts';
 import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
 import { plural } from '../../../checker/plural.ts';
-import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
-import { isOfTransactions, type TransactionResult } from '../../../checker/transactions/result.ts';
-import { consistencyFacts } from '../../run/findings/check-summary.ts';
+import {
+  isOfTransactions,
+  SINGLE_OPERATIONS_MODEL,
+  type TransactionResult,
+} from '../../../checker/transactions/result.ts';
+import { consistencyFacts, promiseOf } from '../../run/findings/check-summary.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './check-files.ts';
 import { describeEvidence, describeReading, describeWeakness } from './show-notes.ts';
@@ -18,6 +21,8 @@ const MAX_LISTED_FILES = 2;
 
 export const TRUNCATED = 'its last line was incomplete and is ignored';
 const CLOCK_WARNING = 'this may be a false alarm if the clocks of the clients differ';
+const SINGLE_NAMES =
+  'each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0';
 const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
 
 /** Formats the result for a single history, line by line. */
@@ -26,8 +31,9 @@ export function formatResult(entry: PathResult): string[] {
   const reading = entry.reading === undefined ? [] : [entry.reading];
   if (!('result' in entry)) return [`${entry.verdict}: ${entry.problem}`, ...indent(reading)];
   const { operations, partitions, model, durationMs } = entry.result;
+  const noun = model === SINGLE_OPERATIONS_MODEL ? 'operation' : 'transaction';
   const size = isOfTransactions(entry.result)
-    ? `${plural(operations, 'transaction')} on ${plural(partitions, 'key')}, ${model}, checked as ${entry.result.consistency}`
+    ? `${plural(operations, noun)} on ${plural(partitions, 'key')}, ${model}, checked as ${entry.result.consistency}`
     : `${plural(operations, 'operation')} on ${plural(partitions, 'object')}, model ${model}`;
   return [
     `${entry.verdict}: ${formatName(entry)}${entry.truncated ? ` (${TRUNCATED})` : ''}`,
@@ -138,15 +144,20 @@ function describeTransactions(
   { files, details }: CheckedFile,
   result: TransactionResult,
 ): string[] {
-  const { anomaly, consistency } = result;
+  const { anomaly, consistency, model } = result;
   const levels = consistencyFacts(result).map(([name, value]) => `${name.toLowerCase()}: ${value}`);
   if (anomaly === null) return levels;
-  const needsClocks = files !== undefined && anomaly.cycle.some(({ kind }) => kind === 'realtime');
+  const { anomalies = [{ ...anomaly, consistency, sentences: details.anomalyLines }] } = result;
+  const edges = anomalies.flatMap(({ cycle }) => cycle);
+  const needsClocks = files !== undefined && edges.some(({ kind }) => kind === 'realtime');
   return [
     ...levels,
-    `not ${ADJECTIVES[consistency]}: ${anomaly.name}`,
-    ...indent(details.anomalyLines),
-    anomaly.meaning,
+    ...anomalies.flatMap((one) => [
+      `not ${promiseOf({ consistency: one.consistency, model })}: ${one.name}`,
+      ...indent(one.sentences),
+      one.meaning,
+    ]),
+    ...(model === SINGLE_OPERATIONS_MODEL ? [SINGLE_NAMES] : []),
     ...(needsClocks ? [CLOCK_WARNING] : []),
   ];
 }

@@ -1,7 +1,11 @@
-import type { Anomaly } from '../../../checker/index.ts';
+import { keyText } from '../../../checker/history/text.ts';
+import type { Anomaly, CheckResult } from '../../../checker/index.ts';
+import { isOfTransactions } from '../../../checker/transactions/result.ts';
+import { promiseOf } from '../../run/findings/check-summary.ts';
 import type { ReportedOperation } from '../data/operations.ts';
-import { stepTexts } from '../format.ts';
+import { operationText, stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { details, section } from './parts.ts';
 
 /**
  * What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to
@@ -17,9 +21,9 @@ export function anomalyFigure(
   const byId = new Map(
     operations.filter(({ index }) => ids.has(index)).map((one) => [one.index, one]),
   );
-  const items = cycle.map(({ from, kind, reason }) =>
+  const items = cycle.map(({ from, kind, reason, steps }, at) =>
     h('li', null, [
-      box(from, byId.get(from)),
+      box(from, byId.get(from), [...(steps?.from ?? []), ...(cycle.at(at - 1)?.steps?.to ?? [])]),
       h('p', { class: 'edge' }, [reason, ' ', h('span', { class: 'aside' }, `(${kind})`)]),
     ]),
   );
@@ -28,16 +32,43 @@ export function anomalyFigure(
     cycle.length > 0 &&
       h('figure', { class: 'cycle' }, [
         h('ol', null, items),
-        h(
-          'figcaption',
-          { class: 'note' },
-          'Each arrow means “must come before”. They form a cycle, so no order of these transactions explains what they read.',
-        ),
+        h('figcaption', { class: 'note' }, [
+          'Each arrow means “must come before”. They form a cycle, so no order of these transactions explains what they read. None of them is wrong by itself.',
+          cycle.some(({ steps }) => steps !== undefined) && ' The marked steps cause the arrows.',
+        ]),
       ]),
   ];
 }
 
-function box(id: number, operation: ReportedOperation | undefined): Html {
+/** After a check of all consistencies: an example of each further kind of anomaly. */
+export function otherAnomaliesSection(
+  result: CheckResult,
+  operations: readonly ReportedOperation[],
+): Html {
+  if (!isOfTransactions(result)) return null;
+  const { anomalies = [], anomaly, model } = result;
+  const examples = anomalies
+    .filter(({ name }) => name !== anomaly?.name)
+    .map((one) =>
+      details(
+        `Not ${promiseOf({ consistency: one.consistency, model })}: ${one.name}`,
+        anomalyFigure(one, operations),
+        // The figure has one sentence for each arrow.
+        one.sentences.length !== one.cycle.length && h('p', null, one.sentences.join(' ')),
+      ),
+    );
+  return examples.length > 0 && section('anomalies', 'Other anomalies', examples);
+}
+
+/** @param marked the positions of the steps that cause the arrows to and from this transaction */
+function box(
+  id: number,
+  operation: ReportedOperation | undefined,
+  marked: readonly number[],
+): Html {
+  // A single operation is one step, although a cas counts as two.
+  const steps = operation && stepTexts(operation);
+  const isMarked = (at: number) => (steps ? marked.includes(at) : marked.length > 0);
   return h('div', { class: 'transaction' }, [
     h('strong', null, `T${id}`),
     operation && [
@@ -46,7 +77,14 @@ function box(id: number, operation: ReportedOperation | undefined): Html {
         { class: 'aside' },
         `process ${operation.process}${operation.outcome === 'ok' ? '' : ', no answer'}`,
       ),
-      stepTexts(operation)?.map((text) => h('code', null, text)),
+      (steps ?? [describeSingle(operation)]).map((text, at) =>
+        h('code', null, isMarked(at) ? h('mark', null, text) : text),
+      ),
     ],
   ]);
+}
+
+function describeSingle(operation: ReportedOperation): string {
+  const { key } = operation;
+  return key === null ? operationText(operation) : `${keyText(key)}: ${operationText(operation)}`;
 }

@@ -1,10 +1,14 @@
 import type { CheckResult, Counterexample } from '../../../checker/index.ts';
 import {
   ADJECTIVES,
-  CONSISTENCIES,
   type Consistency,
+  listLevels,
 } from '../../../checker/transactions/consistency.ts';
-import { type Anomaly, isOfTransactions } from '../../../checker/transactions/result.ts';
+import {
+  type Anomaly,
+  isOfTransactions,
+  SINGLE_OPERATIONS_MODEL,
+} from '../../../checker/transactions/result.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */
 export interface CounterexampleSummary {
@@ -61,7 +65,7 @@ export function summaryOf(
   const { consistency, anomaly } = isOfTransactions(result)
     ? result
     : { consistency: undefined, anomaly: null };
-  const named = anomaly && { kind: `not ${promiseOf({ consistency })}`, anomaly };
+  const named = anomaly && { kind: `not ${promiseOf({ consistency, model })}`, anomaly };
   const counterexamples = result.results
     .flatMap(({ counterexample }) => counterexample ?? [])
     .map((one) => ({ ...described(one, answeredAt(one.violatingOperation)), ...named }))
@@ -77,21 +81,33 @@ export function summaryOf(
 
 /** What the history of a check or a run should be: `linearizable`, `serializable`. */
 export function promiseOf(
-  check: { readonly consistency?: Consistency | undefined } | null,
+  check: { readonly consistency?: Consistency | undefined; readonly model?: string } | null,
 ): string {
-  return check?.consistency === undefined ? 'linearizable' : ADJECTIVES[check.consistency];
+  const { consistency, model } = check ?? {};
+  return consistency === undefined || isLinearizability(consistency, model)
+    ? 'linearizable'
+    : ADJECTIVES[consistency];
+}
+
+/** For single reads and writes, strict serializability has this better-known name. */
+function isLinearizability(consistency: Consistency, model: string | undefined): boolean {
+  return consistency === 'strict-serializable' && model === SINGLE_OPERATIONS_MODEL;
 }
 
 /** After a check of all consistencies: what holds and what does not. */
 export function consistencyFacts(result: CheckResult): (readonly [name: string, value: string])[] {
-  const verdicts = isOfTransactions(result) ? result.verdicts : undefined;
-  if (verdicts === undefined) return [];
-  const having = (verdict: string) => CONSISTENCIES.filter((name) => verdicts[name] === verdict);
-  const undecided = having('inconclusive').join(', ');
+  if (!isOfTransactions(result) || result.verdicts === undefined) return [];
+  const { verdicts, model, strongestValid = [], weakestViolated = [] } = result;
+  const list = (levels: readonly Consistency[]) =>
+    levels.map((one) => (isLinearizability(one, model) ? 'linearizable' : one)).join(', ') ||
+    'none';
+  const undecided = listLevels(model === SINGLE_OPERATIONS_MODEL).filter(
+    (level) => verdicts[level] === 'inconclusive',
+  );
   return [
-    ['Strongest that holds', having('valid')[0] ?? 'none'],
-    ...(undecided === '' ? [] : [['Undecided', undecided] as const]),
-    ['Weakest that fails', having('violation').at(-1) ?? 'none'],
+    [`Strongest that ${strongestValid.length > 1 ? 'hold' : 'holds'}`, list(strongestValid)],
+    ...(undecided.length === 0 ? [] : [['Undecided', list(undecided)] as const]),
+    [`Weakest that ${weakestViolated.length > 1 ? 'fail' : 'fails'}`, list(weakestViolated)],
   ];
 }
 

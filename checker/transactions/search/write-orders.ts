@@ -1,6 +1,6 @@
 import type { Cycle, Edge } from '../anomalies.ts';
-import type { Chain } from './dependencies.ts';
-import { type Graph, RW, WW } from './graph.ts';
+import type { Chain } from '../graph/dependencies.ts';
+import { type Graph, RW, WW } from '../graph/graph.ts';
 import type { NodeOrder } from './node-order.ts';
 
 /** A decision that one chain (a run of consecutive writes to a key) comes before another. */
@@ -44,25 +44,26 @@ export class WriteOrders {
   constructor(graph: Graph, order: NodeOrder) {
     this.#graph = graph;
     this.#order = order;
-    this.#firstEdge = graph.edgeCount;
+    this.#firstEdge = graph.beginInferring();
   }
 
   /**
    * Searches for an order of the writes that causes no dependency cycle.
    *
    * @param keys for each key, the chains of versions to put in order
-   * @returns a cycle if there is no such order, or `'late'` if time runs out
+   * @param mayGoOn is asked now and then, with the number of steps so far
+   * @returns a cycle if there is no such order, or `'late'` if it may not go on
    */
-  search(keys: readonly Chain[][], hasTime: () => boolean): Cycle | 'found' | 'late' {
+  search(keys: readonly Chain[][], mayGoOn: (steps: number) => boolean): Cycle | 'found' | 'late' {
     // First settle every pair of writes that has only one order without a cycle, and only then
     // guess. Otherwise the search could backtrack on unrelated keys for a long time before it finds
     // a simple violation.
     let mayGuess = false;
-    for (let isSettled = false; !isSettled; ) {
+    for (let isSettled = false, passes = 0; !isSettled; passes++) {
       const known = this.#choices.length;
       isSettled = true;
       for (const [early, late] of this.#overlaps(keys)) {
-        if (!hasTime()) return 'late';
+        if (!mayGoOn(this.#order.steps + passes * keys.length)) return 'late';
         isSettled = false;
         const conflict = mayGuess ? this.#separate(early, late) : this.#probe(early, late);
         if (conflict !== null) return this.#buildProof(conflict);
@@ -166,7 +167,7 @@ export class WriteOrders {
       if (reason !== null) reasons.push(reason);
       for (const guess of reason?.guesses ?? [at]) guesses.add(guess);
     }
-    return { edges: this.#graph.describe(cycle, this.#firstEdge), reasons, guesses };
+    return { edges: this.#graph.describe(cycle), reasons, guesses };
   }
 
   #undoFrom(choice: number): void {

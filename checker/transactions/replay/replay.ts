@@ -1,10 +1,10 @@
-import { countLeading } from '../engines/count-leading.ts';
-import type { Json } from '../history/event.ts';
-import { isList, type JsonKey, jsonKey, sameJson } from '../history/json.ts';
-import { APPEND, READ } from '../history/steps.ts';
-import { FAIL, OK } from '../history/table/outcomes.ts';
-import { type Consistency, isAtLeast } from './consistency.ts';
-import type { Key, Transactions } from './transactions.ts';
+import { countLeading } from '../../engines/count-leading.ts';
+import type { Json } from '../../history/event.ts';
+import { isList, type JsonKey, jsonKey, sameJson } from '../../history/json.ts';
+import { APPEND, READ } from '../../history/steps.ts';
+import { FAIL, OK } from '../../history/table/outcomes.ts';
+import { type Consistency, RULES, readsAtLeast } from '../consistency.ts';
+import type { Key, Transactions } from '../transactions.ts';
 
 /** One way in which a database could have run the transactions. Times are logical integers. */
 interface Execution {
@@ -17,7 +17,8 @@ interface Execution {
 
 /**
  * Runs the transactions on a simple in-memory database and verifies their reads. This check is
- * independent of the dependency graph.
+ * independent of the dependency graph. Below snapshot isolation, a read may return any earlier
+ * committed state; `VisibilityReplay` verifies the rest of those levels.
  *
  * @returns a description of the first problem, or null if the execution is valid
  */
@@ -28,10 +29,11 @@ export function replay(
 ): string | null {
   const problem = findOrderProblem(history, consistency, execution);
   if (problem !== null) return problem;
-  const database = new Database(history, consistency === 'read-committed');
+  const rules = RULES[consistency];
+  const database = new Database(history, !readsAtLeast(rules, 'snapshot'));
   for (const row of execution.order) {
     const commitAt = execution.commitAt(row);
-    const snapshotAt = consistency === 'snapshot-isolation' ? execution.snapshotAt(row) : commitAt;
+    const snapshotAt = rules.reads === 'snapshot' ? execution.snapshotAt(row) : commitAt;
     if (snapshotAt > commitAt || !database.run(row, snapshotAt, commitAt)) {
       return `${history.formatName(row)} reads something else, or has a conflict`;
     }
@@ -39,28 +41,54 @@ export function replay(
   return null;
 }
 
+/** Like `replay`, for transactions that run one after another. */
+export function replayInOrder(
+  history: Transactions,
+  consistency: Consistency,
+  order: Int32Array,
+): string | null {
+  const positions = new Int32Array(history.table.length);
+  for (let at = 0; at < order.length; at++) positions[order[at] as number] = at;
+  const commitAt = (row: number) => positions[row] as number;
+  return replay(history, consistency, { order, commitAt, snapshotAt: commitAt });
+}
+
 function findOrderProblem(
   history: Transactions,
   consistency: Consistency,
-  { order, commitAt }: Execution,
+  { order, commitAt, snapshotAt }: Execution,
 ): string | null {
   const { table } = history;
   const { outcomes, callsAt, returnsAt } = table;
-  const hasSessions = isAtLeast(consistency, 'strong-session-serializable');
+  const rules = RULES[consistency];
+  const beginAt = rules.reads === 'snapshot' ? snapshotAt : commitAt;
   const isDone = new Uint8Array(table.length);
   const lastOfProcess = new Map<number | string, number>();
-  let [lastCallAt, lastCommitAt] = [Number.NEGATIVE_INFINITY, -1];
-  for (const row of order) {
+  /** For each position in the order, the earliest return of the transactions from there on. */
+  const firstReturns = new Float64Array(order.length + 1).fill(Number.POSITIVE_INFINITY);
+  for (let at = order.length - 1; at >= 0; at--) {
+    const returnAt = returnsAt[order[at] as number] as number;
+    firstReturns[at] = Math.min(returnAt, firstReturns[at + 1] as number);
+  }
+  const missesReturned = (row: number, position: number) => {
+    const isVisible = (at: number) => commitAt(order[at] as number) < beginAt(row);
+    const visible = beginAt === commitAt ? position : countLeading(position, isVisible);
+    return (firstReturns[visible] as number) < (callsAt[row] as number);
+  };
+  const missesOwn = (row: number) => {
     const { process } = table.at(row);
-    const isTooLate =
-      (consistency === 'strict-serializable' && (returnsAt[row] as number) < lastCallAt) ||
-      (hasSessions && row < (lastOfProcess.get(process) ?? 0)) ||
-      commitAt(row) <= lastCommitAt;
-    if (isTooLate || outcomes[row] === FAIL) return `${history.formatName(row)} is out of place`;
-    isDone[row] = 1;
+    const before = lastOfProcess.get(process);
     lastOfProcess.set(process, row);
-    lastCallAt = Math.max(lastCallAt, callsAt[row] as number);
-    lastCommitAt = commitAt(row);
+    return before !== undefined && (row < before || beginAt(row) <= commitAt(before));
+  };
+  for (let at = 0; at < order.length; at++) {
+    const row = order[at] as number;
+    const isOutOfPlace =
+      (at > 0 && commitAt(row) <= commitAt(order[at - 1] as number)) ||
+      (rules.order === 'real time' && missesReturned(row, at)) ||
+      (rules.order !== 'none' && missesOwn(row));
+    if (isOutOfPlace || outcomes[row] === FAIL) return `${history.formatName(row)} is out of place`;
+    isDone[row] = 1;
   }
   const missing = isDone.findIndex((done, row) => done === 0 && outcomes[row] === OK);
   return missing < 0 ? null : `${history.formatName(missing)} is missing`;

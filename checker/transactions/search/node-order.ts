@@ -1,5 +1,5 @@
-import type { Graph } from './graph.ts';
-import { Paths } from './paths.ts';
+import type { Graph } from '../graph/graph.ts';
+import { Paths } from '../graph/paths.ts';
 
 /** Maintains a topological order while edges are added (Marchetti-Spaccamela et al. 1996). */
 export class NodeOrder {
@@ -7,6 +7,7 @@ export class NodeOrder {
   readonly #graph: Graph;
   readonly #positions: Int32Array;
   #paths: Paths | null = null;
+  #moves = 0;
 
   constructor(graph: Graph, nodes: Int32Array) {
     this.nodes = nodes;
@@ -14,6 +15,11 @@ export class NodeOrder {
     this.#positions = new Int32Array(graph.nodeCount);
     for (let position = 0; position < nodes.length; position++)
       this.#positions[nodes[position] as number] = position;
+  }
+
+  /** A measure of the work so far: the edges that were followed, and the nodes that were moved. */
+  get steps(): number {
+    return this.#moves + (this.#paths?.visitedEdges ?? 0);
   }
 
   getPosition(node: number): number {
@@ -31,6 +37,7 @@ export class NodeOrder {
     this.#paths ??= new Paths(this.#graph);
     const path = this.#paths.find(late, early, (node) => this.getPosition(node) >= start);
     if (path !== null) return path;
+    this.#moves += end - start;
     const others: number[] = [];
     let position = start;
     for (let at = start; at <= end; at++) {

@@ -1,0 +1,41 @@
+import type { Finding } from './anomalies.ts';
+import type { Transactions } from './transactions.ts';
+
+/** A history to decide, and how much effort to spend on it. */
+export interface Task {
+  readonly history: Transactions;
+  /** Maps each crashed transaction that committed to a transaction that read its write. */
+  readonly witnesses: ReadonlyMap<number, number>;
+  /** The clock, and the time on it at which a search gives up. */
+  readonly nowMs: () => number;
+  readonly untilMs: number;
+  /** Whether to go on after the first finding, to collect other kinds of anomaly. */
+  readonly wantsExamples?: boolean;
+  /** Whether a search gives up after its first round of attempts. */
+  readonly isQuick?: boolean;
+}
+
+export type Decision =
+  | { readonly verdict: 'valid'; readonly order: Int32Array }
+  | { readonly verdict: 'violation'; readonly findings: readonly Finding[] }
+  | { readonly verdict: 'inconclusive'; readonly reason: string };
+
+export function hasTime({ nowMs, untilMs }: Task): boolean {
+  return nowMs() < untilMs;
+}
+
+/**
+ * Turns the result of a replay into a decision.
+ *
+ * @param doubt why the order may be wrong; null if it must be right
+ * @throws Error if an order that must be right failed its replay, which is a bug in this checker
+ */
+export function judgeReplay(
+  order: Int32Array,
+  problem: string | null,
+  doubt: string | null,
+): Decision {
+  if (problem === null) return { verdict: 'valid', order };
+  if (doubt !== null) return { verdict: 'inconclusive', reason: doubt };
+  throw new Error(`internal error: the order of the transactions does not replay: ${problem}`);
+}

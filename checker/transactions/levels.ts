@@ -1,0 +1,104 @@
+import {
+  CONSISTENCIES,
+  type Consistency,
+  DEFAULT_CONSISTENCY,
+  implies,
+  listLevels,
+} from './consistency.ts';
+import { decide } from './decide.ts';
+import type { Decision, Task } from './decision.ts';
+
+/** If each transaction has one key and one step, these levels are equal to others. */
+const EQUAL_FOR_SINGLE_OPERATIONS: Partial<Record<Consistency, Consistency>> = {
+  'strong-snapshot-isolation': 'strict-serializable',
+  'strong-session-serializable': 'sequential',
+  'strong-session-snapshot-isolation': 'sequential',
+  'snapshot-isolation': 'serializable',
+  'read-atomic': 'read-committed',
+};
+/** Each of these implies the next, so one of them is the weakest that fails. */
+const CHAIN: readonly Consistency[] = [
+  'strict-serializable',
+  'strong-session-serializable',
+  'serializable',
+  'snapshot-isolation',
+  'read-committed',
+];
+
+/** Decides one level. What is valid at a stronger level is valid here, and may be easier to show. */
+export function decideLevel(task: Task, level: Consistency): Decision {
+  // The check for causal consistency takes a pass over the history for each process.
+  const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
+  if (first?.verdict === 'valid') return first;
+  const decision = decide(task, level);
+  if (decision.verdict !== 'inconclusive' || level === DEFAULT_CONSISTENCY) return decision;
+  // Repeated values leave a level undecided, but real time may still give an order that replays.
+  const strict = decide({ ...task, isQuick: true }, DEFAULT_CONSISTENCY);
+  return strict.verdict === 'valid' ? strict : decision;
+}
+
+/** The decisions for all levels. */
+export class Levels {
+  /** The levels to name in a result, strongest first. */
+  readonly named: readonly Consistency[];
+  /** The levels for which a check ran, with its result. */
+  readonly checked: Map<Consistency, Decision> = new Map();
+  readonly #isSingle: boolean;
+
+  constructor(task: Task, decideOne: (task: Task, level: Consistency) => Decision) {
+    const { history, nowMs, untilMs } = task;
+    this.named = listLevels(history.isSingle);
+    this.#isSingle = history.isSingle;
+    const levels = CONSISTENCIES.filter((level) => this.#findEqual(level) === level);
+    for (const [at, level] of levels.entries()) {
+      if (this.#findValid(level) !== undefined) continue;
+      // A level may take a third of the time that is left, because most take none.
+      const share = 1 / Math.min(3, levels.length - at);
+      const own = { ...task, untilMs: nowMs() + share * (untilMs - nowMs()), wantsExamples: true };
+      this.checked.set(level, decideOne(own, level));
+    }
+  }
+
+  /** Returns the decision for a level, and the level whose check led to it. */
+  get(wanted: Consistency): readonly [Consistency, Decision] {
+    const level = this.#findEqual(wanted);
+    const own = this.checked.get(level);
+    if (own !== undefined && own.verdict !== 'inconclusive') return [level, own];
+    const weaker = [...this.checked].find(
+      ([other, { verdict }]) => verdict === 'violation' && implies(level, other),
+    );
+    return this.#findValid(level) ?? weaker ?? [level, own as Decision];
+  }
+
+  /** The level that the verdict of the whole check is about. */
+  get decisive(): Consistency {
+    const chain = this.#isSingle ? this.named : CHAIN;
+    return chain.findLast((level) => this.#has(level, 'violation')) ?? DEFAULT_CONSISTENCY;
+  }
+
+  get strongestValid(): Consistency[] {
+    const valid = this.named.filter((level) => this.#has(level, 'valid'));
+    return valid.filter((level) => !valid.some((one) => one !== level && implies(one, level)));
+  }
+
+  get weakestViolated(): Consistency[] {
+    const failed = this.named.filter((level) => this.#has(level, 'violation'));
+    return failed.filter((level) => !failed.some((one) => one !== level && implies(level, one)));
+  }
+
+  #has(level: Consistency, verdict: Decision['verdict']): boolean {
+    return this.get(level)[1].verdict === verdict;
+  }
+
+  /** Returns the level that stands for all that are equal to this one. */
+  #findEqual(level: Consistency): Consistency {
+    if (this.#isSingle) return EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
+    return level === 'sequential' ? 'strong-session-serializable' : level;
+  }
+
+  #findValid(level: Consistency): readonly [Consistency, Decision] | undefined {
+    return [...this.checked].find(
+      ([one, { verdict }]) => verdict === 'valid' && implies(one, level),
+    );
+  }
+}

@@ -1,0 +1,146 @@
+import { READ } from '../../history/steps.ts';
+import type { Cycle } from '../anomalies.ts';
+import type { Rules } from '../consistency.ts';
+import { hasTime, type Task } from '../decision.ts';
+import {
+  addProcessEdges,
+  addRealTimeEdges,
+  type Chain,
+  type Dependencies,
+  groupByProcess,
+} from '../graph/dependencies.ts';
+import { findComponents, findCycles } from '../graph/paths.ts';
+import { select } from '../graph/rows.ts';
+import { NodeOrder } from './node-order.ts';
+import { Saturation } from './saturation.ts';
+import { WriteOrders } from './write-orders.ts';
+
+/** How often the assumption of real-time order is dropped for the transactions of a cycle. */
+const MAX_RELAXATIONS = 6;
+/** The steps that an attempt may take in the first round: so many, plus some for each edge. */
+const MIN_STEPS = 100_000;
+const STEPS_PER_EDGE = 20;
+/** Each round of attempts may take this many times as long as the one before. */
+const GROWTH = 4;
+
+/** `refuted`: no order fits an assumption, which says nothing about the history. */
+type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
+
+/**
+ * Finds an order of the graph's nodes in which the chains of each key do not overlap.
+ *
+ * Most databases keep more order than they promise. Assuming that order avoids most of the search,
+ * and an order that is found under an assumption is also valid without it. The attempts take turns
+ * with a growing number of steps, so that a wrong assumption cannot use up the time.
+ *
+ * @param nodes a topological order of the graph
+ * @param keys for each key, the chains of versions to put in order
+ * @returns a cycle if there is no such order, or `'late'` if time runs out
+ */
+export function findOrder(
+  task: Task,
+  { order }: Rules,
+  dependencies: Dependencies,
+  nodes: Int32Array,
+  keys: readonly Chain[][],
+): NodeOrder | Cycle | 'late' {
+  const { graph } = dependencies;
+  if (keys.length === 0) return new NodeOrder(graph, nodes);
+  const search = new Search(task, dependencies, keys);
+  const attempts = new Set<() => Outcome>([
+    order === 'real time' ? () => search.guessFrom(nodes.slice()) : () => search.assumeRealTime(),
+    ...(order === 'none' ? [() => search.assumeSessions()] : []),
+    () => search.saturateAndGuess(order !== 'none'),
+  ]);
+  do {
+    for (const attempt of attempts) {
+      const outcome = attempt();
+      if (typeof outcome !== 'string') return outcome;
+      if (outcome === 'refuted') attempts.delete(attempt);
+      search.reset();
+    }
+    search.maxSteps *= attempts.size > 1 ? GROWTH : Number.POSITIVE_INFINITY;
+  } while (hasTime(task) && task.isQuick !== true);
+  return 'late';
+}
+
+class Search {
+  maxSteps: number;
+  /** Removes all edges that an attempt has added. */
+  readonly reset: () => void;
+  readonly #task: Task;
+  readonly #dependencies: Dependencies;
+  readonly #keys: readonly Chain[][];
+  /** For each row, 1 if the transaction is assumed to commit in real-time order. */
+  readonly #timed: Uint8Array;
+  #relaxations = 0;
+
+  constructor(task: Task, dependencies: Dependencies, keys: readonly Chain[][]) {
+    const { graph } = dependencies;
+    const { table, kinds, rows } = task.history;
+    this.#task = task;
+    this.#dependencies = dependencies;
+    this.#keys = keys;
+    this.maxSteps = MIN_STEPS + STEPS_PER_EDGE * graph.edgeCount;
+    this.reset = graph.checkpoint();
+    this.#timed = new Uint8Array(table.length);
+    for (let step = 0; step < kinds.length; step++)
+      if (kinds[step] !== READ) this.#timed[rows[step] as number] = 1;
+  }
+
+  /** Assumes that writers commit in real-time order, except those that have caused a cycle. */
+  assumeRealTime(): Outcome {
+    const { graph, byCall, byReturn } = this.#dependencies;
+    const timed = this.#timed;
+    const isTimed = (row: number) => timed[row] === 1;
+    for (; this.#relaxations < MAX_RELAXATIONS; this.#relaxations++) {
+      const [calls, returns] = [select(byCall, isTimed), select(byReturn, isTimed)];
+      addRealTimeEdges(graph, this.#task.history.table, calls, returns, (row) => row);
+      const { order, componentIds, hasCycle } = findComponents(graph, byReturn);
+      if (hasCycle) for (const row of calls) timed[row] = Number(componentIds[row] === 0);
+      else {
+        const outcome = this.guessFrom(order);
+        if (outcome === 'late' || outcome instanceof NodeOrder) return outcome;
+        const edges = [...outcome.edges, ...outcome.support];
+        if (edges.every(({ kind }) => kind !== 'realtime')) return outcome;
+        for (const { from } of edges) timed[from] = 0;
+      }
+      this.reset();
+    }
+    return 'refuted';
+  }
+
+  /** Assumes that the transactions of each process take effect in their order. */
+  assumeSessions(): Outcome {
+    const { graph, byCall } = this.#dependencies;
+    addProcessEdges(graph, this.#task.history.table, byCall, false);
+    const { order, hasCycle } = this.#saturate(true).components;
+    const outcome = hasCycle ? 'refuted' : this.guessFrom(order);
+    return outcome === 'late' || outcome instanceof NodeOrder ? outcome : 'refuted';
+  }
+
+  /** Adds all edges that follow from the others, and guesses only the rest. */
+  saturateAndGuess(hasSessions: boolean): Outcome {
+    const { graph, byReturn } = this.#dependencies;
+    const { saturation, components } = this.#saturate(hasSessions);
+    const [edges] = findCycles(graph, components, byReturn);
+    const outcome = edges ? { edges, support: [] } : this.guessFrom(components.order);
+    return outcome === 'late' || outcome instanceof NodeOrder ? outcome : saturation.prove(outcome);
+  }
+
+  guessFrom(nodes: Int32Array): NodeOrder | Cycle | 'late' {
+    const { graph } = this.#dependencies;
+    const order = new NodeOrder(graph, nodes);
+    const mayGoOn = (steps: number) => steps < this.maxSteps && hasTime(this.#task);
+    const outcome = new WriteOrders(graph, order).search(this.#keys, mayGoOn);
+    return outcome === 'found' ? order : outcome;
+  }
+
+  #saturate(hasSessions: boolean) {
+    const { graph, byCall, byReturn } = this.#dependencies;
+    const sessions = hasSessions ? groupByProcess(this.#task.history.table, byCall) : null;
+    const saturation = new Saturation(graph, sessions);
+    const components = saturation.run(this.#keys, byReturn, () => hasTime(this.#task));
+    return { saturation, components };
+  }
+}

@@ -1,0 +1,142 @@
+import type { Cycle, Edge } from '../anomalies.ts';
+import type { Rules } from '../consistency.ts';
+import { type Decision, hasTime, judgeReplay, type Task } from '../decision.ts';
+import { type Dependencies, groupByProcess } from '../graph/dependencies.ts';
+import { WW } from '../graph/graph.ts';
+import { findComponents, findCycles } from '../graph/paths.ts';
+import { select } from '../graph/rows.ts';
+import { replayInOrder } from '../replay/replay.ts';
+import { VisibilityReplay } from '../replay/visibility-replay.ts';
+import type { Version, Writes } from '../versions/writes.ts';
+import { Sources } from './sources.ts';
+
+const OUT_OF_TIME = 'the time limit ran out before the reads of every process were checked';
+
+/**
+ * Decides read atomicity and causal consistency. Both say which transactions a reader must see:
+ *
+ * - Read atomic: all that it read from.
+ * - Causal: also the earlier ones of its process, and all that any of these had to see.
+ *
+ * A read must return the last of the writes that it sees. That orders the other writes before the
+ * one that it returned, so no search is needed (Biswas and Enea 2019). Under causal consistency,
+ * each process may order concurrent writes in its own way.
+ *
+ * @param dependencies the graph of read committed, without a cycle
+ * @param keys the keys whose reads identify their writers
+ * @param doubt why that is not true for all keys, or null
+ */
+export function decideVisibility(
+  task: Task,
+  { reads }: Rules,
+  dependencies: Dependencies,
+  keys: readonly Writes[],
+  doubt: string | null,
+): Decision {
+  const { history } = task;
+  const sessions = reads === 'causal' ? groupByProcess(history.table, dependencies.byCall) : [];
+  const orders = new VisibleOrders(dependencies, new Sources(history, keys, sessions));
+  const order = orders.orderForAll();
+  if ('edges' in order) return { verdict: 'violation', findings: [order] };
+  const verifier = new VisibilityReplay(history);
+  let problem = doubt ?? replayInOrder(history, 'read-committed', order);
+  problem ??= verifier.verifyAtomic(order);
+  for (const session of sessions) {
+    if (!hasTime(task)) return { verdict: 'inconclusive', reason: OUT_OF_TIME };
+    const own = orders.orderFor(session);
+    if ('edges' in own) return { verdict: 'violation', findings: [own] };
+    problem ??= replayInOrder(history, 'causal', own) ?? verifier.verifyCausal(own, session);
+  }
+  return judgeReplay(order, problem, doubt);
+}
+
+/** Orders the transactions so that each read returns the last write that it must see. */
+class VisibleOrders {
+  readonly #dependencies: Dependencies;
+  readonly #sources: Sources;
+  readonly #firstEdge: number;
+  /** For each edge that was added, the row of the reader that demands it. */
+  #readers: number[] = [];
+  /** The first read that misses a write in every order. */
+  #missed: Edge | null = null;
+
+  constructor(dependencies: Dependencies, sources: Sources) {
+    this.#dependencies = dependencies;
+    this.#sources = sources;
+    this.#firstEdge = dependencies.graph.beginInferring();
+  }
+
+  /** Finds an order in which every transaction sees the whole of those that it read from. */
+  orderForAll(): Int32Array | Cycle {
+    const sources = this.#sources;
+    for (const reader of this.#dependencies.byCall) {
+      const reads = sources.getReads(reader);
+      sources.forEachWriter(reader, (writer) => {
+        const writes = sources.getWrites(writer);
+        // One transaction may write all keys, and another may read them all.
+        for (const key of (writes.size < reads.size ? writes : reads).keys()) {
+          const [read, written] = [reads.get(key), writes.get(key)];
+          if (read !== undefined && written !== undefined) this.#see(reader, key, read, written);
+        }
+      });
+    }
+    return this.#takeOrder(false);
+  }
+
+  /** Finds an order in which each transaction of one process sees all its causes. */
+  orderFor(session: readonly number[]): Int32Array | Cycle {
+    const sources = this.#sources;
+    /** For each key, the version that the process read last, and those that it has seen since. */
+    const visible = new Map<number, Version[]>();
+    const isSeen = new Uint8Array(sources.rowCount);
+    const open: number[] = [];
+    const visit = (row: number) => {
+      if (isSeen[row] === 1) return;
+      isSeen[row] = 1;
+      open.push(row);
+      for (const [key, version] of sources.getWrites(row)) {
+        if (visible.get(key)?.push(version) === undefined) visible.set(key, [version]);
+      }
+    };
+    for (const reader of session) {
+      for (let row: number | undefined = reader; row !== undefined; row = open.pop())
+        sources.forEachCause(row, visit);
+      for (const [key, read] of sources.getReads(reader)) {
+        for (const written of visible.get(key) ?? []) this.#see(reader, key, read, written);
+        visible.set(key, read.row < 0 ? [] : [read]);
+      }
+    }
+    return this.#takeOrder(true);
+  }
+
+  /** Records that a transaction read one version of a key although it must see another. */
+  #see(reader: number, key: number, read: Version, written: Version): void {
+    if (written === read) return;
+    if (read.row >= 0 && !this.#sources.isList(key)) {
+      this.#dependencies.graph.add(written.row, read.row, WW, key);
+      this.#readers.push(reader);
+    } else if (!this.#sources.contains(read, written)) {
+      this.#missed ??= { from: reader, to: written.row, kind: 'rw', key };
+    }
+  }
+
+  /** Returns an order that follows all edges, or a cycle. Then removes the edges that were added. */
+  #takeOrder(isCausal: boolean): Int32Array | Cycle {
+    const { graph, byReturn } = this.#dependencies;
+    const findPath = (from: number, to: number) => this.#sources.findPath(from, to, isCausal);
+    const missed = this.#missed;
+    if (missed !== null)
+      return { edges: [...findPath(missed.to, missed.from), missed], support: [] };
+    const components = findComponents(graph, byReturn);
+    const [cycle] = findCycles(graph, components, byReturn);
+    const edges = cycle?.map((edge): Edge => {
+      const reader = this.#readers[(edge.index ?? -1) - this.#firstEdge];
+      if (reader === undefined) return edge;
+      return { ...edge, isInferred: false, reader, sight: findPath(edge.from, reader) };
+    });
+    if (edges !== undefined) return { edges, support: [] };
+    graph.truncate(this.#firstEdge);
+    this.#readers = [];
+    return select(components.order, (node) => node < this.#sources.rowCount);
+  }
+}
