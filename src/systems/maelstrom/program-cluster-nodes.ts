@@ -1,0 +1,209 @@
+import { join } from 'node:path';
+import type { Scheduler } from '../../base/clock.ts';
+import type { DiskProblem } from '../../base/disk-problem.ts';
+import { HarnessError } from '../../base/errors.ts';
+import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
+import { type NodeId, nodeName } from '../../base/network.ts';
+import type { Random } from '../../base/random.ts';
+import {
+  describeExit,
+  type Machine,
+  type MachineEvents,
+  type ProgramExit,
+} from '../../simulator/machine.ts';
+import type { Message } from './messages.ts';
+import { NodeLog } from './node-log.ts';
+import { setupRequests } from './operations.ts';
+import { listNodeNames, sortNodeNames } from './program-definition.ts';
+import { ProgramNode } from './program-node.ts';
+import type { ProgramWatch } from './raft-watch.ts';
+
+/** Where the programs run. */
+export interface ProgramRuntime {
+  readonly clock: Scheduler;
+  /** The time in its logs, in ms since 1970. The simulator begins then. */
+  timeMs(): number;
+  /** @param random for this machine alone */
+  makeMachine(node: NodeId, random: Random, events: MachineEvents): Machine;
+  /** Called after all machines have been closed. */
+  close(): void;
+}
+
+export interface NodesConfig {
+  readonly nodes: readonly NodeId[];
+  readonly workload: string;
+  /** Null to write no files. */
+  readonly nodesFolder: string | null;
+  readonly watch?: ProgramWatch | null;
+}
+
+/** What the nodes need from their cluster. */
+interface NodesOwner {
+  send(from: ProgramNode, message: Message): void;
+  breakConnections(id: NodeId): void;
+  crash(id: NodeId): Promise<void>;
+}
+
+/** The nodes of a `ProgramCluster`: creates and restarts them, and decides what an exit means. */
+export class ClusterNodes {
+  /** Resolves when a program does something that ends the run. */
+  readonly failure: Promise<Error>;
+  readonly #config: NodesConfig;
+  readonly #runtime: ProgramRuntime;
+  readonly #owner: NodesOwner;
+  readonly #programs = new Map<NodeId, ProgramNode>();
+  /** Nodes whose disk has failed since they started. They may stop because of it. */
+  readonly #disksFailed = new Set<NodeId>();
+  /** Nodes whose disk is full or about to fail just now. */
+  readonly #disksFailing = new Set<NodeId>();
+  /** The latest restart of each node. */
+  readonly #restarts = new Map<NodeId, Promise<void>>();
+  #lastQuestion = 0;
+  #firstFailure: Error | null = null;
+  #fail: (error: Error) => void = () => {};
+
+  constructor(config: NodesConfig, runtime: ProgramRuntime, random: Random, owner: NodesOwner) {
+    this.#config = config;
+    this.#runtime = runtime;
+    this.#owner = owner;
+    this.failure = new Promise((resolve) => {
+      this.#fail = (error) => {
+        this.#firstFailure ??= error;
+        resolve(error);
+      };
+    });
+    for (const id of config.nodes) {
+      this.#programs.set(id, this.#makeProgram(id, random.fork(`node ${id}`)));
+    }
+  }
+
+  get byId(): ReadonlyMap<NodeId, ProgramNode> {
+    return this.#programs;
+  }
+
+  get all(): readonly ProgramNode[] {
+    return [...this.#programs.values()];
+  }
+
+  get firstFailure(): Error | null {
+    return this.#firstFailure;
+  }
+
+  get(id: NodeId): ProgramNode {
+    const program = this.#programs.get(id);
+    if (program === undefined) throw new RangeError(`there is no node ${id}`);
+    return program;
+  }
+
+  async restart(id: NodeId): Promise<void> {
+    if (this.get(id).machine.isUp) return;
+    const restart = this.#restart(id, false);
+    this.#restarts.set(id, restart);
+    await restart;
+  }
+
+  setDiskProblem(id: NodeId, problem: DiskProblem): void {
+    if (problem.isFull === true || problem.failsNextSync === true) {
+      this.#disksFailing.add(id);
+      this.#disksFailed.add(id);
+    } else this.#disksFailing.delete(id);
+    this.get(id).machine.setDiskProblem?.(problem);
+  }
+
+  /** Repairs disks and clocks, and lets every node run again. */
+  async heal(): Promise<void> {
+    this.#disksFailing.clear();
+    for (const program of this.#programs.values()) {
+      program.machine.setDiskProblem?.({});
+      program.machine.skew?.({ offsetMs: 0, rate: 1 });
+      program.resume();
+    }
+    const restart = async (id: NodeId) => {
+      // A start that began during the faults may still fail because of them.
+      if (!this.get(id).isServing) await this.#restarts.get(id);
+      await this.#restart(id, true);
+    };
+    await Promise.all(this.#config.nodes.map(restart));
+  }
+
+  /** Ends the run because a program broke the protocol. */
+  reportMistake(id: NodeId, problem: string): void {
+    this.#fail(new HarnessError(this.get(id).describe(problem)));
+  }
+
+  /** Stops a node in the middle of its work. False if it is not up. */
+  strike(id: NodeId, losesUnsynced: boolean, mayBeStarting: boolean): boolean {
+    const program = this.get(id);
+    if (!(mayBeStarting ? program.machine.isUp : program.isServing)) return false;
+    const hasPower = program.machine.powerCut !== undefined;
+    void (losesUnsynced && hasPower ? program.powerCut() : program.kill());
+    this.#owner.breakConnections(id);
+    return true;
+  }
+
+  #makeProgram(id: NodeId, random: Random): ProgramNode {
+    const { nodes, nodesFolder } = this.#config;
+    const { clock } = this.#runtime;
+    const nameOf = (node: NodeId) => nodeName(node, listNodeNames(nodes.length));
+    const names = sortNodeNames(nodes.map(nameOf));
+    return new ProgramNode({
+      id,
+      name: nameOf(id),
+      names,
+      setup: setupRequests(this.#config.workload, names),
+      clock,
+      log: new NodeLog(
+        nodesFolder && join(nodesFolder, `${id}.log`),
+        () => this.#runtime.timeMs(),
+        (line) => this.#takeLine(id, line),
+      ),
+      onStart: (hasLostPower) => this.#config.watch?.started(id, hasLostPower),
+      makeMachine: (events) => this.#runtime.makeMachine(id, random, events),
+      onMessage: (message, atNs) => {
+        const laterNs = atNs - clock.nowNs();
+        if (laterNs <= 0) this.#owner.send(this.get(id), message);
+        else clock.after(laterNs, () => this.#owner.send(this.get(id), message));
+      },
+      onReply: (reply) => {
+        for (const program of this.#programs.values()) program.complete(reply);
+      },
+      nextQuestion: () => ++this.#lastQuestion,
+      onMistake: (problem) => this.reportMistake(id, problem),
+      onEnded: (exit, servedMs) => this.#onEnded(id, exit, servedMs),
+    });
+  }
+
+  /**
+   * @param isHealed whether all faults are over. Until then, a stalled disk or a partition may keep
+   *   a node from answering
+   */
+  async #restart(id: NodeId, isHealed: boolean): Promise<void> {
+    const program = this.get(id);
+    if (program.machine.isUp) return;
+    if (!this.#disksFailing.has(id)) this.#disksFailed.delete(id);
+    const problem = await program.start();
+    // If it is down, a fault has stopped it, or its end was reported.
+    if (problem === null || !program.machine.isUp) return;
+    if (isHealed) this.#fail(program.makeRestartError(`${problem} when it was started again`));
+    else await this.#owner.crash(id);
+  }
+
+  #onEnded(id: NodeId, exit: ProgramExit, servedMs: number | null): void {
+    const program = this.get(id);
+    this.#owner.breakConnections(id);
+    if (this.#disksFailed.has(id)) return;
+    const isReal = program.machine.setDiskProblem === undefined;
+    const isMachine = exit.mayBeMachine || (isReal && mentionsFullDisk(program.describeLog()));
+    const when = program.starts === 1 || isMachine ? null : describeStartMoment(servedMs);
+    if (when === null) this.reportMistake(id, describeExit(exit));
+    else this.#fail(program.makeRestartError(describeExit(exit, when)));
+  }
+
+  #takeLine(id: NodeId, line: string): boolean {
+    const result = this.#config.watch?.printed(id, line) ?? false;
+    if (typeof result !== 'string') return result;
+    const problem = `${this.get(id).name} printed a wrong state line: ${result}. The line is: ${line.slice(0, 300)}`;
+    this.#fail(new HarnessError(problem));
+    return false;
+  }
+}
