@@ -10,6 +10,7 @@ export function ruleBehind({ invariant, events }: Finding): Advice | undefined {
   if (invariant === 'acknowledged entries stay' && isAfterRestart) return FORGOTTEN_ENTRIES;
   if (invariant === 'terms never decrease' && last?.ev === 'term' && !isAfterRestart)
     return OLD_TERM;
+  if (invariant === 'log matching' && last?.ev === 'acknowledge') return PREVIOUS_ENTRY;
   return RULES[invariant];
 }
 
@@ -38,6 +39,11 @@ export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonl
 const FORGOTTEN_ENTRIES: Advice = {
   rule: 'A server acknowledges an entry only when it is on its disk (Figure 2).',
   look: 'Is the log written and synced before the answer is sent? Is all of it read back at the start?',
+};
+
+const PREVIOUS_ENTRY: Advice = {
+  rule: 'A follower refuses entries unless its log has the entry at prevLogIndex, with prevLogTerm (Figure 2).',
+  look: 'Does it check that its log reaches prevLogIndex, and compare the term there?',
 };
 
 const OLD_TERM: Advice = {

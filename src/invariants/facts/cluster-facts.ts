@@ -63,7 +63,10 @@ export class ClusterFacts {
     this.snapshots = new SnapshotFacts(findings);
   }
 
-  /** Log matching: an index and a term identify one command and one preceding entry. */
+  /**
+   * The Log Matching property (Figure 3): in all logs, an index and a term identify one command and
+   * one preceding entry.
+   */
   addEntry(index: number, entry: TracedEntry, prevTerm: number, line: TraceLine): void {
     const key = index * MAX_TERMS + entry.term;
     const known = this.#entries.get(key);

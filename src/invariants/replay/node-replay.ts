@@ -112,18 +112,10 @@ export class NodeReplay {
   }
 
   #start(line: TraceLine & { readonly ev: 'start' }): void {
-    const { node, lastIndex = 0, lastTerm = 0 } = line;
+    const { lastIndex = 0 } = line;
     const { durableIndex } = this.#log;
     this.#terms.start(line);
-    if (lastIndex < durableIndex) {
-      const message = `${this.#findings.name(node)} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
-      this.#findings.add('durable entries survive', message, this.#durableLine, line);
-    } else if (!this.#log.restart(lastIndex, lastTerm)) {
-      const message = `${this.#findings.name(node)} restarted with a log that its trace never had, up to entry ${lastIndex} of term ${lastTerm}`;
-      this.#findings.add('durable entries survive', message, this.#logLine, line);
-    } else {
-      this.#checkEntryTerm(lastTerm, 'restarted with', line);
-    }
+    this.#recoverDurableEntries(line);
     this.#logEnds.restart(line.term, this.#log.end);
     // Entries may have been written but not synced before the crash. A start syncs what it finds.
     this.#addSyncedEntries(durableIndex, lastIndex, line);
@@ -139,6 +131,25 @@ export class NodeReplay {
     if (snapshotLine !== null) this.#snapshotted.set(index, snapshotLine);
   }
 
+  /**
+   * Restores the log after a restart, and checks the disk's promise: it keeps what was synced,
+   * acknowledged or not. The trace shows each truncation, so nothing excuses a loss. The promise
+   * to the leader is another rule, `acknowledged entries stay`.
+   */
+  #recoverDurableEntries(line: TraceLine & { readonly ev: 'start' }): void {
+    const { node, lastIndex = 0, lastTerm = 0 } = line;
+    const { durableIndex } = this.#log;
+    if (lastIndex < durableIndex) {
+      const message = `${this.#findings.name(node)} restarted with a log up to entry ${lastIndex}, but it had reported entry ${durableIndex} as synced`;
+      this.#findings.add('durable entries survive', message, this.#durableLine, line);
+    } else if (!this.#log.restart(lastIndex, lastTerm)) {
+      const message = `${this.#findings.name(node)} restarted with a log that its trace never had, up to entry ${lastIndex} of term ${lastTerm}`;
+      this.#findings.add('durable entries survive', message, this.#logLine, line);
+    } else {
+      this.#checkEntryTerm(lastTerm, 'restarted with', line);
+    }
+  }
+
   /** A node has no entry of a later term than its own. */
   #checkEntryTerm(lastTerm: number, verb: string, line: TraceLine): void {
     if (lastTerm <= line.term) return;
@@ -149,6 +160,7 @@ export class NodeReplay {
   #append(line: TraceLine & { readonly ev: 'append' }): void {
     for (const [index, term, hash, configuration] of line.entries) {
       const prevTerm = this.#log.termAt(index - 1);
+      // `addEntry` compares logs entry by entry, which needs logs without gaps.
       if (index !== this.#log.lastIndex + 1 || prevTerm === undefined) {
         const message = `${this.#findings.name(line.node)} appended entry ${index} after entry ${this.#log.lastIndex}`;
         this.#findings.add('log matching', message, this.#logLine, line);

@@ -128,7 +128,7 @@ export class ObservedReplay {
       const { lastIndex, ...withoutLog } = line;
       facts.votes.addCandidate(this.#campaigns.has(line.term) ? withoutLog : line);
       this.#campaigns.add(line.term);
-      this.#checkLog(line, line.term - 1);
+      this.#checkAcknowledgedEntriesStay(line, line.term - 1);
     } else if (line.role === 'leader') {
       // A crash may undo an election that a single node had only logged.
       if (line.source === 'logs' && this.#isLeading(line.node, line.term, line)) return;
@@ -142,7 +142,7 @@ export class ObservedReplay {
   #log(line: Line<'log'>): void {
     const { facts, lineage } = this.#shared;
     const end = { index: line.lastIndex, term: line.lastTerm };
-    this.#checkLog(line, line.term);
+    this.#checkAcknowledgedEntriesStay(line, line.term);
     this.#held = { end, line };
     const base = lineage.findLeader(line.term)?.base;
     const shared = end.term === line.term ? end : base && lineage.findShared(end, base);
@@ -150,13 +150,10 @@ export class ObservedReplay {
   }
 
   #acknowledge(line: Line<'acknowledge'>): void {
-    const { facts, lineage, findings } = this.#shared;
-    const { node, index, term, lacks } = line;
+    const { facts, lineage } = this.#shared;
+    const { index, term } = line;
     facts.disks.addSync(term, index, line);
-    if (lacks !== undefined) {
-      const message = `${findings.name(node)} accepted entries that follow ${nameEntry(lacks)}, although it cannot have that entry`;
-      findings.add('log matching', message, this.#held?.line ?? null, line);
-    }
+    this.#checkPreviousEntry(line);
     const entryTerm = lineage.termAt(term, index);
     if (line.isHeartbeat || entryTerm === undefined) return;
     // Threads may send their answers in any order.
@@ -167,6 +164,18 @@ export class ObservedReplay {
     ) {
       this.#held = { end: { index, term: entryTerm }, line };
     }
+  }
+
+  /**
+   * The consistency check of AppendEntries (Figure 2): a follower accepts entries only after one
+   * that it has. It is what keeps the Log Matching property, so it is reported under that name. The
+   * property itself needs every entry of every log: see `ClusterFacts.addEntry`.
+   */
+  #checkPreviousEntry(line: Line<'acknowledge'>): void {
+    if (line.lacks === undefined) return;
+    const { findings } = this.#shared;
+    const message = `${findings.name(line.node)} accepted entries that follow ${nameEntry(line.lacks)}, although it cannot have that entry`;
+    findings.add('log matching', message, this.#held?.line ?? null, line);
   }
 
   #commit(line: Line<'commit'>): void {
@@ -184,8 +193,12 @@ export class ObservedReplay {
     if (isLeading) this.#commits.push({ line, since });
   }
 
-  /** A log loses an entry only if a later leader does not have it (§5.3). */
-  #checkLog(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
+  /**
+   * A node's promise to its leader: with or without a restart, its log loses an entry only if a later
+   * leader does not have it (§5.3). The promise of a disk, `durable entries survive`, is another
+   * rule, which needs events for syncs and truncations.
+   */
+  #checkAcknowledgedEntriesStay(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
     const { lineage, findings } = this.#shared;
     const [held, shown] = [this.#held, findLogEnd(line)];
     if (held === null || shown === null || lineage.mayHave(shown, held.end)) return;
