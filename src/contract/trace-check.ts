@@ -22,6 +22,8 @@ export interface WrongRead {
   readonly node: NodeId;
   readonly calledNs: number;
   readonly answeredNs: number;
+  /** The log entry at which it was served, if the answer says so. */
+  readonly index?: number;
 }
 
 /** One of the few events that decide a violation. */

@@ -54,17 +54,26 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
       return isNeeded ? `labels a snapshot with entry ${line.index}` : null;
     case 'apply':
       return isNeeded ? `applies up to entry ${line.index}` : null;
-    case 'read': {
-      const answers = line.answers.map(([node, round]) => `${name(node)} round ${round}`);
-      return isNeeded
-        ? `confirms reads at entry ${line.index}. They arrived before its heartbeat round ${line.round}. Last answers: ${answers.join(', ')}`
-        : null;
-    }
+    case 'read':
+      return isNeeded ? roundText(line, names) : null;
     case 'lease':
-      return isNeeded ? `answers reads by its lease, up to entry ${line.index}` : null;
+      return isNeeded ? `confirms reads at entry ${line.index} by its lease` : null;
     default:
       return `stops: ${line.message}`;
   }
+}
+
+/** Round numbers are huge, and only their differences matter. */
+function roundText({ index, round, answers }: Line<'read'>, names: NodeNames): string {
+  const nodesByAnswer = new Map<string, string[]>();
+  for (const [node, answered] of answers.toSorted(([, a], [, b]) => b - a)) {
+    const earlier =
+      answered === 0 ? 'No answer yet' : `${plural(round - answered, 'round')} behind`;
+    const which = answered >= round ? 'Answered' : earlier;
+    nodesByAnswer.set(which, [...(nodesByAnswer.get(which) ?? []), nodeName(node, names)]);
+  }
+  const parts = [...nodesByAnswer].map(([which, nodes]) => `${which}: ${nodes.join(', ')}`);
+  return [`confirms reads at entry ${index} by a round of heartbeats`, ...parts].join('. ');
 }
 
 function restartText({ hasLostPower }: Line<'start'>): string {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
-import { adviceFor } from './advice.ts';
+import { adviceFor, adviceOnOrder } from './advice.ts';
 
 /**
  * The advice if the operations with these numbers contradict each other. `@2` after a line is the
@@ -78,4 +78,24 @@ test('a command that succeeds although another one took its place happened twice
 
 test('without answers there is no advice', () => {
   expect(adviceFor([], [], ['read'])).toBeNull();
+});
+
+test.each([
+  [
+    { node: 2, term: 3 },
+    'n2 read at entry 6 in term 3, after n1 had answered with entry 7 in term 4. So a leader that was replaced',
+  ],
+  [{ node: 2, term: 5 }, 'So a new leader probably serves reads before'],
+  [{ node: 1, term: 4 }, 'after it had answered with entry 7 in term 4. So its read index'],
+  [{ node: 2, term: 4 }, 'So n2 probably reads at its own commit index'],
+  [
+    { node: 2 },
+    'n2 read at entry 6, after n1 had answered with entry 7 in term 4. So n2 probably answered from an old copy',
+  ],
+  [{}, 'How does a node make sure that it still leads'],
+])('the hint for an outdated state follows from the nodes and terms: %o', (from, hint) => {
+  const answer = { index: 0, process: 0, type: 'ok' } as const;
+  const write = { ...answer, f: 'write', node: 1, term: 4, logIndex: 7 };
+  const read = { ...answer, f: 'read', logIndex: 6, ...from };
+  expect(adviceOnOrder([write, read], ['read']).look).toContain(hint);
 });

@@ -22,9 +22,42 @@ export const ACKNOWLEDGED_ALONE: Advice = {
   look: 'A node acknowledged a write while a partition cut it off from a majority. What does it wait for before it answers?',
 };
 
-/** For answers that contradict the order of the log, although their values may be right. */
-export function adviceOnOrder({ f }: HistoryEvent, reads: readonly string[]): Advice {
-  return reads.includes(f) ? { rule: READ_RULE, look: OLD_COPY } : TWICE;
+/**
+ * For two answers that contradict the order of the log, although their values may be right. The
+ * second one is wrong.
+ */
+export function adviceOnOrder(
+  [earlier, wrong]: readonly HistoryEvent[],
+  reads: readonly string[],
+  nodeNames?: readonly string[],
+): Advice {
+  if (earlier === undefined || wrong === undefined || !reads.includes(wrong.f)) return TWICE;
+  return { rule: READ_RULE, look: guessWhyOutdated(earlier, wrong, nodeNames) };
+}
+
+/** Compares the nodes and terms of an outdated read and of the answer that it missed. */
+function guessWhyOutdated(
+  earlier: HistoryEvent,
+  read: HistoryEvent,
+  nodeNames: readonly string[] | undefined,
+): string {
+  if (earlier.node === undefined || read.node === undefined) return OLD_COPY;
+  const [reader, other] = [read.node, earlier.node].map((node) => nodeName(node, nodeNames));
+  const inTerm = ({ term }: HistoryEvent) => (term === undefined ? '' : ` in term ${term}`);
+  const reason = `${reader} read at entry ${read.logIndex}${inTerm(read)}, after ${reader === other ? 'it' : other} had answered with entry ${earlier.logIndex}${inTerm(earlier)}.`;
+  const hasTerms = read.term !== undefined && earlier.term !== undefined;
+  if (hasTerms && read.term < earlier.term) {
+    return `${reason} So a leader that was replaced probably still serves reads. Does a majority confirm it after each read arrives, or does its lease last too long?`;
+  }
+  if (hasTerms && read.term > earlier.term) {
+    return `${reason} So a new leader probably serves reads before it has committed an entry of its own term, or it lacks that entry.`;
+  }
+  if (reader === other) {
+    return `${reason} So its read index is probably lower than its commit index, or it answers after a restart before it has caught up.`;
+  }
+  return hasTerms
+    ? `${reason} Both had the same leader. So ${reader} probably reads at its own commit index, or at a read index from before the call.`
+    : `${reason} So ${reader} probably answered from an old copy. ${OLD_COPY}`;
 }
 
 /**

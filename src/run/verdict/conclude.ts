@@ -81,7 +81,7 @@ export function conclude(records: RunRecords): VerdictFile {
   const story = withAnswers(background, contradicting, alone);
   const isOrder = last !== undefined && check?.verdict !== 'violation';
   const ofClients = isOrder
-    ? adviceOnOrder(last, reads)
+    ? adviceOnOrder(contradicting, reads, config.system.nodeNames)
     : adviceFor(history, contradicting, reads, { nodeNames: config.system.nodeNames });
   const clientAdvice = alone === null ? ofClients : ACKNOWLEDGED_ALONE;
   const advice = traces.advice ?? (isLinearizable ? clientAdvice : null);
@@ -251,7 +251,7 @@ function readTraces(
     ...(hasMoment &&
       read && {
         wrongRead: {
-          node: read.node,
+          ...read,
           calledNs: read.calledNs + traceNs,
           answeredNs: read.answeredNs + traceNs,
         },

@@ -92,13 +92,15 @@ export function findStaleRead(
   if (wrong?.node === undefined || !reads.includes(wrong.f)) return null;
   // Another read may have seen a write whose own answer never came.
   const hasEarlierRead = answers.slice(0, -1).some(({ f }) => reads.includes(f));
-  if (!hasEarlierRead && findMissedWrite(answers, reads) === undefined) return null;
-  const { node, process, time: answeredNs = 0 } = wrong;
+  const { node, process, logIndex: index, time: answeredNs = 0 } = wrong;
+  const isBehind = index !== undefined && answers.some(({ logIndex = 0 }) => logIndex > index);
+  if (!hasEarlierRead && !isBehind && findMissedWrite(answers, reads) === undefined) return null;
   const call = history.findLast(
     ({ type, process: caller, time = 0 }) =>
       type === 'invoke' && caller === process && time < answeredNs,
   );
-  return call?.time === undefined ? null : { node, calledNs: call.time, answeredNs };
+  if (call?.time === undefined) return null;
+  return { node, calledNs: call.time, answeredNs, ...(index !== undefined && { index }) };
 }
 
 /** Adds the answers around a stale read to what the traces show of it. */
@@ -109,7 +111,11 @@ export function withRead(
 ): readonly ClueLine[] {
   if (read === null || traced.length === 0 || traced.some(({ isWrong }) => isWrong)) return traced;
   const text = `is asked by process ${answers.at(-1)?.process}`;
-  const told = withAnswers([], answers.slice(-MAX_CLUE_ANSWERS)).map(
+  // Answers from the part of the log that the read saw explain nothing.
+  const telling = answers.filter(
+    ({ logIndex = Infinity }, at) => logIndex > (read.index ?? 0) || at === answers.length - 1,
+  );
+  const told = withAnswers([], telling.slice(-MAX_CLUE_ANSWERS)).map(
     ({ isPremise, ...line }) => line,
   );
   const call = { node: read.node, atNs: read.calledNs, text };

@@ -256,7 +256,9 @@ test('of two states, the part that differs is named', () => {
   );
   const { clues, advice } = checkObserved(lines, CONTEXT);
   expect(clues?.at(-1)?.messages).toEqual(['sessions is 1 on n1, but 2 on n2']);
-  expect(advice?.look).toContain('the same state after entry 4, neither node restarted');
+  expect(advice?.look).toContain(
+    'differ only in sessions. Since both had the same state after entry 4, neither node restarted',
+  );
 });
 
 test.each([
@@ -269,27 +271,6 @@ test.each([
   const wrongRead = { node, calledNs: 5, answeredNs: 6 };
   const { advice } = checkObserved(lines, { ...CONTEXT, violatedNs: 6, wrongRead });
   expect(advice?.look).toContain(guess);
-});
-
-test.each([
-  [{ index: 4, round: 8 }, '0 followers had answered round 8'],
-  [{ index: 3, round: 7 }, 'its read index is too low'],
-  [{ index: 5, round: 7 }, 'does not wait for its entries'],
-])('a stale read is explained by the round that confirmed it: %o', (round, guess) => {
-  const answers = [
-    [2, 7],
-    [3, 6],
-  ] as const;
-  const lines = listStateLines(
-    [1, 1, { ev: 'role', role: 'leader' }],
-    [1, 1, { ev: 'commit', index: 4 }],
-    [1, 1, { ev: 'apply', index: 4, stateHash: 'x' }],
-    [1, 1, { ev: 'read', ...round, answers }],
-  );
-  const wrongRead = { node: 1, calledNs: 3, answeredNs: 4 };
-  const { advice, clues } = checkObserved(lines, { ...CONTEXT, violatedNs: 4, wrongRead });
-  expect(advice?.look).toContain(guess);
-  expect(clues?.at(-1)?.text).toContain('Last answers: n2 round 7, n3 round 6');
 });
 
 test('a wrong read that waited for new entries points at the state', () => {

@@ -1,7 +1,8 @@
 import { plural } from '../../../../checker/plural.ts';
 import type { WrongRead } from '../../../contract/trace-check.ts';
 import type { Line } from '../../events.ts';
-import { type Candidate, type Diagnosis, listFitting, type Records } from './records.ts';
+import { diagnoseReadIndex } from './read-index.ts';
+import { type Diagnosis, listFitting, type Records } from './records.ts';
 
 const WRONG_STATE =
   'New entries were acknowledged between the call and the answer, and no rule of Raft was seen to break. So the read may have gone through the log, and the state is wrong: a request that the network or a client repeated is probably executed twice (§8), or a follower commits beyond the last entry of a request.';
@@ -15,6 +16,8 @@ export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | nul
   const [latest] = leaders.toSorted((a, b) => b.term - a.term);
   // Ordinary logs show too little.
   if (latest === undefined || latest.source === 'logs') return null;
+  const confirmed = diagnoseReadIndex(read, records);
+  if (confirmed !== null) return confirmed;
   // A leader may learn of its successor while the answer is on its way.
   const own = roles.findLast(({ time }) => time <= read.calledNs);
   const led = [own, roles.at(-1)].find((line) => line?.role === 'leader');
@@ -67,11 +70,9 @@ function diagnoseLeader(
   const name = records.name(node);
   const { term, lastIndex = 0 } = led;
   const isDuring = ({ time }: { readonly time: number }) => time >= calledNs;
-  const lease = records.list('lease', node, answeredNs).findLast(isDuring);
   const answers = records.list('acknowledge', null, answeredNs).filter((one) => one.term === term);
   const lastAnswers = [...new Map(answers.map((line) => [line.node, line])).values()];
   const commit = records.list('commit', node, answeredNs).findLast((line) => line.term === term);
-  const round = records.list('read', node, answeredNs).findLast(isDuring);
   const restart = records.list('start', node, answeredNs).findLast((line) => line.incarnation > 1);
   const isDeposed = latest.term > term;
   const deposed = `${records.name(latest.node)} already led term ${latest.term} when ${name}, last seen as the leader of term ${term}, answered`;
@@ -81,26 +82,14 @@ function diagnoseLeader(
       ? `, and ${plural(confirmed, 'follower')} had answered it since the call`
       : '';
   return {
-    clues: records.tell(
-      restart,
-      led,
-      latest,
-      ...(isDeposed ? lastAnswers : [commit]),
-      lease,
-      round,
-    ),
+    clues: records.tell(restart, led, latest, ...(isDeposed ? lastAnswers : [commit])),
     guesses: listFitting(
-      ...(round ? examineRound(round, { node, calledNs, answeredNs }, records) : []),
       [
         !isDeposed && led.source === 'messages' && confirmed === 0,
         `No follower answered ${name} between the call and the answer, so the read did not go through the log, and no majority confirmed it. A leader probably answers reads straight from its own state. That is outdated while it has not yet applied the entries of earlier terms, and after it was replaced.`,
       ],
       [
-        isDeposed && lease !== undefined,
-        `${deposed}, by its lease. So the lease probably lasts too long, or a node votes while it lasts.`,
-      ],
-      [
-        isDeposed && lease === undefined,
+        isDeposed,
         `${deposed}${count}. So a leader probably answers reads without a majority confirming, after the read arrived, that it still leads.`,
       ],
       [
@@ -109,31 +98,4 @@ function diagnoseLeader(
       ],
     ),
   };
-}
-
-/** Compares the round of heartbeats that confirmed a read with what its leader knew. */
-function examineRound(
-  { index, round, answers }: Line<'read'>,
-  { node, calledNs, answeredNs }: WrongRead,
-  records: Records,
-): readonly Candidate[] {
-  const name = records.name(node);
-  const fresh = answers.filter(([, answered]) => answered >= round).length;
-  const committed = records.list('commit', node, calledNs).at(-1)?.index ?? 0;
-  const applied = records.list('apply', node, answeredNs).at(-1)?.index ?? index;
-  return [
-    [
-      // The cluster may have fewer voters than nodes.
-      2 * (fresh + 1) <= answers.length + 1,
-      `${name} confirmed the read when ${plural(fresh, 'follower')} had answered round ${round}, which began after the read arrived. So it probably counts answers to earlier heartbeats, or needs none.`,
-    ],
-    [
-      index < committed,
-      `${name} served the read at entry ${index}, although it had committed entry ${committed} before the call. So its read index is too low.`,
-    ],
-    [
-      applied < index,
-      `${name} had applied only entry ${applied} when it answered, but the read index was ${index}. So the read probably does not wait for its entries.`,
-    ],
-  ];
 }

@@ -31,8 +31,12 @@ export function diagnoseDivergence({ events }: Finding, records: Records): Diagn
   const [loads, starts] = [listSince('restore'), listSince('start')];
   const nameAll = (lines: readonly TraceLine[]) =>
     [...new Set(lines.map(({ node }) => records.name(node)))].join(' and ');
-  const when = agreed ? `Since both had the same state after entry ${agreed.index}` : 'Before that';
+  const period = agreed
+    ? `Since both had the same state after entry ${agreed.index}`
+    : 'Before that';
   const parts = describeDifferences(one, other, records);
+  const only = describeOnlyParts(one, other);
+  const when = `${only === null ? '' : `${only} `}${period}`;
   return {
     clues: [...records.tell(...starts, ...loads, one), ...records.tellWrong(other, parts)],
     guesses: listFitting(
@@ -58,40 +62,51 @@ export function diagnoseSnapshot({ events }: Finding, records: Records): Diagnos
     .filter((line) => 'stateHash' in line)
     .toSorted((a, b) => Number(a.ev !== 'apply') - Number(b.ev !== 'apply'));
   if (known?.stateParts === undefined || snapshot?.stateParts === undefined) return null;
-  const names = listDifferences(known.stateParts, snapshot.stateParts, 'the state').map(
-    ([path]) => path,
-  );
-  const isPart = names.length < Object.keys(known.stateParts).length;
+  const clues = [
+    ...records.tell(known),
+    ...records.tellWrong(snapshot, describeDifferences(known, snapshot, records)),
+  ];
+  if (known.index !== snapshot.index) {
+    const guess = `${records.name(snapshot.node)} had applied entry ${known.index}, but labelled its snapshot with entry ${snapshot.index}. So the label probably comes from ${snapshot.index > known.index ? 'the commit index or the end of the log' : 'an earlier moment, or is off by one'}. It must be the last applied entry.`;
+    return { clues, guesses: [guess] };
+  }
+  const only = describeOnlyParts(known, snapshot);
   const step =
     snapshot.ev === 'restore'
-      ? 'saved in a snapshot, or not loaded from it'
+      ? 'saved in a snapshot, or not replaced when one is loaded'
       : 'captured at the moment of the label';
   return {
-    clues: [
-      ...records.tell(known),
-      ...records.tellWrong(snapshot, describeDifferences(known, snapshot, records)),
-    ],
-    guesses: listFitting([
-      isPart && names.length > 0,
-      `The states differ only in ${names.join(' and ')}. So that is probably not ${step}.`,
-    ]),
+    clues,
+    guesses: listFitting([only !== null, `${only} So that is probably not ${step}.`]),
   };
 }
 
 type State = Line<'apply' | 'capture' | 'restore'>;
 
 function describeDifferences(one: State, other: State, records: Records): readonly string[] {
-  const [a, b] = [one, other].map((line) => line.stateParts ?? parse(line.stateHash));
-  return listDifferences(a, b, 'the state')
+  const where = ({ ev, node }: State) =>
+    `${ev === 'apply' ? 'on' : 'in the snapshot of'} ${records.name(node)}`;
+  return listDifferences(readParts(one), readParts(other), 'the state')
     .slice(0, MAX_PARTS)
     .map(
-      ([path, first, second]) =>
-        `${path} is ${first} on ${records.name(one.node)}, but ${second} on ${records.name(other.node)}`,
+      ([path, first, second]) => `${path} is ${first} ${where(one)}, but ${second} ${where(other)}`,
     );
 }
 
+/** A sentence that names the parts that differ. Null unless some differ and others do not. */
+function describeOnlyParts(one: State, other: State): string | null {
+  const [a, b] = [readParts(one), readParts(other)];
+  if (!isRecord(a) || !isRecord(b)) return null;
+  const all = Object.keys({ ...a, ...b });
+  const names = all.filter((name) => listDifferences(a[name], b[name], name).length > 0);
+  if (names.length === 0 || names.length === all.length || names.length > MAX_PARTS) return null;
+  const list = names.map((name) => name.slice(0, MAX_LENGTH)).join(' and ');
+  return `The states differ only in ${list}.`;
+}
+
 /** A state line may give any JSON as its hash. */
-function parse(stateHash: string): unknown {
+function readParts({ stateParts, stateHash }: State): unknown {
+  if (stateParts !== undefined) return stateParts;
   try {
     return stateHash.startsWith('{') ? JSON.parse(stateHash) : stateHash;
   } catch {
