@@ -38,6 +38,7 @@ export async function makePictures(root: string, folder: string): Promise<void> 
       const [, report = ''] = REPORT.exec(stdout) ?? [];
       await browser.open(pathToFileURL(resolve(report)).href);
       await browser.evaluate(`new Promise((resolve) => setTimeout(resolve, 500))`);
+      await browser.evaluate(`document.querySelector('.unfold')?.click()`);
       const picture = join(root, 'docs', 'images', `${mistake}.png`);
       mkdirSync(dirname(picture), { recursive: true });
       writeFileSync(picture, await browser.picture('.story'));
