@@ -72,7 +72,9 @@ export async function shrinkFailure(
   const outcome = await shrinkRun({ ...request, stop, watcher }).finally(() => interrupt.release());
   if (outcome === null) {
     if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
-    const why = stop.stopped ? ' in time' : ': the failure does not repeat';
+    const why = stop.stopped
+      ? ' in time'
+      : ': the failure does not repeat, or only with more faults';
     print(`  simplest    none found${why}`);
     return null;
   }
@@ -94,7 +96,7 @@ function planText({ scenario, config }: PlannedRun): string {
 
 function resultText(isSame: boolean, { verdict, reasons: [reason] }: VerdictFile): string {
   if (isSame) return 'failed in the same way';
-  if (verdict === 'violation') return `failed in another way: ${reason}`;
+  if (verdict === 'violation') return `failed in another way, or with more faults: ${reason}`;
   return verdict === 'valid' || reason === undefined ? verdict : `${verdict}: ${reason}`;
 }
 

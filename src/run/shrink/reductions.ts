@@ -2,7 +2,9 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
 import { MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
+import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
+import { failsLike } from '../verdict/evidence.ts';
 
 /** A scenario that says everything about its run. */
 export interface WholeScenario extends Scenario {
@@ -23,6 +25,23 @@ const SOON_MS = 100;
 
 export function withRun(scenario: WholeScenario, changes: Partial<Needs>): WholeScenario {
   return { ...scenario, run: { ...scenario.run, ...changes } };
+}
+
+/**
+ * Whether a run may take the place of the original one. A reduction never adds a step, but fewer
+ * steps can inject more faults: rounds get shorter, a fault that was skipped finds its target, or a
+ * run that ends at its violation gets further.
+ */
+export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean {
+  const countInjected = ({ faults }: VerdictFile) =>
+    faults.filter(({ state }) => state === 'done').length;
+  return failsLike(verdict, original) && countInjected(verdict) <= countInjected(original);
+}
+
+/** Plans a run of a reduced scenario. It ends at its violation if the original run does. */
+export function planReduced(scenario: WholeScenario, { system, config }: PlannedRun): PlannedRun {
+  const stopOnViolation = config.stopOnViolation === true;
+  return planRun({ seed: scenario.run.seed, system, scenario, stopOnViolation });
 }
 
 /** When a run failed, in ms since its start. Null if only the whole run shows the failure. */

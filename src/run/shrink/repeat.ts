@@ -5,7 +5,7 @@ import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
 import { simulate } from '../simulate/simulate.ts';
-import { failsLike } from '../verdict/evidence.ts';
+import { canReplace } from './reductions.ts';
 
 /** Does a run again, to see whether it still fails. */
 export interface Repeater {
@@ -73,7 +73,7 @@ export class RealRepeater implements Repeater {
       config: { ...plan.config, stopOnViolation: true },
       onCluster: (cluster) => this.#watcher?.onCluster(cluster),
     });
-    const isSame = failsLike(outcome.verdict, this.#original);
+    const isSame = canReplace(outcome.verdict, this.#original);
     const tally = this.#tallyOf(plan);
     if (isSame || !stop.stopped) {
       tally.runs += 1;

@@ -4,11 +4,11 @@ import { forFile } from '../../base/command-line.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import { type PlannedRun, planRun } from '../plan/plan.ts';
+import type { PlannedRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson } from '../records/folder.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../run.ts';
-import { failsLike } from '../verdict/evidence.ts';
+import { canReplace, planReduced } from './reductions.ts';
 import { exactRepeater, RealRepeater, type RunWatcher, type SharedRequest } from './repeat.ts';
 import { type FailedRun, type Simplest, shrink } from './shrink.ts';
 
@@ -68,7 +68,8 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
     '--results',
     forFile.path(results),
   ];
-  const command = forFile.command('run', ...target, ...paths);
+  const ending = plan.config.stopOnViolation === true ? ['--stop-on-violation'] : [];
+  const command = forFile.command('run', ...target, ...paths, ...ending);
   const shared = { results: work, command, target, startedAt, onProgress: () => {} };
   const search = plan.system.makeClusterInMemory === undefined ? searchForReal : searchExactly;
   rmSync(work, { recursive: true, force: true });
@@ -100,10 +101,10 @@ async function searchExactly(
   const best = await shrink({ ...request, repeater: exactRepeater });
   if (best === null) return null;
   const { scenario } = best;
-  const plan = planRun({ seed: scenario.run.seed, system: request.plan.system, scenario });
+  const plan = planReduced(scenario, request.plan);
   const outcome = await executeRun({ ...plan, ...shared, stop: { stopped: false } });
-  // Trial runs end early, and later events may excuse what looked like a broken rule.
-  return failsLike(outcome.verdict, request.verdict) ? { ...best, outcome } : null;
+  // Trial runs end early, so more faults may follow, and later events may excuse a broken rule.
+  return canReplace(outcome.verdict, request.verdict) ? { ...best, outcome } : null;
 }
 
 /** Also counts how often the simplest run fails. After a stop, no other run starts. */

@@ -2,16 +2,17 @@ import { UsageError } from '../../base/errors.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { planPhases } from '../plan/phases.ts';
-import { type PlannedRun, planRun } from '../plan/plan.ts';
+import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
-import { failsLike } from '../verdict/evidence.ts';
 import {
+  canReplace,
   earlier,
   fewerSteps,
   findFailureMs,
   lastMoments,
   lessLoad,
   plainer,
+  planReduced,
   type Reduction,
   shorter,
   untilFailure,
@@ -65,7 +66,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { plan, stop, repeater, onProgress = () => {} } = request;
   const { system } = plan;
   const { isExact } = repeater;
-  const attempts = new Attempts(system, request);
+  const attempts = new Attempts(request);
   const whole = { scenario: wholeScenario(plan), verdict: request.verdict };
   // Many failures need no fault. Where each run takes its real time, finding that out first saves
   // most of the search.
@@ -132,14 +133,14 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
 
 /** Tries scenarios, each of them once. */
 class Attempts {
-  readonly #system: System;
+  readonly #plan: PlannedRun;
   readonly #original: VerdictFile;
   readonly #stop: StopSignal;
   readonly #repeater: Repeater;
   readonly #tried = new Set<string>();
 
-  constructor(system: System, { verdict, stop, repeater }: ShrinkRequest) {
-    this.#system = system;
+  constructor({ plan, verdict, stop, repeater }: ShrinkRequest) {
+    this.#plan = plan;
     this.#original = verdict;
     this.#stop = stop;
     this.#repeater = repeater;
@@ -168,11 +169,11 @@ class Attempts {
 
   async #try(scenario: WholeScenario, expectedMs: number | null): Promise<FailedRun | null> {
     try {
-      const plan = planRun({ seed: scenario.run.seed, system: this.#system, scenario });
+      const plan = planReduced(scenario, this.#plan);
       const untilMs = (expectedMs ?? Number.POSITIVE_INFINITY) + MARGIN_MS;
       for (let tries = this.#repeater.isExact ? 1 : TRIES; tries > 0; tries--) {
         const verdict = await this.#repeater.run(plan, this.#stop, untilMs);
-        if (failsLike(verdict, this.#original)) return { scenario, verdict };
+        if (canReplace(verdict, this.#original)) return { scenario, verdict };
         if (this.#stop.stopped) return null;
       }
       return null;
