@@ -1,6 +1,6 @@
 import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
 import type { Paired } from '../../../checker/history/paired.ts';
-import { type EventPair, pairEvents } from '../../../workloads/pair-events.ts';
+import { pairEvents } from '../../../workloads/pair-events.ts';
 
 /** How far apart the events of a history without times are drawn. */
 export const EVENT_NS = 1e7;
@@ -32,52 +32,67 @@ function timeOf(event: HistoryEvent): number {
   return event.time ?? event.index * 1000;
 }
 
-function reportOperation({ call, answer: end }: EventPair): ReportedOperation {
+type Optional<K extends keyof ReportedOperation> = {
+  readonly [Field in K]?: ReportedOperation[Field] | undefined;
+};
+type Call = Pick<ReportedOperation, 'index' | 'process' | 'f'> &
+  Optional<'key'> & { readonly value?: Json | undefined };
+type Answer = Optional<'error' | 'node' | 'logIndex' | 'term'> & {
+  readonly type: ReportedOutcome;
+  readonly value?: Json | undefined;
+};
+
+/** A call without an answer is `info`. */
+function reportOperation(
+  call: Call,
+  answer: Answer | null,
+  startNs: number,
+  endNs: number | null,
+): ReportedOperation {
+  // Not by spreading, which is slow for a million operations.
   return {
     index: call.index,
     process: call.process,
     f: call.f,
     key: call.key ?? null,
-    startNs: timeOf(call),
-    endNs: end === null ? null : timeOf(end),
-    outcome: end?.type ?? 'info',
+    startNs,
+    endNs,
+    outcome: answer?.type ?? 'info',
     input: call.value,
-    output: end?.value,
-    error: end?.error ?? null,
-    node: end?.node ?? null,
-    logIndex: end?.logIndex ?? null,
-    term: end?.term ?? null,
+    output: answer?.value,
+    error: answer?.error ?? null,
+    node: answer?.node ?? null,
+    logIndex: answer?.logIndex ?? null,
+    term: answer?.term ?? null,
   };
 }
 
-/** The operations of a run, in the order of their calls. A call without an answer is `info`. */
+/**
+ * The operations of a run, in the order of their calls. The checker's pairing is not enough for
+ * them: it drops the node that answered, and the error of an `info`.
+ */
 export function operationsOf(events: readonly HistoryEvent[]): ReportedOperation[] {
   return pairEvents(events)
-    .map(reportOperation)
+    .map(({ call, answer }) =>
+      reportOperation(call, answer, timeOf(call), answer && timeOf(answer)),
+    )
     .sort((a, b) => a.startNs - b.startNs || a.index - b.index);
 }
 
 /** The operations of any other history, which the checker has paired. */
 export function reportedOperations({ table, clock, givenUpAt }: Paired): ReportedOperation[] {
   const unit = clock === 'time' ? 1 : EVENT_NS;
-  return table.list.map((operation): ReportedOperation => {
-    const { id, process, f, key, input, output, outcome, error, callAt, returnAt } = operation;
-    // Not by spreading, which is slow for a million operations.
+  return table.list.map((operation) => {
+    const { id, process, f, key, input, output, outcome, callAt, returnAt, logIndex, term } =
+      operation;
     const endAt = Number.isFinite(returnAt) ? returnAt : givenUpAt?.get(id);
-    return {
-      index: id,
-      process,
-      f,
-      key,
-      input,
-      output,
-      node: null,
-      startNs: callAt * unit,
-      endNs: endAt === undefined ? null : endAt * unit,
-      outcome: outcome === 'mismatch' ? 'fail' : outcome,
-      error: outcome === 'mismatch' ? 'mismatch' : (error ?? null),
-      logIndex: operation.logIndex ?? null,
-      term: operation.term ?? null,
-    };
+    const type = outcome === 'mismatch' ? 'fail' : outcome;
+    const error = outcome === 'mismatch' ? 'mismatch' : operation.error;
+    return reportOperation(
+      { index: id, process, f, key, value: input },
+      { type, value: output, error, logIndex, term },
+      callAt * unit,
+      endAt === undefined ? null : endAt * unit,
+    );
   });
 }
