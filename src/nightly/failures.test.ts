@@ -21,6 +21,14 @@ describe('the failures after some nights', () => {
     expect(failure).toMatchObject({ isNew: false, since: { number: 1 }, status: 'certain' });
   });
 
+  it('stay known if the seed of an error fails with a reworded message', () => {
+    const failWith = (what: string) => [lineOf(1, { verdict: 'error', what })];
+    const nights = [nightOf(1, {}, failWith('n… exited')), nightOf(2, {}, failWith('n… ended'))];
+    expect(failuresOf(nights)).toMatchObject([
+      { what: 'n… exited', isNew: false, status: 'certain' },
+    ]);
+  });
+
   it('are flaky if a seed passes with the same version of the store', () => {
     const nights = [nightOf(1, {}, [lineOf(1)]), nightOf(2, {}, [lineOf(1, passed)])];
     const [failure] = failuresOf(nights);

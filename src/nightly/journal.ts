@@ -67,7 +67,7 @@ export class Journal {
     command: string,
     spent: Pick<NightRecord, 'spentMs' | 'busyMs'>,
   ): void {
-    const { verdict, what, sentence } = result;
+    const { verdict, what, sentence, summary } = result;
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
     const hasFailed = verdict === 'error' || (verdict === 'violation' && !isExpected);
     if (hasFailed || job.why === 'failed before') {
@@ -81,7 +81,7 @@ export class Journal {
           durationMs,
           command,
         },
-        ...{ at: new Date().toISOString(), verdict, what, sentence, run: result.run },
+        ...{ at: new Date().toISOString(), verdict, what, sentence, summary, run: result.run },
       };
       // First the line, then the tally: after a kill in between, the run is repeated.
       appendFailure(this.folder, line);

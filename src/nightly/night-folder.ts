@@ -179,6 +179,7 @@ export interface ListedNight {
   readonly startedAt: string;
   readonly verdict: Verdict;
   readonly sentence: string;
+  readonly summary: NightRecord['summary'];
   /**
    * The claims of the store, with links relative to the night's page. None for a shard, which has a
    * part of the evidence.
@@ -200,7 +201,7 @@ export function listNights(results: string): ListedNight[] {
     const night = readNightFolder(join(results, name))?.night;
     if (night === undefined) return [];
     const { system, shard, startedAt, endedAt, harness } = night;
-    const { verdict, sentence, claims = [] } = night;
+    const { verdict, sentence, summary, claims = [] } = night;
     const part = shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`;
     const isGoingOn = endedAt === null && isRunning(harness) === true;
     const subject = system + part;
@@ -212,6 +213,7 @@ export function listNights(results: string): ListedNight[] {
         startedAt,
         verdict,
         sentence,
+        summary,
         claims: shard === undefined ? claims : [],
         isRunning: isGoingOn,
       },

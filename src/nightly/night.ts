@@ -3,6 +3,7 @@ import { messageOf } from '../base/errors.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { NightPage } from '../report/night/night-page-data.ts';
+import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
@@ -78,7 +79,7 @@ function beginNight(
     format: 2,
     number: (nights.at(-1)?.night.number ?? 0) + 1,
     ...{ ...recordStore(store, folder), version, startedAt, endedAt: null },
-    ...{ verdict: 'inconclusive', sentence: 'inconclusive: no run has ended yet' },
+    ...wordVerdict('inconclusive', 'no run has ended yet'),
     ...{ budgetMs, spentMs: 0, busyMs: 0, command, harness: thisProcess() },
     ...{ firstSeed, seeds: 0, running: [], tallies: [], commit },
     ...(shard === undefined ? {} : { shard }),
@@ -242,8 +243,8 @@ class Night {
     };
     this.#concludedMs = performance.now();
     try {
-      const { verdict, sentence, claims } = page();
-      this.#journal.update({ verdict, sentence, claims });
+      const { verdict, sentence, summary, claims } = page();
+      this.#journal.update({ verdict, sentence, summary, claims });
       return { folder, ...writeIndex(folder, page()) };
     } catch (error) {
       this.#fail(error);

@@ -10,6 +10,7 @@ import type {
   TrendPoint,
 } from '../report/night/night-page-data.ts';
 import { renderFailure, renderNight } from '../report/night/render-night.ts';
+import { wordVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
@@ -96,9 +97,9 @@ function failureRow(failure: Failure, from: string): FailureRow {
   // The reports of earlier nights may be gone.
   const best = reported.find(({ folder }) => folder === from) ?? reported[0] ?? seeds[0];
   if (best === undefined) throw new Error(`the failure '${what}' has no seed`);
-  const { run, sentence, command } = best.line;
+  const { run, sentence, summary, command } = best.line;
   return {
-    ...{ claim, what, verdict, status, isNew, since: since.startedAt, sentence, command },
+    ...{ claim, what, verdict, status, isNew, since: since.startedAt, sentence, summary, command },
     failed: seeds.reduce((sum, seed) => sum + seed.failed, 0),
     runs: seeds.reduce((sum, seed) => sum + seed.runs, 0),
     href: run === null ? null : pathFrom(from, best.folder, `${run}/report.html`),
@@ -112,10 +113,13 @@ function inconclusiveRows({ claim, runs, inconclusive = [] }: Tally): readonly I
   });
   const unexplained = rows.reduce((rest, row) => rest - row.runs, runs.inconclusive);
   if (unexplained === 0) return rows;
-  const sentence = 'inconclusive: an older version of splitbrain did not record why';
+  const { sentence, summary } = wordVerdict(
+    'inconclusive',
+    'an older version of splitbrain did not record why',
+  );
   return [
     ...rows,
-    { claim, what: '', sentence, runs: unexplained, seeds: [], command: null, href: null },
+    { claim, what: '', sentence, summary, runs: unexplained, seeds: [], command: null, href: null },
   ];
 }
 

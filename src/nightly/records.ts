@@ -32,6 +32,8 @@ export interface NightRecord {
   readonly verdict: Verdict;
   /** The verdict in one sentence. */
   readonly sentence: string;
+  /** `sentence` without the verdict. Missing in nights of older versions. */
+  readonly summary?: string | undefined;
   readonly budgetMs: number;
   /** Real time since the start, without interruptions. */
   readonly spentMs: number;
@@ -92,7 +94,7 @@ export interface Tally {
 }
 
 /** Runs of one claim that were inconclusive for the same reason. Details are those of the first. */
-export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 'run'> {
+export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 'summary' | 'run'> {
   readonly runs: number;
   /** The first few. */
   readonly seeds: readonly number[];
@@ -103,6 +105,8 @@ export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 
 export interface RunResult {
   readonly verdict: Verdict;
   readonly sentence: string;
+  /** `sentence` without the verdict. Missing in nights of older versions. */
+  readonly summary?: string | undefined;
   /** The key of its first finding, such as `not linearizable`. See `makeFindingKey`. */
   readonly what: string;
   readonly operations: number;
@@ -117,7 +121,8 @@ export interface RunResult {
  * A line of `results/night-<time>/failures.jsonl`: a run of a seed that failed at least once. So a
  * seed that was tried four times has four lines.
  */
-export interface FailureLine extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'run'> {
+export interface FailureLine
+  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run'> {
   readonly claim: string;
   readonly conditions: string;
   readonly cluster: RuntimeName;

@@ -63,7 +63,7 @@ export function withRun(
   { cluster, seed, command }: Pick<FailureLine, 'cluster' | 'seed' | 'command'>,
   result: RunResult,
 ): Tally {
-  const { verdict, run, what, sentence, ...counts } = result;
+  const { verdict, run, what, sentence, summary, ...counts } = result;
   const { examples } = tally;
   const isExample = run !== null && (verdict === 'valid' || refutesClaim(result));
   const one: Tally = {
@@ -71,7 +71,9 @@ export function withRun(
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
     recoveryProblems: recoveryProblemsIn(result),
     inconclusive:
-      verdict === 'inconclusive' ? [{ what, sentence, run, command, runs: 1, seeds: [seed] }] : [],
+      verdict === 'inconclusive'
+        ? [{ what, sentence, summary, run, command, runs: 1, seeds: [seed] }]
+        : [],
     containerRuns: getTraits({ cluster }).hasVirtualTime ? 0 : 1,
     foundAfter: refutesClaim(result) ? 1 : null,
     ...(verdict === 'valid'

@@ -16,6 +16,11 @@ describe('a night', () => {
     );
   });
 
+  it('has its reason on its own, too', () => {
+    const { summary } = page([1, { tallies }]);
+    expect(summary).toBe('2 of 2 claims as expected: 1 upheld, 1 known to be broken');
+  });
+
   it('is inconclusive if a claim lacks evidence, or if the night is not over', () => {
     const { sentence } = page([1, { tallies: tallies.slice(1) }]);
     expect(sentence).toBe(

@@ -1,8 +1,8 @@
 import { plural } from '../../checker/plural.ts';
-import type { ClaimRow, FailureRow } from '../report/night/night-page-data.ts';
+import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { tallyText } from '../report/night/tally.ts';
 import { FAILED_RESTART, OUTAGE } from '../run/findings/finding.ts';
-import { joinSentence } from '../run/findings/wording.ts';
+import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { refutesClaim } from './tally.ts';
 
@@ -19,14 +19,11 @@ export interface NightFacts {
  * The verdict of a night. It is valid only if every claim has its evidence, and each violation that
  * is expected was found tonight.
  */
-export function verdictOf(facts: NightFacts): {
-  readonly verdict: Verdict;
-  readonly sentence: string;
-} {
+export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sentence' | 'summary'> {
   const { claims, failures, isOver, failure } = facts;
   const because = (verdict: Verdict, reason: string) => {
     const suffix = failure === null ? '' : `; then the night failed: ${failure}`;
-    return { verdict, sentence: joinSentence(verdict, reason + suffix) };
+    return wordVerdict(verdict, reason + suffix);
   };
   const open = failures.filter(({ status }) => status !== 'fixed');
   const violations = open.filter(({ verdict }) => verdict === 'violation');
@@ -43,7 +40,7 @@ export function verdictOf(facts: NightFacts): {
     const rest = isRefuted ? '' : ', but no claim was refuted';
     return because('violation', `${describeRecovery(violations)}${rest}: ${textOf(violations)}`);
   }
-  if (failure !== null) return { verdict: 'error', sentence: joinSentence('error', failure) };
+  if (failure !== null) return wordVerdict('error', failure);
   const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
   if (isOver && missed !== undefined) {
     const runs = plural(missed.runs, 'run');

@@ -118,11 +118,11 @@ export function inconclusiveLines(
   if (total === null) return [];
   const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, MAX_FAILURES);
   const hidden = page.inconclusive.length - shown.length;
-  const reasonIn = (sentence: string) =>
-    omitVerdict({ verdict: 'inconclusive', sentence }).split('\n')[0];
+  const reasonIn = (row: NightPage['inconclusive'][number]) =>
+    omitVerdict({ ...row, verdict: 'inconclusive' }).split('\n')[0];
   return [
     `  ${total}:`,
-    ...shown.map((row) => `    ${row.claim}: ${reasonIn(row.sentence)} (${describeSeeds(row)})`),
+    ...shown.map((row) => `    ${row.claim}: ${reasonIn(row)} (${describeSeeds(row)})`),
     ...(hidden === 0 ? [] : [`    and ${plural(hidden, 'more reason')} on the page`]),
   ];
 }

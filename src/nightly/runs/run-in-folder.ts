@@ -61,10 +61,10 @@ function dropTraces(folder: string): void {
 }
 
 export function summarizeRun(file: VerdictFile, durationMs: number, run: string | null): RunResult {
-  const { verdict, sentence, check, effects, withoutServiceMs = 0 } = file;
+  const { verdict, sentence, summary, check, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   return {
-    ...{ verdict, sentence, run, withoutServiceMs },
+    ...{ verdict, sentence, summary, run, withoutServiceMs },
     what: readFirstKey(file),
     operations: check?.operations ?? 0,
     timeMs: durationMs,

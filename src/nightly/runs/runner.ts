@@ -4,6 +4,7 @@ import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
+import { wordVerdict } from '../../run/findings/wording.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
@@ -134,5 +135,5 @@ export class Runner {
 /** The result of a run that did not get to a verdict. */
 function failedRun(message: string): RunResult {
   const nothing = { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0, run: null };
-  return { verdict: 'error', sentence: `error: ${message}`, what: 'the run failed', ...nothing };
+  return { ...wordVerdict('error', message), what: 'the run failed', ...nothing };
 }

@@ -71,8 +71,8 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   saveFailures(folder, failures);
   const earlier = nights.filter((one) => one !== before && one.night.number < number);
   const page = pageOf([...earlier, { folder, night, failures }], claims, problemOf(shards));
-  const { verdict, sentence, claims: rows } = page;
-  saveNight(folder, { ...night, verdict, sentence, claims: rows });
+  const { verdict, sentence, summary, claims: rows } = page;
+  saveNight(folder, { ...night, verdict, sentence, summary, claims: rows });
   return { folder, ...writeIndex(folder, page) };
 }
 

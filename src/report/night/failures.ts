@@ -1,7 +1,7 @@
 import { findRecoveryProblem, OUTAGE } from '../../run/findings/finding.ts';
 import { countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { logExcerpt, pageHeadline } from '../sections/headline.ts';
+import { capitalize, logExcerpt, pageHeadline } from '../sections/headline.ts';
 import { command } from '../sections/parts.ts';
 import { badge } from '../sections/verdict.ts';
 import type { FailureRow } from './night-page-data.ts';
@@ -30,7 +30,7 @@ export function isTestError({ status, verdict }: FailureRow): boolean {
 function titleOf(failure: FailureRow): string {
   const { claim, what } = failure;
   if (!isTestError(failure) && findRecoveryProblem(what) === null) return `${claim}: ${what}`;
-  return pageHeadline({ ...failure, sentence: `${what} while '${claim}' was tested` });
+  return capitalize(`${what} while '${claim}' was tested`);
 }
 
 function statusBadge({ status, isNew, verdict, what }: FailureRow): Html {

@@ -49,6 +49,8 @@ export interface FailureRow {
   readonly runs: number;
   /** `sentence`, `command` and `href` are those of the latest run that failed. */
   readonly sentence: string;
+  /** `sentence` without the verdict. Missing in nights of older versions. */
+  readonly summary?: string | undefined;
   readonly command: string;
   readonly href: string | null;
   /** How many seeds failed in this way. */
@@ -64,6 +66,8 @@ export interface InconclusiveRow {
   readonly seeds: readonly number[];
   /** `sentence`, `command` and `href` are those of the first run. */
   readonly sentence: string;
+  /** `sentence` without the verdict. Missing in nights of older versions. */
+  readonly summary?: string | undefined;
   readonly command: string | null;
   readonly href: string | null;
 }
@@ -87,6 +91,8 @@ export interface TrendPoint {
 export interface NightPage {
   readonly verdict: Verdict;
   readonly sentence: string;
+  /** `sentence` without the verdict. */
+  readonly summary: string;
   readonly system: string;
   /** The version of the store under test. */
   readonly version: string;

@@ -37,6 +37,7 @@ function page(changes: Partial<NightPage> = {}): string {
     ...{
       verdict: 'valid',
       sentence: 'valid: 1 of 1 claim as expected: 1 upheld',
+      summary: '1 of 1 claim as expected: 1 upheld',
       system: 'store',
       version: 'v1',
     },
@@ -50,6 +51,13 @@ function page(changes: Partial<NightPage> = {}): string {
 }
 
 describe('the page of a night', () => {
+  it('words its headlines from the stored reasons, or from the sentences of an older night', () => {
+    const worded = { sentence: 'Oh no', summary: 'a reason of its own' };
+    expect(page(worded)).toContain('<h1>A reason of its own</h1>');
+    expect(page({ failures: [{ ...FAILURE, ...worded }] })).toContain('<p>A reason of its own</p>');
+    expect(page({ failures: [FAILURE] })).toContain('<p>Not linearizable: process 3 read 12</p>');
+  });
+
   it('says first whether there is a reason to worry', () => {
     expect(page()).toContain('Nothing to worry about.');
     const failed = { verdict: 'violation', failures: [FAILURE] } as const;

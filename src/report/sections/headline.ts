@@ -3,7 +3,7 @@ import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 
-type Worded = Pick<VerdictFile, 'verdict' | 'sentence' | 'summary'>;
+type Worded = Parameters<typeof omitVerdict>[0];
 
 /** The sentence without the word of the verdict, which stands beside it. */
 export function headline(verdict: Worded): string {
@@ -11,7 +11,7 @@ export function headline(verdict: Worded): string {
 }
 
 /** Leaves a first word as it is if it may be the name of a node, such as kv1. */
-function capitalize(text: string): string {
+export function capitalize(text: string): string {
   return /^[a-z]+\s/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 

@@ -96,14 +96,22 @@ export function joinSentence(verdict: string, reason: string): string {
   return `${verdict}: ${reason}`;
 }
 
+/** A verdict with its reason, both as one `sentence` and on its own. */
+export function wordVerdict<V extends string>(
+  verdict: V,
+  summary: string,
+): { readonly verdict: V; readonly sentence: string; readonly summary: string } {
+  return { verdict, sentence: joinSentence(verdict, summary), summary };
+}
+
 /**
- * For pages and tables that show the verdict separately. Nights and older runs have no `summary`, so
- * for them this is the inverse of `joinSentence`.
+ * For pages and tables that show the verdict separately. Runs and nights of older versions have no
+ * `summary`, so for them this is the inverse of `joinSentence`.
  */
 export function omitVerdict(stored: {
   readonly verdict: string;
   readonly sentence: string;
-  readonly summary?: string;
+  readonly summary?: string | undefined;
 }): string {
   const { verdict, sentence, summary } = stored;
   if (summary !== undefined) return summary;
