@@ -66,9 +66,11 @@ test.each(SYSTEMS)(
     const listFaults = async (scenario: WholeScenario) => {
       const { faults } = await simulate(planReduced(scenario, original));
       return faults.map(({ id, state, startNs, endNs, nodes, aimedAtLeader }) => {
-        // A fault ends when its node has started again, which takes a random millisecond or two.
-        const endMs = 10 * Math.round((endNs ?? 0) / NS_PER_MS / 10);
-        return { id, state, startNs, endMs, target: aimedAtLeader ? 'leader' : nodes };
+        // Asking the nodes who leads, and restarting one, take a random millisecond or two.
+        const [startMs, endMs] = [startNs, endNs].map(
+          (ns) => 10 * Math.round((ns ?? 0) / NS_PER_MS / 10),
+        );
+        return { id, state, startMs, endMs, target: aimedAtLeader ? 'leader' : nodes };
       });
     };
     const all = await listFaults(whole);
