@@ -6,12 +6,15 @@
 
 import { UsageError } from '../src/base/errors.ts';
 import { suggest } from '../src/base/suggest.ts';
+import { bank } from './bank/bank.ts';
+import { setFull, unorderedQueue } from './collections/collections.ts';
 import { counter } from './counter/counter.ts';
 import { kv } from './kv/kv.ts';
 import { listAppend } from './list-append/list-append.ts';
 import { lock } from './lock/lock.ts';
 import { echo } from './maelstrom/echo.ts';
 import { broadcast, gSet } from './maelstrom/elements.ts';
+import { kafka } from './maelstrom/kafka.ts';
 import { gCounter, pnCounter } from './maelstrom/sums.ts';
 import { uniqueIds } from './maelstrom/unique-ids.ts';
 import { register } from './register/register.ts';
@@ -39,11 +42,22 @@ const linKv: Workload = {
 };
 
 /** Those of Maelstrom's exercises. Only nodes that speak its protocol support them. */
-const exercises = [echo, uniqueIds, broadcast, gSet, gCounter, pnCounter, linKv, txnListAppend];
+const exercises = [
+  echo,
+  uniqueIds,
+  broadcast,
+  gSet,
+  gCounter,
+  pnCounter,
+  kafka,
+  linKv,
+  txnListAppend,
+];
 
 /** All workloads. */
 export const workloads: readonly Workload[] = [
   ...[register, kv, listAppend, set, counter, lock, transactions],
+  ...[setFull, unorderedQueue, bank],
   ...exercises,
 ];
 

@@ -1,5 +1,8 @@
+import type { WrongAnswer } from '../checker/guarantees/guarantee-model.ts';
 import type { HistoryEvent, Json } from '../checker/history/event.ts';
 import type { Random } from '../src/base/random.ts';
+
+export type { WrongAnswer };
 
 /** An operation that a process invokes. Its fields go into the history. */
 export interface Invocation {
@@ -38,6 +41,8 @@ export interface Generator {
    * The reads that are repeated after the faults until they succeed: one for each object in use.
    */
   finalOperations(): readonly Invocation[];
+  /** For a guarantee: more final operations, if the answers so far left something unread. */
+  remainingOperations?(): readonly Invocation[];
 }
 
 /** The connection of one process, with one operation at a time. After an `info`, it is replaced. */
@@ -59,20 +64,6 @@ export interface SessionOptions {
   readonly random: Random;
 }
 
-/** An answer that no correct node gives. */
-export interface WrongAnswer {
-  /** What is wrong, such as `lost element`. */
-  readonly kind: string;
-  /**
-   * Who gave which answer, and why it is wrong: one or two sentences without the last full stop.
-   */
-  readonly explanation: string;
-  /** The index of the `invoke` event of the operation that was answered. */
-  readonly operation: number;
-  /** The indices of the `invoke` events of the operations that the answer contradicts. */
-  readonly contradicts: readonly number[];
-}
-
 /**
  * The property that is checked instead of linearizability. At the end of the run, each node is
  * queried once more.
@@ -92,6 +83,8 @@ export interface Guarantee {
    * @param nameOf what users call a node
    */
   check(history: readonly HistoryEvent[], nameOf: (node: number) => string): readonly WrongAnswer[];
+  /** Why the history of a finished run is not valid, even if no answer is wrong. Null if it is. */
+  findDoubt?(history: readonly HistoryEvent[]): string | null;
   /** For workloads that spread elements: how long each took to reach all nodes. */
   measureLatenciesMs?(history: readonly HistoryEvent[]): readonly number[];
 }
@@ -110,7 +103,7 @@ export interface Workload {
   /** One sentence for `--help` and the report. */
   readonly describe: string;
   /**
-   * The checker's model, by name. A workload with a `guarantee` has none, so this is its own name.
+   * The checker's model, by name. For a `guarantee` that only runs can check, the workload's name.
    */
   readonly model: string;
   /** What must hold instead of linearizability. */

@@ -1,3 +1,4 @@
+import { isOfGuarantee } from '../../checker/guarantees/result.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import { type History, paired } from '../../checker/history/operations.ts';
 import type { Note } from '../../checker/history/paired.ts';
@@ -5,7 +6,13 @@ import { valueText } from '../../checker/history/text.ts';
 import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult } from '../../checker/index.ts';
 import { adviceFor } from '../run/findings/advice.ts';
-import { consistencyFacts, promiseOf, summaryOf } from '../run/findings/check-summary.ts';
+import {
+  type CheckSummary,
+  consistencyFacts,
+  promiseOf,
+  summaryOf,
+} from '../run/findings/check-summary.ts';
+import { summarizeGuarantee } from '../run/findings/guarantee-summary.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { pageDataOf } from './data/collect.ts';
@@ -35,9 +42,15 @@ export interface HistoryReportOptions {
 /** In longer histories, nobody follows the order, and it would make the page much larger. */
 const MAX_ORDERED = 200_000;
 
-const listMeanings = (promise: string): Record<CheckResult['verdict'], string> => ({
-  valid: 'An order of the operations explains every answer.',
-  violation: `Clients got answers that a ${promise} store never gives.`,
+const listMeanings = (check: CheckSummary): Record<CheckResult['verdict'], string> => ({
+  valid:
+    check.guarantee === undefined
+      ? 'An order of the operations explains every answer.'
+      : 'The store kept its promise.',
+  violation:
+    check.guarantee === undefined
+      ? `Clients got answers that a ${promiseOf(check)} store never gives.`
+      : `The store broke its promise that ${check.guarantee}.`,
   inconclusive: 'This history proves nothing about the store.',
 });
 
@@ -55,9 +68,15 @@ export function renderReport(
   const all = paired(history);
   const areEvents = all.clock === 'index';
   const operations = reportedOperations(all);
-  const check = summaryOf(result, answerTimes(operations, result));
+  const answeredAt = answerTimes(operations, result);
+  const check = isOfGuarantee(result)
+    ? summarizeGuarantee(result, answeredAt)
+    : summaryOf(result, answeredAt);
+  const { guarantee } = check;
   const [first] = check.counterexamples;
-  const why = first?.explanation ?? result.exhausted ?? `the history is ${promiseOf(check)}`;
+  const wrong =
+    guarantee === undefined ? first?.explanation : first && `${first.kind}: ${first.explanation}`;
+  const why = wrong ?? result.exhausted ?? guarantee ?? `the history is ${promiseOf(check)}`;
   const levels = consistencyFacts(result);
   const verdict = { verdict: result.verdict, sentence: `${result.verdict}: ${why}`, check };
   const violation = violationOf(operations, first ?? null);
@@ -86,15 +105,17 @@ export function renderReport(
         h('header', { class: `verdict ${result.verdict}` }, [
           h('p', { class: 'kicker' }, [
             badge(result.verdict),
-            h('span', null, listMeanings(promiseOf(check))[result.verdict]),
+            h('span', null, listMeanings(check)[result.verdict]),
           ]),
           h('h1', null, pageHeadline(verdict)),
           anomalyFigure(first?.anomaly, operations),
           levels.length > 0 && facts(levels),
-          check.consistency === undefined &&
+          (check.consistency ?? guarantee) === undefined &&
             advice(adviseOnViolation(operations, violation, areEvents)),
           // The verdict rests on these, so they are beside it.
-          remarks.map((remark) => h('p', { class: 'note' }, remark)),
+          remarks
+            .filter((remark) => remark !== why)
+            .map((remark) => h('p', { class: 'note' }, remark)),
           again !== undefined && command('Check it again', again),
         ]),
         violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),
@@ -105,6 +126,7 @@ export function renderReport(
           facts([
             ['Result', result.verdict],
             ['Model', result.model],
+            ...(guarantee === undefined ? [] : [['What must hold', guarantee] as const]),
             [
               'Checked',
               `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`,
@@ -136,9 +158,11 @@ function listOrders({ results }: CheckResult): readonly (readonly number[])[] {
 /** When the violating operations were answered. */
 function answerTimes(
   operations: readonly ReportedOperation[],
-  { results }: CheckResult,
+  result: CheckResult,
 ): (operation: number) => number {
-  const violating = results.map(({ counterexample }) => counterexample?.violatingOperation);
+  const violating = isOfGuarantee(result)
+    ? result.wrongAnswers.map(({ operation }) => operation)
+    : result.results.map(({ counterexample }) => counterexample?.violatingOperation);
   const ids = new Set(violating);
   const ends = operations
     .filter(({ index }) => ids.has(index))

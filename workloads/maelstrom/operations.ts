@@ -1,5 +1,6 @@
 import type { HistoryEvent, Json } from '../../checker/history/event.ts';
 import { formatSeconds } from '../../src/base/time.ts';
+import { findFinalPhase } from '../guarantee.ts';
 import { pairEvents } from '../pair-events.ts';
 
 /** An operation of a client, and how it ended. */
@@ -26,9 +27,7 @@ export function listOperations(
   history: readonly HistoryEvent[],
   nameOf: (node: number) => string,
 ): readonly RecordedOperation[] {
-  const final = history.find(
-    ({ process, f, value }) => process === 'nemesis' && f === 'phase' && value === 'final',
-  );
+  const final = findFinalPhase(history) ?? Infinity;
   return pairEvents(history).map(({ call, answer }) => ({
     f: call.f,
     call: call.index,
@@ -39,6 +38,6 @@ export function listOperations(
     by: answer?.node === undefined ? `process ${call.process}` : nameOf(answer.node),
     end: answer?.index ?? Infinity,
     endedAt: answer === null ? '' : formatSeconds(answer.time ?? 0),
-    isFinal: final !== undefined && call.index > final.index,
+    isFinal: call.index > final,
   }));
 }

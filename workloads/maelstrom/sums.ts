@@ -1,7 +1,7 @@
 import { plural } from '../../checker/plural.ts';
 import type { Random } from '../../src/base/random.ts';
+import { SETTLE_MS } from '../guarantee.ts';
 import type { Generator, Invocation, Workload, WrongAnswer } from '../workload.ts';
-import { SETTLE_MS } from './elements.ts';
 import { listOperations, type RecordedOperation } from './operations.ts';
 
 const READ_PERCENT = 40;

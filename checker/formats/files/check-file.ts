@@ -1,3 +1,5 @@
+import { checkGuarantee } from '../../guarantees/check-guarantee.ts';
+import { isOfGuarantee } from '../../guarantees/result.ts';
 import { areSteps, isTransaction } from '../../history/steps.ts';
 import type { CheckResult, Paired } from '../../index.ts';
 import { isOfTransactions } from '../../transactions/result.ts';
@@ -17,7 +19,13 @@ import { mergeNotes } from '../reading/notes.ts';
 import { EvidenceCounter } from './evidence.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
 import { mergeFiles } from './merge-files.ts';
-import { type CheckSettings, chooseConsistency, chooseModel, RW_REGISTER } from './options.ts';
+import {
+  type CheckSettings,
+  chooseConsistency,
+  chooseGuarantee,
+  chooseModel,
+  RW_REGISTER,
+} from './options.ts';
 import { describeTimeUnit, type FileResult, type FirstCheck, toFailure } from './result.ts';
 
 const UNSORTED =
@@ -106,13 +114,17 @@ export async function checkParts(
     const checked = await locateErrors(locate, () => checkHistory(history, first.file, settings));
     return { history, locate, ...checked };
   };
-  const { history, locate, result, anomalyLines } = await mergeAndCheck(parts).catch(
-    (error: unknown) => {
-      throw error instanceof FileFormatError
-        ? mentionUnusedFields(error, notes.unused, doubts)
-        : error;
-    },
-  );
+  const {
+    history,
+    locate,
+    result,
+    anomalyLines,
+    remarks = [],
+  } = await mergeAndCheck(parts).catch((error: unknown) => {
+    throw error instanceof FileFormatError
+      ? mentionUnusedFields(error, notes.unused, doubts)
+      : error;
+  });
   const recheck = async (fields: string) => {
     const reread: FilePart[] = [];
     for (const part of parts) reread.push(await part.readAgain(fields));
@@ -120,7 +132,7 @@ export async function checkParts(
   };
   const counter = new EvidenceCounter(result.model, settings);
   const needsOrder = !isOfTransactions(result) || result.consistency === 'strict-serializable';
-  const evidence = counter.countHistory(history, needsOrder);
+  const evidence = counter.countHistory(history, needsOrder && !isOfGuarantee(result));
   const detected = parts.find(({ times }) => times.detected !== null)?.times.detected ?? null;
   const hasTimes = history.clock === 'time';
   const isSinceStart = hasTimes && parts.every(({ origin }) => origin === 0n);
@@ -134,7 +146,7 @@ export async function checkParts(
     independent: parts.some(({ independent }) => independent),
     skipped: parts.reduce((sum, { skipped }) => sum + skipped, 0),
     timeUnit: describeTimeUnit(detected, lastNs, result),
-    notes,
+    notes: { ...notes, remarks: [...remarks, ...notes.remarks] },
     evidence,
     readMs: parts.reduce((sum, { readMs }) => sum + readMs, 0),
     ...(violation && locateCall(parts, locate, violation.violatingOperation)),
@@ -157,12 +169,12 @@ function locateCall(parts: readonly FilePart[], locate: FilePart['locate'], id: 
   };
 }
 
-/** Checks a history as transactions if it has any, and for linearizability otherwise. */
+/** Checks a history as transactions if it has any, and against its model otherwise. */
 async function checkHistory(
   history: Paired,
   file: string,
   settings: CheckSettings,
-): Promise<{ result: CheckResult; anomalyLines: readonly string[] }> {
+): Promise<{ result: CheckResult; anomalyLines: readonly string[]; remarks?: readonly string[] }> {
   const { model, consistency, timeLimitMs, memoryLimitBytes } = settings;
   const isRequested = consistency !== undefined || model === RW_REGISTER;
   const isPossible = model === undefined || model === 'list-append';
@@ -171,6 +183,9 @@ async function checkHistory(
     const level = chooseConsistency(file, settings);
     return analyzeTransactions(history, { ...settings, consistency: level });
   }
+  const guarantee = chooseGuarantee(file, settings);
+  if (guarantee !== undefined)
+    return { ...checkGuarantee(history, guarantee, settings.initialValue), anomalyLines: [] };
   const result = await checkWithWorkers(history, chooseModel(file, settings), {
     ...(timeLimitMs !== undefined && { timeLimitMs }),
     ...(memoryLimitBytes !== undefined && { memoryLimitBytes }),

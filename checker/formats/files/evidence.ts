@@ -1,3 +1,4 @@
+import { stripColon } from '../../guarantees/guarantee-model.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import { areSteps, kindOf, READ } from '../../history/steps.ts';
 import type { Json, Paired } from '../../index.ts';
@@ -120,6 +121,7 @@ export class EvidenceCounter {
     if (areSteps(output)) {
       return output.some((step) => kindOf(step) === READ && this.#isWritten(null, step[2] ?? null));
     }
+    if (this.#model === 'kafka') return isList(output) && output.some(hasMessages);
     if (f === 'contains') return output === true;
     if (f === 'cas')
       return output !== false && isList(input) && this.#isWritten(key, input[0] ?? null);
@@ -144,6 +146,12 @@ export class EvidenceCounter {
 /** Whether the error of a failed operation reveals the object's state, as "not found" does. */
 export function isAnswer(error: string | undefined): boolean {
   return error !== undefined && (findingInFailure(error) ?? 'maybe') !== 'maybe';
+}
+
+/** Whether the value is a step like `["poll",{"k":[[0,41]]}]`. */
+function hasMessages(step: Json): boolean {
+  if (!isList(step) || stripColon(step[0]) !== 'poll') return false;
+  return Object.values(step[1] ?? {}).some((entries) => isList(entries) && entries.length > 0);
 }
 
 function hasTies({ length, callsAt, returnsAt }: Paired['table']): boolean {

@@ -1,3 +1,5 @@
+import type { GuaranteeModel } from '../../guarantees/guarantee-model.ts';
+import { guaranteeModels } from '../../guarantees/index.ts';
 import {
   type Json,
   type Model,
@@ -12,7 +14,11 @@ const DEFAULT_MODEL = 'cas-register';
 /** The `model` value for transactions on registers. The name comes from Elle. */
 export const RW_REGISTER = 'rw-register';
 /** The values that the `model` option accepts. */
-export const MODEL_NAMES: readonly string[] = [...namedModels.map(({ name }) => name), RW_REGISTER];
+export const MODEL_NAMES: readonly string[] = [
+  ...namedModels.map(({ name }) => name),
+  RW_REGISTER,
+  ...guaranteeModels.map(({ name }) => name),
+];
 
 /** The options of `checkHistoryFiles`. They mirror the flags of `splitbrain check`. */
 export interface CheckFilesOptions extends HistoryFileOptions {
@@ -20,7 +26,10 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly model?: string;
   /** The consistency that transactions must have. Default: `strict-serializable`. */
   readonly consistency?: Consistency | 'all';
-  /** The initial value of every object. Default: the model's initial value. */
+  /**
+   * The initial value of every object. For `bank`, the total of all accounts. Default: the model's
+   * initial value.
+   */
   readonly initialValue?: Json;
   /** Whether the initial values are unknown, and may differ between keys. Default: false. */
   readonly isInitialUnknown?: boolean;
@@ -69,6 +78,34 @@ export function chooseModel(file: string, settings: CheckSettings): string | Mod
   } catch (error) {
     throw new ArgumentError(`${flag}: ${(error as Error).message}`);
   }
+}
+
+/**
+ * Returns the model for a file if it is a guarantee such as `set-full`, and otherwise undefined.
+ *
+ * @throws ArgumentError if an option does not apply to that model
+ */
+export function chooseGuarantee(file: string, settings: CheckSettings): GuaranteeModel | undefined {
+  const { initialValue, isInitialUnknown, initialValues, stream } = settings;
+  const name = settings.model ?? settings.findModel?.(file);
+  const model = guaranteeModels.find((one) => one.name === name);
+  if (model === undefined) return undefined;
+  if (stream === true)
+    throw new ArgumentError(`the model ${model.name} needs the whole history; leave out --stream`);
+  const flag = initialValues === undefined ? '--initial-value' : '--initial-values';
+  const hasInitial = initialValue !== undefined || isInitialUnknown || initialValues !== undefined;
+  if (hasInitial && model.objectionToInitial === undefined) {
+    throw new ArgumentError(
+      `${flag}: the model ${model.name} starts empty. Begin the history with the operations that filled the store`,
+    );
+  }
+  if (initialValues !== undefined)
+    throw new ArgumentError(
+      `${flag}: the model ${model.name} takes one total: --initial-value 100`,
+    );
+  const objection = initialValue === undefined ? null : model.objectionToInitial?.(initialValue);
+  if (objection) throw new ArgumentError(`${flag}: ${objection} (model ${model.name})`);
+  return model;
 }
 
 /**

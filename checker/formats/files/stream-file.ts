@@ -12,7 +12,13 @@ import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
 import { EvidenceCounter, isAnswer } from './evidence.ts';
-import { ArgumentError, type CheckSettings, chooseModel, RW_REGISTER } from './options.ts';
+import {
+  ArgumentError,
+  type CheckSettings,
+  chooseGuarantee,
+  chooseModel,
+  RW_REGISTER,
+} from './options.ts';
 import { describeTimeUnit, type FirstCheck } from './result.ts';
 
 /** At most this many events are read from the file again to build a counterexample. */
@@ -35,6 +41,8 @@ const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream
  *   out of time order, which could cause a false violation
  */
 export async function streamFile(file: string, settings: CheckSettings): Promise<FirstCheck> {
+  // This refuses to stream a model that needs the whole history.
+  chooseGuarantee(file, settings);
   const model = chooseModel(file, settings);
   if (settings.consistency !== undefined || model === RW_REGISTER)
     throw new ArgumentError(NO_TRANSACTIONS);

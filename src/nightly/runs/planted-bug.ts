@@ -1,4 +1,5 @@
 import type { Json } from '../../../checker/history/event.ts';
+import { isList } from '../../../checker/history/json.ts';
 import { type Step, TXN } from '../../../checker/history/steps.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
@@ -45,12 +46,21 @@ function readingOld(session: Session, firstRead: Map<string, Json>, random: Rand
     key,
     f === 'r' ? spoil(key, value) : value,
   ];
+  const spoilPoll = (answer: Json): Json => {
+    const [[f, logs]] = answer as readonly [readonly [string, Readonly<Record<string, Json>>]];
+    const spoiled = Object.entries(logs).map(([key, entries]) => [
+      key,
+      isList(entries) && entries.length > 0 ? spoil(key, entries) : entries,
+    ]);
+    return [[f, Object.fromEntries(spoiled)]];
+  };
   return {
     invoke: async (operation) => {
       const completion = await session.invoke(operation);
       const { f, key } = operation;
       const { type, value } = completion;
       if (type !== 'ok') return completion;
+      if (f === 'poll') return { ...completion, value: spoilPoll(value) };
       if (f === TXN) return { ...completion, value: (value as readonly Step[]).map(spoilStep) };
       return f === 'read' || f === 'get' ? { ...completion, value: spoil(key, value) } : completion;
     },

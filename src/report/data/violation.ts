@@ -110,7 +110,9 @@ function chooseRelated(
   conflicting: ReadonlySet<number>,
 ): ReportedOperation[] {
   const isKept = (op: ReportedOperation) => isWriterFor(op, violating) || conflicting.has(op.index);
-  const relevant = sameKey.filter((op) => op === violating || isRelevant(op));
+  const relevant = sameKey.filter(
+    (op) => op === violating || conflicting.has(op.index) || isRelevant(op),
+  );
   const at = relevant.indexOf(violating);
   const chosen = relevant.filter((op, i) => {
     const isNear = i >= at - ROWS_BEFORE && i <= at + ROWS_AFTER;

@@ -17,6 +17,7 @@ import { type Column, details, section, table } from './parts.ts';
 function relationText(
   { operation, relation }: RelatedOperation,
   violating: ReportedOperation,
+  { isGuarantee }: Wording,
 ): string {
   const value = valueText(readValue(violating));
   const wrote = { ok: 'wrote', info: 'may have written', fail: 'failed to write' }[
@@ -24,7 +25,9 @@ function relationText(
   ];
   switch (relation) {
     case 'violating':
-      return `no order of the operations explains this ${violating.f}`;
+      return isGuarantee
+        ? 'the wrong answer'
+        : `no order of the operations explains this ${violating.f}`;
     case 'writer':
       return `${wrote} the value that was read`;
     case 'origin':
@@ -57,6 +60,11 @@ export interface Names {
   readonly areEvents?: boolean;
 }
 
+interface Wording extends Names {
+  /** Whether the store promises less than an order of its operations. */
+  readonly isGuarantee: boolean;
+}
+
 const COLUMNS: readonly Column[] = [
   { title: 'Called at', isNumber: true },
   { title: 'Took', isNumber: true },
@@ -71,7 +79,7 @@ function lengthText(ns: number, { areEvents = false }: Names): string {
   return areEvents ? countNoun(Math.round(ns / EVENT_NS), 'event') : duration(ns);
 }
 
-function cellsOf(related: RelatedOperation, violating: ReportedOperation, names: Names): Html[] {
+function cellsOf(related: RelatedOperation, violating: ReportedOperation, names: Wording): Html[] {
   const { operation: op } = related;
   return [
     moment(op.startNs, names.areEvents),
@@ -80,7 +88,7 @@ function cellsOf(related: RelatedOperation, violating: ReportedOperation, names:
     h('code', null, operationText(op)),
     h('span', { class: `outcome ${styleOf(op)}` }, outcomeText(op)),
     op.node === null ? '' : nodeName(op.node, names.nodeNames),
-    relationText(related, violating),
+    relationText(related, violating, names),
   ];
 }
 
@@ -89,14 +97,14 @@ function classOf({ relation }: RelatedOperation): string | undefined {
 }
 
 /** The few operations that contradict each other; nothing if they are too many or unknown. */
-function conflictTable({ operation, related }: Violation, names: Names): Html {
+function conflictTable({ operation, related }: Violation, names: Wording): Html {
   const conflicting = related.filter(({ isConflicting }) => isConflicting);
   if (conflicting.length === 0) return null;
   const on = operation.key === null ? '' : ` on key ${operation.key}`;
   const title =
     conflicting.length === 1
       ? `This operation${on} is impossible by itself`
-      : `These ${conflicting.length} operations${on} contradict each other: no order explains all answers`;
+      : `These ${conflicting.length} operations${on} contradict each other${names.isGuarantee ? '' : ': no order explains all answers'}`;
   return table(
     title,
     COLUMNS,
@@ -112,7 +120,7 @@ const LOG_NOTE =
   '“Log index” is the entry of a write in the log. For a read, it is the last entry that the answer includes.';
 
 /** All operations around the violation, with what a developer of the store may need. */
-function relatedTable({ operation, related }: Violation, names: Names): Html {
+function relatedTable({ operation, related }: Violation, names: Wording): Html {
   const hasLog = related.some((one) => one.operation.logIndex !== null);
   const columns = hasLog ? [...COLUMNS, ...LOG_COLUMNS] : COLUMNS;
   const rows = related.map((one) => ({
@@ -134,8 +142,9 @@ export function violationSection(
   verdict: Pick<VerdictFile, 'check' | 'findings'>,
   violation: Violation | null,
   around: { readonly nodeLogs: readonly LogLine[]; readonly messages: readonly MessageLine[] },
-  names: Names = {},
+  given: Names = {},
 ): Html | null {
+  const names = { ...given, isGuarantee: verdict.check?.guarantee !== undefined };
   const [counterexample, ...others] = verdict.check?.counterexamples ?? [];
   if (!counterexample) return null;
   const { explanation, violatingOperation, key } = counterexample;

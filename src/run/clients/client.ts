@@ -140,7 +140,7 @@ export class Client {
 
 /** @throws UsageError if the workload cannot do without what the store does not support */
 function refuseUnsupported({ name, needs, guarantee }: Workload, { f }: Invocation): void {
-  if (guarantee !== undefined) {
+  if (guarantee !== undefined && needs === undefined) {
     throw new UsageError(`--workload: the nodes do not know '${f}', which '${name}' needs.`);
   }
   if (needs === undefined) return;

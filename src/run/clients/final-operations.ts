@@ -1,4 +1,4 @@
-import type { Generator, Guarantee, Invocation, Workload } from '../../../workloads/index.ts';
+import type { Generator, Invocation, Workload } from '../../../workloads/index.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
@@ -41,7 +41,14 @@ interface AskOptions {
  */
 export async function doFinalOperations(options: FinalOptions): Promise<Convergence> {
   const { workload, generator, clients, cluster, stop, onRead } = options;
-  if (workload.guarantee !== undefined) return await askSettledNodes(workload.guarantee, options);
+  const { guarantee, needs } = workload;
+  if (guarantee !== undefined) {
+    // Leave the nodes alone for a while, so that they can exchange their data.
+    const { clock } = cluster;
+    await sleepUntil(clock, clock.nowNs() + (guarantee.settleMs ?? 0) * NS_PER_MS, stop);
+    // A workload that builds on a store reads it like any other, because replicas may refuse.
+    if (needs === undefined) return await askUntilDone(options);
+  }
   const untilNs = cluster.clock.nowNs() + FINAL_MS * NS_PER_MS;
   const reads = generator.finalOperations();
   const queue = [...reads];
@@ -62,22 +69,16 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
 }
 
-/**
- * Leaves the nodes alone for a while, so that they can exchange their data. Then asks each of them.
- */
-async function askSettledNodes(
-  { settleMs = 0 }: Guarantee,
-  { cluster, system, clients, generator, stop }: FinalOptions,
-): Promise<Convergence> {
-  const { clock } = cluster;
-  await sleepUntil(clock, clock.nowNs() + settleMs * NS_PER_MS, stop);
-  return await askEachNode({
-    cluster,
-    nodeNames: system.nodeNames,
-    clients,
-    operations: generator.finalOperations(),
-    stop,
-  });
+/** Asks each node, and again as long as the generator has operations left. */
+async function askUntilDone(options: FinalOptions): Promise<Convergence> {
+  const { cluster, system, clients, generator, stop } = options;
+  const { nodeNames } = system;
+  let operations = generator.finalOperations();
+  for (;;) {
+    const convergence = await askEachNode({ cluster, nodeNames, clients, operations, stop });
+    operations = generator.remainingOperations?.() ?? [];
+    if (!convergence.reached || operations.length === 0) return convergence;
+  }
 }
 
 /**
@@ -99,6 +100,7 @@ async function askEachNode(options: AskOptions): Promise<Convergence> {
         problems.push(
           `${nodeName(node, nodeNames)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
         );
+        break;
       }
     }
   };

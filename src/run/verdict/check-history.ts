@@ -1,3 +1,4 @@
+import { GUARANTEE_ENGINE } from '../../../checker/guarantees/result.ts';
 import {
   type Consistency,
   check,
@@ -7,11 +8,8 @@ import {
 import type { Workload } from '../../../workloads/index.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { nodeName } from '../../base/network.ts';
-import {
-  type CheckSummary,
-  type CounterexampleSummary,
-  summaryOf,
-} from '../findings/check-summary.ts';
+import { type CheckSummary, summaryOf } from '../findings/check-summary.ts';
+import { summarizeWrongAnswer } from '../findings/guarantee-summary.ts';
 
 /**
  * Checks a history and keeps what `verdict.json` shows of the result: every violation, earliest
@@ -46,30 +44,20 @@ export function checkGuarantee(
   if (guarantee === undefined) return null;
   const counterexamples = guarantee
     .check(events, (node) => nodeName(node, nodeNames))
-    .map(({ kind, explanation, operation, contradicts }): CounterexampleSummary => {
-      return {
-        key: null,
-        kind,
-        atNs: answeredAtNs(events, operation),
-        explanation,
-        partialLinearization: [],
-        violatingOperation: operation,
-        ...(contradicts.length === 0
-          ? {}
-          : { conflictingOperations: [operation, ...contradicts].sort((a, b) => a - b) }),
-      };
-    })
+    .map((wrong) => summarizeWrongAnswer(wrong, answeredAtNs(events, wrong.operation)))
     .sort((a, b) => a.atNs - b.atNs);
+  const isWrong = counterexamples.length > 0;
+  const doubt = isWrong ? null : (guarantee.findDoubt?.(events) ?? null);
   return {
-    verdict: counterexamples.length === 0 ? 'valid' : 'violation',
+    verdict: isWrong ? 'violation' : doubt === null ? 'valid' : 'inconclusive',
     model,
     guarantee: guarantee.describe,
-    engine: 'guarantee',
+    engine: GUARANTEE_ENGINE,
     partitions: 1,
     operations: events.filter(({ process, type }) => process !== 'nemesis' && type === 'ok').length,
     // One pass over the history takes no time worth telling.
     durationMs: 0,
-    exhausted: null,
+    exhausted: doubt,
     counterexamples,
   };
 }

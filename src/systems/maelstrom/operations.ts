@@ -1,3 +1,4 @@
+import { isPolled, parseOffsets } from '../../../checker/guarantees/kafka/steps.ts';
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
 import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
@@ -98,6 +99,44 @@ const TRANSACTIONS: Exchanges = {
   },
 };
 
+/** The history has Jepsen's steps: `[["send", key, message]]` and `[["poll", offsets]]`. */
+const onlyStep = (value: Json) => (value as readonly [readonly [string, Json, Json]])[0];
+
+const KAFKA: Exchanges = {
+  send: {
+    fields: ({ value }) => ({ key: onlyStep(value)[1], msg: onlyStep(value)[2] }),
+    result: {
+      field: 'offset',
+      example: 3,
+      read: ({ asked, given = null }) => {
+        const [f, key, message] = onlyStep(asked);
+        return Number.isSafeInteger(given) ? [[f, key, [given, message]]] : undefined;
+      },
+    },
+  },
+  poll: {
+    fields: ({ value }) => ({ offsets: onlyStep(value)[1] }),
+    result: {
+      field: 'msgs',
+      example: { 7: [[3, 41]] },
+      // Go writes an empty map as null.
+      read: ({ given = 0 }) => (isPolled(given ?? {}) ? [['poll', given ?? {}]] : undefined),
+    },
+  },
+  commit_offsets: { fields: ({ value }) => ({ offsets: value }) },
+  list_committed_offsets: {
+    fields: ({ value }) => ({ keys: value }),
+    result: {
+      field: 'offsets',
+      example: { 7: 3 },
+      read: ({ given = 0 }) => parseOffsets(given ?? {}) && (given ?? {}),
+    },
+  },
+};
+
+/** The operations that change nothing. */
+const READS = ['read', 'poll', 'list_committed_offsets'];
+
 /** By workload. All others build on the key-value store. */
 const WORKLOADS: Readonly<Record<string, Exchanges>> = {
   'g-set': {
@@ -108,6 +147,8 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
     broadcast: { fields: ({ value }) => ({ message: value }) },
     read: { fields: () => ({}), result: listIn('messages') },
   },
+  kafka: KAFKA,
+  bank: TRANSACTIONS,
   transactions: TRANSACTIONS,
   'txn-list-append': TRANSACTIONS,
   'g-counter': COUNTER,
@@ -183,7 +224,7 @@ function toErrorCompletion(workload: string, operation: Invocation, reply: Error
 
 /** How an operation ended if no reply came, or one that leaves open what happened. */
 export function withoutReply({ f, value }: Invocation, error: string): Completion {
-  const isRead = f === TXN ? onlyReads(value) : f === 'read';
+  const isRead = f === TXN ? onlyReads(value) : READS.includes(f);
   return { type: isRead ? 'fail' : 'info', value, error };
 }
 

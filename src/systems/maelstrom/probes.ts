@@ -73,6 +73,11 @@ const TRIALS: Readonly<Record<string, readonly Invocation[]>> = {
   'g-counter': [ADD, READ],
   'pn-counter': [ADD, READ],
   'g-set': [ADD, READ],
+  // No workload uses the key 0.
+  kafka: [
+    { f: 'send', value: [['send', '0', 0]] },
+    { f: 'poll', value: [['poll', { 0: 0 }]] },
+  ],
 };
 const ANSWERED_ALONE: readonly string[] = ['echo', 'unique-ids'];
 

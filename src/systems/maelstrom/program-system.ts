@@ -24,7 +24,7 @@ import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts
 
 const OPERATION_TIMEOUT_MS = 1000;
 /** The workloads that need only a key-value store. */
-const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock'];
+const KEY_WORKLOADS = ['register', 'lin-kv', 'counter', 'lock', 'set-full', 'unordered-queue'];
 
 const LINKS: readonly Ability[] = ['block', 'slow', 'hold', 'hold-type', 'lossy'];
 const PROCESSES: readonly Ability[] = [...LINKS, 'crash', 'pause', 'ambush'];

@@ -1,0 +1,133 @@
+import type { Operation } from '../../history/operation.ts';
+import { valueText } from '../../history/text.ts';
+import { plural } from '../../plural.ts';
+import {
+  type Context,
+  ensureEntry,
+  type GuaranteeModel,
+  type Judgement,
+  sumOf,
+} from '../guarantee-model.ts';
+import { Client } from './client.ts';
+import { COMMIT, checkCommits, LIST_COMMITTED } from './commits.ts';
+import { Log, type Message } from './log.ts';
+import { parseSteps, type Step } from './steps.ts';
+
+interface KafkaFacts {
+  readonly logs: number;
+  readonly polled: number;
+  readonly subscribes: number;
+  readonly transactions: number;
+}
+
+/** The highest offset that a consumer reached in a log. */
+interface Reach {
+  readonly offset: number;
+  readonly poll: Operation;
+}
+
+const WITH_STEPS = ['send', 'poll', 'txn'];
+/** Jepsen's tests use these to restart a client, and to log the state of the cluster. */
+const WITHOUT_EFFECT = ['crash', 'debug-topic-partitions'];
+
+/**
+ * Jepsen's and Maelstrom's `kafka`: each key is a log. All clients agree on the offset of each
+ * message, and a consumer gets the messages in order, without gaps.
+ */
+export const kafka: GuaranteeModel<KafkaFacts> = {
+  name: 'kafka',
+  describe: 'each message has an offset of its own, and polls skip none',
+  operationNames: [...WITH_STEPS, 'assign', 'subscribe', COMMIT, LIST_COMMITTED, ...WITHOUT_EFFECT],
+  judge,
+  describeBasis: (facts, isValid) => {
+    if (!isValid) return [];
+    const [polled, logs] = [sumOf(facts, 'polled'), sumOf(facts, 'logs')];
+    const lines = [
+      `polls returned ${plural(polled, 'message')} of ${plural(logs, 'log')}, including every acknowledged one`,
+    ];
+    if (sumOf(facts, 'subscribes') > 0)
+      lines.push('a consumer that subscribed may jump between two polls, as after a rebalance');
+    if (sumOf(facts, 'transactions') > 0)
+      lines.push('cycles between transactions are not checked, because Kafka allows them');
+    return lines;
+  },
+};
+
+function judge(operations: readonly Operation[], context: Context): Judgement<KafkaFacts> {
+  const logs = new Map<string, Log>();
+  const logOf = (key: string) => ensureEntry(logs, key, () => new Log(key, context));
+  const parsed = operations.map((operation) => {
+    const steps = WITH_STEPS.includes(operation.f) ? parseSteps(operation, context) : [];
+    for (const step of steps) if (step.f === 'send') logOf(step.key).addSend(step.value, operation);
+    return { operation, steps };
+  });
+  const reaches = new Map<Log, Reach>();
+  for (const { operation, steps } of parsed) {
+    for (const step of steps) addAnswers(operation, step, logOf, reaches);
+  }
+  const clients = new Map<Operation['process'], Client>();
+  for (const { operation, steps } of parsed) {
+    const client = ensureEntry(clients, operation.process, () => new Client(logOf, context));
+    client.follow(operation, steps);
+  }
+  checkCommits(operations, logOf, context);
+  for (const [log, reach] of reaches) findLost(log, reach, context);
+  const count = (name: string) => operations.filter(({ f }) => f === name).length;
+  const polled = [...logs.values()].flatMap((log) => [...log.messages].filter((m) => m.isPolled));
+  const facts = {
+    logs: logs.size,
+    polled: polled.length,
+    subscribes: count('subscribe'),
+    transactions: count('txn'),
+  };
+  const unseen = describeUnseen([...logs.values()]);
+  const nothing = polled.length === 0 ? 'no poll returned a message, so this proves nothing' : null;
+  return { facts, doubt: unseen ?? nothing, isVacuous: unseen === null };
+}
+
+function addAnswers(
+  operation: Operation,
+  step: Step,
+  logOf: (key: string) => Log,
+  reaches: Map<Log, Reach>,
+): void {
+  if (step.f === 'send') {
+    const { key, offset, value } = step;
+    if (offset !== null) logOf(key).addAnswer([offset, value], operation, false);
+    return;
+  }
+  for (const [key, entries] of step.entries) {
+    const log = logOf(key);
+    for (const entry of entries) {
+      log.addAnswer(entry, operation, true);
+      // A poll that names its first offset says nothing about the messages before that.
+      if (step.from === null && entry[0] > (reaches.get(log)?.offset ?? -Infinity))
+        reaches.set(log, { offset: entry[0], poll: operation });
+    }
+  }
+}
+
+/** Consumers begin at the start or where another stopped, so some consumer gets each message. */
+function findLost(log: Log, { offset, poll }: Reach, { who, when, report }: Context): void {
+  const lost = listUnseen(log).filter(({ position }) => position && position.offset < offset);
+  const { position } = lost[0] ?? {};
+  if (position === undefined) return;
+  report('lost message', poll, [position.shownBy], () => {
+    const polled = `${who(poll)} polled offset ${offset} of ${log.name} at ${when(poll.returnAt)}`;
+    const more = lost.length === 1 ? '' : `. Nor did any return ${lost.length - 1} more`;
+    return `${log.describe(position)}, and ${polled}, but no poll ever returned that message${more}`;
+  });
+}
+
+/** Nothing says how soon a poll must return a message, so the end of a log may only be late. */
+function describeUnseen(logs: readonly Log[]): string | null {
+  const unseen = logs.flatMap((log) => listUnseen(log).map(({ value }) => ({ value, log })));
+  if (unseen[0] === undefined) return null;
+  const example = `${valueText(unseen[0].value)} in ${unseen[0].log.name}`;
+  const count = plural(unseen.length, 'acknowledged message was', 'acknowledged messages were');
+  return `${count} never polled, such as ${example}, which may be lost or only late`;
+}
+
+function listUnseen(log: Log): Message[] {
+  return [...log.messages].filter(({ send, isPolled }) => send.outcome === 'ok' && !isPolled);
+}

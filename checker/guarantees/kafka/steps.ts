@@ -1,0 +1,95 @@
+import type { Json } from '../../history/event.ts';
+import { isList, nameOf, sameJson } from '../../history/json.ts';
+import type { Operation } from '../../history/operation.ts';
+import { valueText } from '../../history/text.ts';
+import { type Context, stripColon } from '../guarantee-model.ts';
+
+/** `["send", key, message]`, answered as `["send", key, [offset, message]]`. */
+export interface Send {
+  readonly f: 'send';
+  readonly key: string;
+  readonly value: Json;
+  /** Null unless the send was acknowledged with one. */
+  readonly offset: number | null;
+}
+
+/** `["poll"]`, answered as `["poll", {key: [[offset, message], …]}]`. */
+export interface Poll {
+  readonly f: 'poll';
+  /**
+   * Where the poll begins in each key, if it was invoked as `["poll", {key: offset}]`. Otherwise,
+   * it continues where its consumer stopped.
+   */
+  readonly from: Offsets | null;
+  readonly entries: readonly (readonly [key: string, entries: readonly Entry[]])[];
+}
+
+export type Step = Send | Poll;
+export type Entry = readonly [offset: number, message: Json];
+export type Offsets = ReadonlyMap<string, number>;
+
+const ASKED = 'a list of steps like ["send",key,message] or ["poll"]';
+const ANSWERED = {
+  send: '["send",key,[offset,message]] with the key and the message of its invoke',
+  poll: '["poll",{key:[[offset,message],…]}]',
+};
+
+/** The steps of a `send`, a `poll` or a `txn`. They have answers only if the operation is `ok`. */
+export function parseSteps(operation: Operation, { refuse }: Context): Step[] {
+  const { f, input, output, outcome } = operation;
+  const expect = (event: string, expected: string, got: Json | undefined) =>
+    refuse(operation, `expected the ${event} of ${f} to carry ${expected}, got ${valueText(got)}`);
+  if (!isList(input)) return expect('invoke', ASKED, input);
+  if (outcome === 'ok' && !(isList(output) && output.length === input.length))
+    return expect('ok', 'as many steps as its invoke', output);
+  return input.map((asked, at) => {
+    const step = (isList(asked) && parseAsked(asked)) || expect('invoke', ASKED, asked);
+    if (!isList(output)) return step;
+    return addAnswer(step, output[at]) ?? expect('ok', ANSWERED[step.f], output[at]);
+  });
+}
+
+/** Parses `{key: offset}`. Undefined if the value is something else. */
+export function parseOffsets(value: Json | undefined): Offsets | undefined {
+  if (!isMap(value) || !Object.values(value).every(Number.isSafeInteger)) return undefined;
+  return new Map(Object.entries(value) as [string, number][]);
+}
+
+/** Whether the value is like `{key: [[offset, message], …]}`. A key may have null for no entries. */
+export function isPolled(value: Json): value is Readonly<Record<string, readonly Entry[] | null>> {
+  const isEntry = (entry: Json) =>
+    isList(entry) && entry.length === 2 && Number.isSafeInteger(entry[0]);
+  const areEntries = (entries: Json) =>
+    entries === null || (isList(entries) && entries.every(isEntry));
+  return isMap(value) && Object.values(value).every(areEntries);
+}
+
+function parseAsked([word, key = null, value, ...rest]: readonly Json[]): Step | undefined {
+  const f = stripColon(word);
+  if (f === 'send' && value !== undefined && rest.length === 0)
+    return { f, key: nameOf(key), value, offset: null };
+  if (f !== 'poll' || value !== undefined) return undefined;
+  const from = key === null ? null : parseOffsets(key);
+  return from === undefined ? undefined : { f, from, entries: [] };
+}
+
+function addAnswer(step: Step, answer: Json | undefined): Step | undefined {
+  if (!isList(answer) || stripColon(answer[0]) !== step.f) return undefined;
+  const [, second = null, third = null] = answer;
+  if (step.f === 'poll') {
+    if (second === null) return step;
+    if (!isPolled(second)) return undefined;
+    return { ...step, entries: Object.entries(second).map(([key, some]) => [key, some ?? []]) };
+  }
+  if (nameOf(second) !== step.key) return undefined;
+  if (sameJson(third, step.value)) return step;
+  if (!isList(third) || third.length !== 2 || !sameJson(third[1] ?? null, step.value))
+    return undefined;
+  const [offset] = third;
+  if (offset === null) return step;
+  return Number.isSafeInteger(offset) ? { ...step, offset: offset as number } : undefined;
+}
+
+function isMap(value: Json | undefined): value is Readonly<Record<string, Json>> {
+  return typeof value === 'object' && value !== null && !isList(value);
+}

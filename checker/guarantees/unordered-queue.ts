@@ -1,0 +1,169 @@
+import type { Json } from '../history/event.ts';
+import { isList, type JsonKey, jsonKey } from '../history/json.ts';
+import type { Operation } from '../history/operation.ts';
+import { timesText, valueText } from '../history/text.ts';
+import {
+  describeWrongType,
+  rejectArgument,
+  rejectDifferentAnswer,
+  rejectMissingAnswer,
+  rejectMissingArgument,
+} from '../models/objections.ts';
+import { plural } from '../plural.ts';
+import {
+  type Context,
+  describeFailedWrite,
+  ensureEntry,
+  type GuaranteeModel,
+  type Judgement,
+  sumOf,
+} from './guarantee-model.ts';
+
+interface QueueFacts {
+  readonly dequeued: number;
+  /** Acknowledged values that never came out. */
+  readonly missing: number;
+  /** Dequeues with an unknown outcome. Each may have taken one value. */
+  readonly crashed: number;
+}
+
+/** All operations with one value. */
+interface Item {
+  readonly value: Json;
+  /** Those that may have happened, in the order of their calls. */
+  readonly enqueues: Operation[];
+  failedEnqueue?: Operation;
+  /** In the order of their returns. A drain that took the value twice is listed twice. */
+  readonly dequeues: Operation[];
+}
+
+/**
+ * What Jepsen's `total-queue` and its `queue` with an unordered model demand together: each value
+ * comes out exactly once, in any order. A dequeue may find nothing at any time, but a drain must
+ * leave nothing behind.
+ */
+export const unorderedQueue: GuaranteeModel<QueueFacts> = {
+  name: 'unordered-queue',
+  describe: 'no value is lost, made up or dequeued twice',
+  operationNames: ['enqueue', 'dequeue', 'drain'],
+  judge,
+  describeBasis: (facts, isValid) => {
+    if (!isValid) return [];
+    const [missing, crashed] = [sumOf(facts, 'missing'), sumOf(facts, 'crashed')];
+    const cameOut = `${plural(sumOf(facts, 'dequeued'), 'value')} came out`;
+    if (missing === 0) return [`${cameOut}, and no acknowledged one is left`];
+    return [`${cameOut}; ${missing} did not, which ${describeCrashed(crashed)} may have taken`];
+  },
+};
+
+function judge(operations: readonly Operation[], context: Context): Judgement<QueueFacts> {
+  for (const operation of operations) {
+    const problem = validate(operation);
+    if (problem !== null) context.refuse(operation, problem);
+  }
+  const items = collectItems(operations);
+  for (const item of items) findSurplus(item, context);
+  const select = (f: string, outcome: string) =>
+    operations.filter((one) => one.f === f && one.outcome === outcome);
+  const drain = select('drain', 'ok').at(-1);
+  const crashed = select('dequeue', 'info').length;
+  const missing = items.flatMap((item) => listMissing(item, Number.POSITIVE_INFINITY));
+  const lost = drain === undefined ? [] : items.flatMap((item) => listMissing(item, drain.callAt));
+  const dequeued = items.reduce((sum, { dequeues }) => sum + dequeues.length, 0);
+  const facts = { dequeued, missing: missing.length, crashed };
+  const left = `${plural(missing.length, 'acknowledged value')} never came out`;
+  if (drain !== undefined && lost.length > crashed) {
+    const doubt = `${left}, but a drain with an unknown outcome may have taken any number`;
+    if (select('drain', 'info').length > 0) return { facts, doubt, isVacuous: false };
+    reportLost(drain, lost, crashed, context);
+  }
+  if (missing.length > lost.length) {
+    const why = 'without a drain after the last enqueue, a lost value looks like one that waits';
+    return { facts, doubt: `${left}; ${why}`, isVacuous: false };
+  }
+  const doubt = dequeued > 0 ? null : 'no value was dequeued, so this proves nothing';
+  return { facts, doubt, isVacuous: true };
+}
+
+function validate(operation: Operation): string | null {
+  const { f, input, output = null } = operation;
+  if (f === 'enqueue') {
+    if (input === null)
+      return 'expected the value of an enqueue not to be null, which is how an empty queue answers';
+    return rejectMissingArgument(operation) ?? rejectDifferentAnswer(operation);
+  }
+  if (f === 'drain' && output !== null && !isList(output))
+    return describeWrongType('the value of an ok drain', 'a list of what it took', output);
+  return rejectArgument(operation) ?? rejectMissingAnswer(operation);
+}
+
+function collectItems(operations: readonly Operation[]): Item[] {
+  const items = new Map<JsonKey, Item>();
+  const itemOf = (value: Json) =>
+    ensureEntry(items, jsonKey(value), (): Item => ({ value, enqueues: [], dequeues: [] }));
+  for (const operation of operations) {
+    const { f, outcome, input = null, output = null } = operation;
+    if (f === 'enqueue' && outcome === 'fail') itemOf(input).failedEnqueue ??= operation;
+    else if (f === 'enqueue') itemOf(input).enqueues.push(operation);
+    else if (output !== null) {
+      const taken = f === 'drain' && isList(output) ? output : [output];
+      for (const value of taken) itemOf(value).dequeues.push(operation);
+    }
+  }
+  for (const { dequeues } of items.values()) dequeues.sort((a, b) => a.returnAt - b.returnAt);
+  return [...items.values()];
+}
+
+/** Reports the first dequeue of a value that returned before there was an enqueue for it. */
+function findSurplus(item: Item, { who, when, report }: Context): void {
+  const { value, enqueues, dequeues, failedEnqueue } = item;
+  const at = dequeues.findIndex(({ returnAt }, i) => (enqueues[i]?.callAt ?? Infinity) > returnAt);
+  const [dequeue, earlier] = [dequeues[at], dequeues[at - 1]];
+  if (dequeue === undefined) return;
+  const took = () => `${who(dequeue)} dequeued ${valueText(value)} at ${when(dequeue.returnAt)}`;
+  if (earlier !== undefined) {
+    report('duplicate value', dequeue, [...enqueues.slice(at - 1, at), earlier], () => {
+      const again =
+        earlier === dequeue
+          ? ' more than once'
+          : `, as ${who(earlier)} had at ${when(earlier.returnAt)}`;
+      return `${took()}${again}, but it had been enqueued only ${timesText(at)}`;
+    });
+  } else if (failedEnqueue !== undefined && failedEnqueue.callAt <= dequeue.returnAt) {
+    const explain = () => `${took()}, ${describeFailedWrite(failedEnqueue)}`;
+    report('made-up value', dequeue, [failedEnqueue], explain);
+  } else report('made-up value', dequeue, [], () => `${took()}, which nobody had enqueued`);
+}
+
+/**
+ * The enqueues of a value that were acknowledged before a time, and for which no dequeue is left.
+ * Each dequeue takes the oldest enqueue, which leaves as few as possible.
+ */
+function listMissing({ enqueues, dequeues }: Item, before: number): Operation[] {
+  const acknowledged = enqueues.filter(({ returnAt }) => returnAt < before);
+  let taken = 0;
+  for (const { returnAt } of dequeues) {
+    if ((acknowledged[taken]?.callAt ?? Infinity) <= returnAt) taken += 1;
+  }
+  return acknowledged.slice(taken);
+}
+
+function reportLost(
+  drain: Operation,
+  lost: readonly Operation[],
+  crashed: number,
+  { who, when, report }: Context,
+): void {
+  const first = lost[0] as Operation;
+  report('lost value', drain, [first], () => {
+    const drained = `${who(drain)} drained the queue at ${when(drain.returnAt)}`;
+    const which = `${valueText(first.input)}, which had been enqueued at ${when(first.returnAt)}`;
+    const more = lost.length === 1 ? '' : `. Nor did ${lost.length - 1} more`;
+    const excuse = crashed === 0 ? '' : `, and ${describeCrashed(crashed)} cannot have taken all`;
+    return `${drained}, but ${which}, never came out${more}${excuse}`;
+  });
+}
+
+function describeCrashed(count: number): string {
+  return `${plural(count, 'dequeue')} with an unknown outcome`;
+}
