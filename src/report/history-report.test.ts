@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { check } from '../../checker/index.ts';
+import { checkGuarantee } from '../../checker/guarantees/check-guarantee.ts';
+import { setFull } from '../../checker/guarantees/set-full.ts';
+import { check, paired } from '../../checker/index.ts';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { renderReport } from './history-report.ts';
 import { dataOf, expectSelfContained, textsOf } from './testing/html.ts';
@@ -61,4 +63,16 @@ test('clients may have names, and faults and deploys are on the timeline', () =>
   );
   expect(operations.process).toEqual(['client 0', 'client 1', 'client 2', 'client 3']);
   expect(moments).toEqual([{ name: 'deploy "v2"', atNs: 4_500_000 }]);
+});
+
+test('the page of a guarantee names the promise, and speaks of no order', () => {
+  const history = historyOf('0 1 2 add 1 \n 0 3 4 add 2 fail \n 1 5 6 read [1,2] \n 1 7 8 read []');
+  const html = renderReport(history, checkGuarantee(paired(history), setFull).result);
+  expect(textsOf(html, 'h1')[0]).toMatch(
+    /^made-up element: in x, process 1 returned 2 at 0.006 s/i,
+  );
+  expect(html).toContain('The store broke its promise that no element is lost');
+  expect(html).toContain('at the end, process 1 did not return 1');
+  expect(dataOf(html).violation).toMatchObject({ operation: 2, conflicting: [1] });
+  expect(html).not.toMatch(/no order (of the operations )?explains/);
 });

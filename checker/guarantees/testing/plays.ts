@@ -21,7 +21,11 @@ export interface ToyStore {
 const CLIENTS = 3;
 
 /** Lets clients work on a store concurrently. Some operations fail, and some time out. */
-export function play(chance: Chance, store: ToyStore, length: number) {
+export function play(
+  chance: Chance,
+  store: ToyStore,
+  length: number,
+): { events: HistoryEvent[]; plays: Play[] } {
   const events: HistoryEvent[] = [];
   const plays: Play[] = [];
   const processes = Array.from({ length: CLIENTS }, (_, client) => client);

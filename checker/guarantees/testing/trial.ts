@@ -24,7 +24,11 @@ const SUBJECTS: Readonly<Record<string, readonly [(chance: Chance) => ToyStore, 
  * @returns how often each verdict and each kind of wrong answer occurred
  * @throws Error with the seed and the history, if the two disagree
  */
-export function compareWithBruteForce(model: GuaranteeModel, firstSeed: number, runs: number) {
+export function compareWithBruteForce(
+  model: GuaranteeModel,
+  firstSeed: number,
+  runs: number,
+): { verdicts: Record<CheckVerdict, number>; kinds: Record<string, number> } {
   const [makeStore, judge] = SUBJECTS[model.name] as (typeof SUBJECTS)[string];
   const verdicts = { valid: 0, violation: 0, inconclusive: 0 };
   const kinds: Record<string, number> = {};

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../checker/history/event.ts';
+import type { Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import { makeGrid, setupRequests, toCompletion, toRequest, withoutReply } from './operations.ts';
 
@@ -120,4 +121,36 @@ test('arranges five nodes in rows of three', () => {
 
 test('knows no neighbours of a single node', () => {
   expect(makeGrid(['n1'])).toEqual({ n1: [] });
+});
+
+describe('kafka', () => {
+  const send = { f: 'send', value: [['send', '7', 41]] };
+  const poll = { f: 'poll', value: [['poll', { 7: 2 }]] };
+  const list = { f: 'list_committed_offsets', value: ['7'] };
+  const end = (operation: Invocation, fields: object) =>
+    toCompletion('kafka', operation, { type: `${operation.f}_ok`, ...fields }, 'n1').value;
+
+  test('has the requests of Maelstrom', () => {
+    const commit = { f: 'commit_offsets', value: { 7: 2 } };
+    expect([send, poll, commit, list].map((one) => toRequest('kafka', one))).toEqual([
+      { type: 'send', key: '7', msg: 41 },
+      { type: 'poll', offsets: { 7: 2 } },
+      { type: 'commit_offsets', offsets: { 7: 2 } },
+      { type: 'list_committed_offsets', keys: ['7'] },
+    ]);
+  });
+
+  test("records the answers as Jepsen's steps, and null as empty", () => {
+    expect(end(send, { offset: 2 })).toEqual([['send', '7', [2, 41]]]);
+    expect(end(poll, { msgs: { 7: [[2, 41]] } })).toEqual([['poll', { 7: [[2, 41]] }]]);
+    expect(end(poll, { msgs: null })).toEqual([['poll', {}]]);
+    expect(end(list, { offsets: null })).toEqual({});
+    expect(withoutReply(poll, 'timeout').type).toBe('fail');
+  });
+
+  test('refuses other answers', () => {
+    expect(() => end(send, { offset: '2' })).toThrow(UsageError);
+    expect(() => end(poll, { msgs: { 7: [41] } })).toThrow('"msgs":{"7":[[3,41]]}');
+    expect(() => end(list, {})).toThrow(UsageError);
+  });
 });
