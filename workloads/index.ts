@@ -16,6 +16,7 @@ import { echo } from './maelstrom/echo.ts';
 import { broadcast, gSet } from './maelstrom/elements.ts';
 import { kafka } from './maelstrom/kafka.ts';
 import { gCounter, pnCounter } from './maelstrom/sums.ts';
+import { txnRwRegister } from './maelstrom/txn-rw-register.ts';
 import { uniqueIds } from './maelstrom/unique-ids.ts';
 import { register } from './register/register.ts';
 import { set } from './set/set.ts';
@@ -52,6 +53,7 @@ const exercises = [
   kafka,
   linKv,
   txnListAppend,
+  txnRwRegister,
 ];
 
 /** All workloads. */

@@ -1,6 +1,6 @@
+import { TXN } from '../../../checker/history/steps.ts';
 import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { workloadByName } from '../../../workloads/index.ts';
-import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -253,6 +253,10 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
   throw new UsageError(
     `--faults: ${system.name} does not support '${impossible}'. It supports ${possibleFaultsText(system)}.`,
   );
+}
+
+function hasTransactions(workload: string): boolean {
+  return workloadByName(workload).writes.includes(TXN);
 }
 
 /**

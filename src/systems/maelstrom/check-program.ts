@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { hasTransactions, transactionOf } from '../../../workloads/transactions/transactions.ts';
+import { transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -7,7 +7,7 @@ import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Cluster, Settings } from '../../contract/system.ts';
 import type { ClientFinding } from '../compose/index.ts';
 import { chooseSettings } from '../compose/settings.ts';
-import { usesKeys } from './operations.ts';
+import { usesKeys, usesLists } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import type { ProgramDefinition } from './program-definition.ts';
 import { prepareRuntime } from './runtimes.ts';
@@ -83,11 +83,7 @@ export async function checkProgram(
   try {
     await cluster.start();
     const options = { home: 1, timeoutMs: TIMEOUT_MS, random: new Random(1) };
-    const checks = usesKeys(workload)
-      ? CHECKS
-      : hasTransactions(workload)
-        ? TRANSACTION_CHECKS
-        : [];
+    const checks = usesKeys(workload) ? CHECKS : usesLists(workload) ? TRANSACTION_CHECKS : [];
     return [
       { ...started, problem: null },
       ...(await checkAnswers(cluster, cluster.session(0, options), checks)),

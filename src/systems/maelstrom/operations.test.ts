@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../checker/history/event.ts';
+import { transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import { makeGrid, setupRequests, toCompletion, toRequest, withoutReply } from './operations.ts';
@@ -153,4 +154,26 @@ describe('kafka', () => {
     expect(() => end(poll, { msgs: { 7: [41] } })).toThrow('"msgs":{"7":[[3,41]]}');
     expect(() => end(list, {})).toThrow(UsageError);
   });
+});
+
+test('txn-rw-register reads numbers, and takes 0 for a key without a value', () => {
+  const txn = transactionOf(
+    ['w', 'k1', 5],
+    ['r', 'k1', null],
+    ['r', 'k2', null],
+    ['r', 'k3', null],
+  );
+  const end = (...reads: Json[]) => {
+    const steps = [['w', 1, 5], ...reads.map((value, at) => ['r', at + 1, value])];
+    return toCompletion('txn-rw-register', txn, { type: 'txn_ok', txn: steps }, 'n1').value;
+  };
+  expect(toRequest('txn-rw-register', txn).txn).toContainEqual(['w', 1, 5]);
+  expect(end(5, null, 0)).toEqual([
+    ['w', 'k1', 5],
+    ['r', 'k1', 5],
+    ['r', 'k2', null],
+    ['r', 'k3', null],
+  ]);
+  expect(() => end(5, null)).toThrow(UsageError);
+  expect(() => end([5], null, null)).toThrow('{"type":"txn_ok","txn":[["w",1,3],["r",2,4]]}');
 });

@@ -2,6 +2,7 @@ import { isPolled, parseOffsets } from '../../../checker/guarantees/kafka/steps.
 import type { Json } from '../../../checker/history/event.ts';
 import { isList } from '../../../checker/history/json.ts';
 import { onlyReads, type Step, TXN } from '../../../checker/history/steps.ts';
+import { answeredRegisters } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -79,15 +80,17 @@ const COUNTER: Exchanges = {
   read: { fields: () => ({}), result: integerIn('value') },
 };
 
+const toTransaction = ({ value }: Invocation) => ({
+  txn: (value as readonly Step[]).map(([f, key, element]) => [
+    f,
+    toProgramKey(String(key)),
+    element,
+  ]),
+});
+
 const TRANSACTIONS: Exchanges = {
   [TXN]: {
-    fields: ({ value }) => ({
-      txn: (value as readonly Step[]).map(([f, key, element]) => [
-        f,
-        toProgramKey(String(key)),
-        element,
-      ]),
-    }),
+    fields: toTransaction,
     result: {
       field: 'txn',
       example: [
@@ -95,6 +98,20 @@ const TRANSACTIONS: Exchanges = {
         ['r', 2, [1, 2]],
       ],
       read: ({ asked, given }) => answeredSteps(asked, given, toProgramKey),
+    },
+  },
+};
+
+const REGISTER_TRANSACTIONS: Exchanges = {
+  [TXN]: {
+    fields: toTransaction,
+    result: {
+      field: 'txn',
+      example: [
+        ['w', 1, 3],
+        ['r', 2, 4],
+      ],
+      read: ({ asked, given }) => answeredRegisters(asked, given, toProgramKey),
     },
   },
 };
@@ -151,6 +168,7 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
   bank: TRANSACTIONS,
   transactions: TRANSACTIONS,
   'txn-list-append': TRANSACTIONS,
+  'txn-rw-register': REGISTER_TRANSACTIONS,
   'g-counter': COUNTER,
   'pn-counter': COUNTER,
   'unique-ids': { generate: { fields: () => ({}), result: anythingIn('id') } },
@@ -160,6 +178,11 @@ const WORKLOADS: Readonly<Record<string, Exchanges>> = {
 /** Whether clients of this workload read and write keys. */
 export function usesKeys(workload: string): boolean {
   return !(workload in WORKLOADS);
+}
+
+/** Whether clients of this workload append to lists in transactions. */
+export function usesLists(workload: string): boolean {
+  return WORKLOADS[workload] === TRANSACTIONS;
 }
 
 /** The requests that each node must answer after `init`, before clients use it. */

@@ -1,9 +1,9 @@
-import { hasTransactions, transactionOf } from '../../../workloads/transactions/transactions.ts';
+import { transactionOf } from '../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../workloads/workload.ts';
 import type { Scheduler } from '../../base/clock.ts';
 import { waitForWrite } from '../wait-for-write.ts';
 import { type Body, ERROR_CODES, isError } from './messages.ts';
-import { toRequest } from './operations.ts';
+import { toRequest, usesLists } from './operations.ts';
 import type { ProgramNode } from './program-node.ts';
 import type { Router } from './router.ts';
 
@@ -23,7 +23,7 @@ export async function waitForFirstWrite(
   clock: Scheduler,
   electionTimeoutMs = 0,
 ): Promise<string | null> {
-  const write = hasTransactions(workload)
+  const write = usesLists(workload)
     ? transactionOf(['append', KEY, 0])
     : { f: 'write', key: KEY, value: 0 };
   const request = toRequest(workload, write);
@@ -73,6 +73,7 @@ const TRIALS: Readonly<Record<string, readonly Invocation[]>> = {
   'g-counter': [ADD, READ],
   'pn-counter': [ADD, READ],
   'g-set': [ADD, READ],
+  'txn-rw-register': [transactionOf(['w', KEY, 1])],
   // No workload uses the key 0.
   kafka: [
     { f: 'send', value: [['send', '0', 0]] },

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
+import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { commitOf } from '../../base/commit.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -89,6 +90,10 @@ export async function programSystem(
     ...(isKeyValue ? { workloadsOnRequest: KEY_WORKLOADS } : {}),
     ...(hasTransactions(workload) && {
       consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
+    }),
+    // The exercises of Gossip Glomers begin with this level.
+    ...(workload === txnRwRegister.name && {
+      consistency: definition.consistency ?? 'read-uncommitted',
     }),
     electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
