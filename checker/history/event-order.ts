@@ -63,7 +63,8 @@ export class EventOrder {
   }
 
   #checkIndex(event: HistoryEvent): void {
-    const [last, index] = [this.#lastIndex, event.index];
+    const last = this.#lastIndex;
+    const { index } = event;
     if (index <= last && this.#canSort && event.time !== undefined) {
       this.isUnsorted = true;
     } else if (index <= last) {
@@ -83,7 +84,8 @@ export class EventOrder {
 
   /** Returns the event's timestamp, or null if the history has no times. */
   #checkTime(event: HistoryEvent): number | null {
-    const [last, time] = [this.#lastTime, event.time];
+    const last = this.#lastTime;
+    const { time } = event;
     const hasTime = time !== undefined;
     this.hasTimes ??= hasTime;
     if (this.hasTimes !== hasTime) {

@@ -78,7 +78,8 @@ function isType(type: unknown): boolean {
  */
 function isPairOfSmall(value: object): boolean {
   if (!Array.isArray(value) || value.length !== 2) return false;
-  const [a, b] = [value[0] as unknown, value[1] as unknown];
+  const a: unknown = value[0];
+  const b: unknown = value[1];
   return (a === null || isSmall(a)) && (b === null || isSmall(b));
 }
 

@@ -21,8 +21,8 @@ export type Draft = Record<string, unknown>;
  */
 interface RecordLayout {
   readonly names: readonly string[];
-  /** Pairs of an event field and its name in the record, such as `['process', 'Process']`. */
-  readonly fields: readonly (readonly [field: string, name: string])[];
+  /** Each event field and its name in the record, such as `process` and `Process`. */
+  readonly fields: readonly { field: string; name: string }[];
   /**
    * The properties that say how an operation ended, such as `status`. If `isFlag` is set, only a
    * boolean value counts: `acked=true` is a status, but `acked=3` is an unused field.
@@ -30,6 +30,8 @@ interface RecordLayout {
   readonly endings: readonly { name: string; kind: EndingKind; isFlag: boolean }[];
   /** The unused properties. Flags like `acked` are listed too, in case they hold no boolean. */
   readonly others: readonly string[];
+  /** Those of `DETAIL_FIELDS` that the record has. */
+  readonly details: readonly string[];
   /** Whether all event fields in the record already have their standard names. */
   readonly isDraft: boolean;
   /** Whether the record has only the fields of a standard event. */
@@ -123,14 +125,15 @@ export class FieldFinder {
       this.#parentPath = path.slice(0, -name.length);
       this.#layouts.length = 0;
     }
-    let [properties, layout] = [record, this.findLayout(record)];
+    let properties = record;
+    let layout = this.findLayout(record);
     if (layout.others.some((other) => this.#open(other, record[other]) !== null)) {
       properties = this.#flatten(record, '', 0, Object.create(null));
       layout = this.findLayout(properties);
     }
     const draft: Draft = canChange && layout.isDraft ? (record as Draft) : {};
     if (draft !== properties)
-      for (const [field, property] of layout.fields) draft[field] = properties[property];
+      for (const { field, name } of layout.fields) draft[field] = properties[name];
     for (const [field, find] of this.#finders) {
       const value = find(record);
       if (value === undefined) continue;
@@ -143,7 +146,8 @@ export class FieldFinder {
       this.missing.delete(field);
     }
     if (this.#reading.paths.get('recorder') === 'process') draft.recorder = draft.process;
-    const others: UnusedValues = new Map(layout.others.map((other) => [other, properties[other]]));
+    const others: UnusedValues = new Map();
+    for (const other of layout.others) others.set(other, properties[other]);
     if (draft.type && draft.f && (draft.time ?? draft.callAt ?? null) === null) {
       if (this.guessedTime === undefined) this.guessedTime = this.#guessTime(others, text);
       if (this.guessedTime === LINE_DATE) draft.time = findDate(text ?? '');
@@ -152,13 +156,13 @@ export class FieldFinder {
     }
     // splitbrain's own files have fields such as `node` and `term`. In another program's file,
     // these names could mean anything, so list them among the unused fields.
-    for (const detail of canChange ? ['node'] : DETAIL_FIELDS) {
-      const isOurs =
-        Number.isInteger(draft[detail]) && (canChange || this.#usual === JEPSEN_FIELDS);
-      if (draft[detail] === undefined || isOurs) continue;
-      others.set(detail, draft[detail]);
-      if (!canChange && (detail === 'index' || !Number.isInteger(draft[detail])))
-        delete draft[detail];
+    for (const detail of layout.details) {
+      if (canChange && detail !== 'node') continue;
+      const value = draft[detail];
+      const isOurs = Number.isInteger(value) && (canChange || this.#usual === JEPSEN_FIELDS);
+      if (value === undefined || isOurs) continue;
+      others.set(detail, value);
+      if (!canChange && (detail === 'index' || !Number.isInteger(value))) draft[detail] = undefined;
     }
     const endingFields: EndingField[] = [];
     for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
@@ -190,12 +194,12 @@ export class FieldFinder {
 
   #createLayout(names: readonly string[]): RecordLayout {
     const free = names.filter((name) => !this.#named.includes(name));
-    const fields = this.#usual.flatMap((field): [string, string][] => {
+    const fields = this.#usual.flatMap((field) => {
       const spellings = DETAIL_FIELDS.includes(field) ? [field] : spellField(field);
       const name = spellings.map((one) => this.#parentPath + one).find((one) => free.includes(one));
-      return name === undefined || this.#reading.paths.has(field) ? [] : [[field, name]];
+      return name === undefined || this.#reading.paths.has(field) ? [] : [{ field, name }];
     });
-    const rest = free.filter((name) => !fields.some(([, property]) => property === name));
+    const rest = free.filter((name) => !fields.some((one) => one.name === name));
     const endings = rest.flatMap((name) => {
       const own = classifyField(getLastName(name));
       const kind =
@@ -203,11 +207,12 @@ export class FieldFinder {
       return kind === undefined ? [] : [{ name, kind, isFlag: own === undefined }];
     });
     const others = rest.filter((name) => !endings.some((one) => one.name === name && !one.isFlag));
-    const own = fields.filter(([field, name]) => field === name).length;
+    const own = fields.filter(({ field, name }) => field === name).length;
     const isDraft =
       own === fields.length && own === names.filter((one) => ALL_NAMES.includes(one)).length;
     const isEvent = isDraft && names.every((name) => EVENT_FIELDS.includes(name));
-    return { names, fields, endings, others, isDraft, isEvent };
+    const details = DETAIL_FIELDS.filter((detail) => fields.some(({ field }) => field === detail));
+    return { names, fields, endings, others, details, isDraft, isEvent };
   }
 
   /**

@@ -200,12 +200,10 @@ export class Interpreter {
     // splitbrain's own files are recognized by their `index` or `recorder` field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     this.#values.read(draft, others, isOperation, word === 'invoke');
-    for (const { guess } of word === 'invoke' ? [] : endingFields)
-      if (guess) this.#guesses.add(guess);
-    for (const kind of ['error', 'outcome'] as const) {
-      const [name, value] = [this.#reading.paths.get(kind) ?? kind, draft[kind] ?? null];
-      if (value !== null) endingFields.unshift({ name, kind, value });
-    }
+    if (word !== 'invoke')
+      for (const { guess } of endingFields) if (guess) this.#guesses.add(guess);
+    this.#addEndingField(endingFields, 'error', draft.error);
+    this.#addEndingField(endingFields, 'outcome', draft.outcome);
     const events = isOperation
       ? this.#readOperation(draft, endingFields, others)
       : [this.#readEvent(draft, word, endingFields, others)];
@@ -214,6 +212,11 @@ export class Interpreter {
       this.#unusedFields.add(event as unknown as HistoryEvent, others, isOperation);
       this.#addEvent(event, line);
     }
+  }
+
+  #addEndingField(fields: EndingField[], kind: 'error' | 'outcome', value: unknown = null): void {
+    if (value !== null)
+      fields.unshift({ name: this.#reading.paths.get(kind) ?? kind, kind, value });
   }
 
   /**
@@ -229,7 +232,10 @@ export class Interpreter {
   ): Draft {
     const { type, f } = draft as { type: string; f: string };
     if (word === null) return draft;
-    const isKnown = this.#reading.outcomes.has(toText(type)) || TYPES.includes(type.toLowerCase());
+    const isKnown =
+      TYPES.includes(type) ||
+      this.#reading.outcomes.has(toText(type)) ||
+      TYPES.includes(type.toLowerCase());
     if (!isKnown && word !== 'unclear')
       this.#guesses.add(`${word.replace('return', 'ok')}=${type}`);
     draft.type = word;
@@ -301,10 +307,10 @@ export class Interpreter {
   /** Normalizes and validates an event. For example, the key 7 becomes the string `'7'`. */
   #checkShape(event: Draft): void {
     event.index ??= this.#list.count;
-    for (const name of ['key', 'error', 'time']) {
-      if (event[name] === null) event[name] = undefined;
-      else if (name !== 'time' && event[name] !== undefined) event[name] = toText(event[name]);
-    }
+    if (event.key !== undefined) event.key = event.key === null ? undefined : toText(event.key);
+    if (event.error !== undefined)
+      event.error = event.error === null ? undefined : toText(event.error);
+    if (event.time === null) event.time = undefined;
     const { time } = event;
     const isText = typeof time === 'string';
     const problem = findShapeProblem(isText ? { ...event, time: undefined } : event);

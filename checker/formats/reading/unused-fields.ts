@@ -51,12 +51,24 @@ export class UnusedFields {
     this.count(event);
     if (process === 'nemesis') return;
     if (!isOperation || type !== 'invoke') {
-      for (const [name, value] of values)
+      values.forEach((value, name) => {
         if ((value ?? '') !== '') this.#addValue(name, value, type === 'ok');
+      });
     }
+    if (this.#sample.length < MAX_SAMPLED_OPERATIONS || this.#open.size > 0)
+      this.#addToSample(event, values);
+  }
+
+  /**
+   * Keep this out of `add`. The layout of events changes when times pass 2^31, and V8 then fails
+   * again and again to optimize a function whose unused branch expects the old layout.
+   */
+  #addToSample(event: HistoryEvent, values: UnusedValues): void {
+    const { process, type } = event;
     const call = this.#open.get(process);
     if (call !== undefined) {
-      [call.end, call.endValues] = [event, values];
+      call.end = event;
+      call.endValues = values;
       this.#open.delete(process);
     } else if (type === 'invoke' && this.#sample.length < MAX_SAMPLED_OPERATIONS) {
       const sampled = { call: event, callValues: values };
@@ -78,7 +90,10 @@ export class UnusedFields {
     column.varies ||= plain !== column.first;
     const time = column.areTimes ? toSortableTime(plain) : null;
     if (time === null) column.areTimes = false;
-    else [column.falls, column.last] = [column.falls || time < column.last, time];
+    else {
+      column.falls ||= time < column.last;
+      column.last = time;
+    }
     if (!isAnswer) return;
     column.answers += 1;
     const { words, errorWords } = column;

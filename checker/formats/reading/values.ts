@@ -1,6 +1,7 @@
 import type { Json } from '../../history/event.ts';
 import { sameJson } from '../../history/json.ts';
 import { areSteps, TXN } from '../../history/steps.ts';
+import { memoize } from '../values/memoize.ts';
 import type { Doubt } from './doubts.ts';
 import { toText } from './ending.ts';
 import type { Draft, UnusedValues } from './fields.ts';
@@ -14,7 +15,7 @@ import {
   WRITES,
 } from './vocabulary.ts';
 
-const CAPITALS = /^[A-Z_-]+$/;
+const isInCapitals = memoize((word) => /^[A-Z_-]+$/.test(word));
 
 /** Extracts an operation's name, key, argument and result from the fields of a record. */
 export class ValueReader {
@@ -44,7 +45,7 @@ export class ValueReader {
   read(draft: Draft, others: UnusedValues, isOperation: boolean, isCall: boolean): void {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '', process } = draft;
     // Convert a name such as `WRITE` to lower case if it seems to be an enum constant.
-    const isConstant = CAPITALS.test(toText(word)) && (isOperation || CAPITALS.test(toText(type)));
+    const isConstant = isInCapitals(toText(word)) && (isOperation || isInCapitals(toText(type)));
     const f =
       this.#reading.operations.get(toText(word)) ?? (isConstant ? `${word}`.toLowerCase() : word);
     draft.f = f;
@@ -53,16 +54,9 @@ export class ValueReader {
       if (isCall) this.#keys.set(process, draft.key);
       else draft.key ??= this.#keys.get(process);
     }
-    for (const name of ['value', 'input', 'output']) {
-      const value = draft[name];
-      const isWritten = WRITES.includes(f) && name !== 'output' && (isOperation || isCall);
-      if (typeof value === 'string' && this.#isNull(value, isWritten)) draft[name] = null;
-      // Rust writes a `Result` as `{"Ok":7}` or `{"Err":"timeout"}`.
-      const isResult = isObject(value) && ('Ok' in value || 'Err' in value);
-      if (!isResult || isCall || name === 'input' || Object.keys(value).length > 1) continue;
-      draft[name] = value.Ok;
-      if ('Err' in value) draft.error ??= value.Err ?? 'error';
-    }
+    if (mayBeWrapped(draft.value)) this.#unwrap(draft, 'value', isOperation, isCall);
+    if (mayBeWrapped(draft.input)) this.#unwrap(draft, 'input', isOperation, isCall);
+    if (mayBeWrapped(draft.output)) this.#unwrap(draft, 'output', isOperation, isCall);
     // PostgreSQL writes booleans as `t` and `f`.
     const isTruth = this.#isLog && (draft.output === 't' || draft.output === 'f');
     if (isTruth && ['contains', 'cas', ...LOCKS].includes(f)) draft.output = draft.output === 't';
@@ -76,6 +70,18 @@ export class ValueReader {
     }
     const isCas = others.size > 0 && toRegisterOperation(toText(f)) === 'cas';
     if (isCas) this.#pairCas(draft, others, isOperation ? 'input' : 'value');
+  }
+
+  /** Replaces a placeholder such as `NA` with null, and a Rust `Result` with its content. */
+  #unwrap(draft: Draft, name: string, isOperation: boolean, isCall: boolean): void {
+    const value = draft[name];
+    const isWritten = WRITES.includes(draft.f) && name !== 'output' && (isOperation || isCall);
+    if (typeof value === 'string' && this.#isNull(value, isWritten)) draft[name] = null;
+    // Rust writes a `Result` as `{"Ok":7}` or `{"Err":"timeout"}`.
+    const isResult = isObject(value) && ('Ok' in value || 'Err' in value);
+    if (!isResult || isCall || name === 'input' || Object.keys(value).length > 1) return;
+    draft[name] = value.Ok;
+    if ('Err' in value) draft.error ??= value.Err ?? 'error';
   }
 
   /** Whether `text` means null. By default, `NA` does, unless it is the value of some write. */
@@ -101,13 +107,14 @@ export class ValueReader {
    * nothing if it is unclear which properties to use.
    */
   #pairCas(draft: Draft, others: UnusedValues, field: string): void {
+    const value = draft[field] ?? null;
+    if (Array.isArray(value)) return;
     const [[from, ...moreFrom] = [], [to, ...moreTo] = []] = CAS_NAMES.map((names) => {
       return [...others.keys()].filter((name) => names.test(getLastName(name)));
     });
-    const value = draft[field] ?? null;
     const isClear =
       moreFrom.length + moreTo.length === 0 && (to === undefined) !== (value === null);
-    if (from === undefined || !isClear || Array.isArray(value)) return;
+    if (from === undefined || !isClear) return;
     const next = (to === undefined ? value : (others.get(to) ?? null)) as Json;
     draft[field] = [others.get(from) ?? null, next];
     // Drop an output that merely echoes the new value: it does not show whether the cas succeeded.
@@ -115,4 +122,8 @@ export class ValueReader {
     this.#guesses.add(`cas from ${from} to ${to ?? field}`);
     for (const name of [from, to ?? from]) others.delete(name);
   }
+}
+
+function mayBeWrapped(value: unknown): boolean {
+  return typeof value === 'string' || (isObject(value) && !Array.isArray(value));
 }

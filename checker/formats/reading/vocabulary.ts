@@ -1,4 +1,5 @@
 import { type Finding, findingIn } from '../../models/failures.ts';
+import { memoize } from '../values/memoize.ts';
 
 /**
  * The words and field names that the reader understands in every format without `--fields`. Each
@@ -147,5 +148,5 @@ function createLookup<T extends string>(lists: Partial<Record<T, string>>): Look
   for (const [meaning, words] of Object.entries<string | undefined>(lists)) {
     for (const word of words?.split(/\s+/) ?? []) map.set(word, meaning as T);
   }
-  return (word) => map.get(word) ?? map.get(word.toLowerCase().replaceAll(/[\s_-]/g, ''));
+  return memoize((word) => map.get(word.toLowerCase().replaceAll(/[\s_-]/g, '')));
 }

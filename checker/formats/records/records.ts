@@ -52,3 +52,15 @@ export function reportCutLine(line: number): Truncation {
     'expected a newline at the end of the last line (add one if the line is complete)';
   return { what: 'line', line, problem };
 }
+
+/** Sets a property whose name comes from a file. An assignment would lose the name `__proto__`. */
+export function setProperty<T>(object: Record<string, T>, name: string, value: T): void {
+  if (name !== '__proto__') object[name] = value;
+  else
+    Object.defineProperty(object, name, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
+}

@@ -8,6 +8,8 @@ const LONG_TIME =
   /("(?:time|ts|@?timestamp|@t|callAt|returnAt)"\s*:\s*)((?=[\d.]{17})[1-9]\d*(?:\.\d+)?)(?=\s*[,}])/gi;
 /** Matches text that may contain a number with many digits or an exponent. */
 const MAYBE_LONG = /(?:^|[\s:,[])-?\d(?:[\d.]{15}|[\d.]*[eE]\+?\d)/;
+/** Matches text that may contain a number that JavaScript prints differently: `1.10` or `007`. */
+const MAYBE_REPRINTED = /\d[.eE]|\d{16}|(?<!\d)0\d|-0/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** Matches a number in a table cell. It may have leading zeros, as in `007`. */
@@ -64,6 +66,7 @@ export function parseVerbatimNumber(text: string): number | string {
  * @throws SyntaxError if the text is not JSON
  */
 export function parseVerbatimJson(text: string): unknown {
+  if (!MAYBE_REPRINTED.test(text)) return JSON.parse(text);
   const quoted = text.replace(STRING_OR_NUMBER, (token) => {
     return CELL_NUMBER.test(token) && parseVerbatimNumber(token) === token ? `"${token}"` : token;
   });

@@ -1,5 +1,6 @@
 import type { Json } from '../../../history/event.ts';
 import { normalizeDecimal } from '../../values/decimal.ts';
+import { memoize } from '../../values/memoize.ts';
 
 const INTEGER = /^[+-]?(?:0|[1-9]\d*)N?$/;
 const FLOAT = /^[+-]?\d+(?:\.\d*(?:[eE][+-]?\d+)?|[eE][+-]?\d+)$/;
@@ -70,7 +71,7 @@ interface Atom {
 }
 
 /** Parses a number, keyword, symbol or constant. Returns null for anything else. */
-export function readAtom(atom: string): Atom | null {
+export const readAtom: (atom: string) => Atom | null = memoize((atom) => {
   const constant = CONSTANTS.get(atom);
   if (constant !== undefined) return { value: constant, kind: null };
   const number = parseNumber(atom);
@@ -78,7 +79,7 @@ export function readAtom(atom: string): Atom | null {
     return { value: number, kind: typeof number === 'string' ? 'a number' : null };
   if (UNREADABLE.test(atom)) return null;
   return { value: atom, kind: atom.startsWith(':') ? 'a keyword' : 'a symbol' };
-}
+});
 
 /**
  * Converts an EDN number to JSON, or returns null if the atom is not a number.
@@ -107,6 +108,7 @@ function parseNumber(atom: string): number | string | null {
  * @throws SyntaxError if EDN has no such sequence
  */
 export function unescapeEdn(text: string): string {
+  if (!text.includes('\\')) return text;
   return text.replace(/\\(u[\da-fA-F]{4}|[\s\S])/g, (_, code: string) => {
     const letter = code.length > 1 ? fromCode(code.slice(1), 16) : ESCAPES[code];
     if (letter !== undefined) return letter;

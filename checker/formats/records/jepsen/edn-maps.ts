@@ -1,13 +1,21 @@
+import {
+  BACKSLASH,
+  CLOSING,
+  classify,
+  findClosingQuote,
+  OPENING,
+  QUOTE,
+  SEMICOLON,
+} from './edn-characters.ts';
+
 /** The text of one operation's map, and the line on which it begins. */
 interface EdnMap {
   readonly text: string;
   readonly line: number;
 }
 
-/**
- * The tokens that matter inside a map: strings (possibly unclosed), comments, characters, brackets.
- */
-const INSIDE = /"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|\\.|[()[\]{}]/gs;
+/** Text inside a map that has no string, comment, character or bracket. */
+const PLAIN = /[^";\\()[\]{}]*/y;
 /** The tokens outside a map. Any text counts as a token here, so that stray text is noticed. */
 const BETWEEN = /#?"[^"\\]*(?:\\.[^"\\]*)*(")?|;.*|#_|#?[([{]|[)\]}]|(?:\\.|[^\s,()[\]{}"\\;])+/gs;
 
@@ -42,33 +50,55 @@ export class EdnMapSplitter {
     const maps: EdnMap[] = [];
     const text = this.#inString ? `"${added}` : added;
     let from = text.length - added.length;
-    for (let at = 0; ; ) {
-      const tokens = this.#depth > 0 ? INSIDE : BETWEEN;
-      tokens.lastIndex = at;
-      const match = tokens.exec(text);
-      if (match === null) break;
-      const [token, closingQuote] = match;
-      at = tokens.lastIndex;
-      this.#inString = /^#?"/.test(token) && closingQuote === undefined;
-      if (this.#inString || token.startsWith(';')) break;
-      if (this.#depth === 0) {
-        from = match.index;
-        this.#readBetween(token, line);
-      } else if ('([{'.includes(token)) this.#depth += 1;
-      else if (')]}'.includes(token) && --this.#depth === 0) {
+    this.#inString = false;
+    for (let at = 0; at < text.length; ) {
+      if (this.#depth > 0) {
+        at = this.#skipInside(text, at);
+        if (this.#depth > 0) break;
         if (this.#discards > 0) this.#discards -= 1;
         else maps.push({ text: this.#mapText + text.slice(from, at), line: this.#mapLine });
         this.#mapText = '';
+        continue;
       }
+      BETWEEN.lastIndex = at;
+      const match = BETWEEN.exec(text);
+      if (match === null) break;
+      const token = match[0];
+      this.#inString = token !== '{' && /^#?"/.test(token) && match[1] === undefined;
+      if (this.#inString || token[0] === ';') break;
+      from = match.index;
+      at = from + token.length;
+      this.#readBetween(token, line);
     }
     if (this.#depth > 0) this.#mapText += `${text.slice(from)}\n`;
     else if (this.#inString && this.#discards === 0) this.#readBetween('"', line);
     return maps;
   }
 
+  /** Returns the position after the end of the map, or the end of the line if the map goes on. */
+  #skipInside(text: string, from: number): number {
+    for (let at = from; at < text.length; at++) {
+      PLAIN.lastIndex = at;
+      PLAIN.test(text);
+      at = PLAIN.lastIndex;
+      if (at === text.length) break;
+      const found = classify(text.charCodeAt(at));
+      if (found === OPENING) this.#depth += 1;
+      else if (found === CLOSING && --this.#depth === 0) return at + 1;
+      else if (found === BACKSLASH) at += 1;
+      else if (found === SEMICOLON) break;
+      else if (found === QUOTE) {
+        at = findClosingQuote(text, at + 1);
+        this.#inString = at < 0;
+        if (this.#inString) break;
+      }
+    }
+    return text.length;
+  }
+
   #readBetween(token: string, line: number): void {
     // Skip tags such as `#jepsen.history.Op`.
-    if (/^#[a-zA-Z]/.test(token)) return;
+    if (token[0] === '#' && /^#[a-zA-Z]/.test(token)) return;
     if (token === '#_' || token === '{' || (this.#discards > 0 && /^#?[([{]$/.test(token))) {
       this.#mapLine = line;
       if (token === '#_') this.#discards += 1;

@@ -3,12 +3,15 @@ import { nameOf } from '../../../history/json.ts';
 import { areSteps, TXN } from '../../../history/steps.ts';
 import type { Line } from '../../bytes/lines.ts';
 import { locateSyntaxError } from '../../file-format-error.ts';
+import { memoize } from '../../values/memoize.ts';
 import type { FileRecord, RecordReader, Truncation } from '../records.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { EdnMapSplitter } from './edn-maps.ts';
 import { parseEdn } from './parse-edn.ts';
 
 const GOT_JSON = 'expected one JSON object per line, without an enclosing list';
+
+const stripColon = memoize((word) => (word.startsWith(':') ? word.slice(1) : word));
 
 /** Reads the EDN histories of Jepsen and Knossos, one record per map. */
 export class EdnRecords implements RecordReader {
@@ -45,7 +48,9 @@ export class EdnRecords implements RecordReader {
  */
 export function toRecord(map: Json): object {
   const record: Record<string, Json | undefined> = {};
-  for (const [keyword, value] of Object.entries(map as Readonly<Record<string, Json>>)) {
+  const fields = map as Readonly<Record<string, Json>>;
+  for (const keyword in fields) {
+    const value = fields[keyword];
     const name = stripColon(keyword);
     const isWord = typeof value === 'string' && name !== 'value' && name !== 'key';
     if (name !== '__proto__') record[name] = isWord ? stripColon(value) : value;
@@ -60,8 +65,4 @@ export function toRecord(map: Json): object {
   if (Array.isArray(f)) record.f = nameOf(f);
   if (key !== null) record.key = nameOf(key);
   return record;
-}
-
-function stripColon(word: string): string {
-  return word.startsWith(':') ? word.slice(1) : word;
 }

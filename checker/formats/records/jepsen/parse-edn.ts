@@ -2,18 +2,14 @@ import type { Json } from '../../../history/event.ts';
 import { MAX_DEPTH } from '../../../history/event-shape.ts';
 import { nameOf } from '../../../history/json.ts';
 import { LimitError } from '../../file-format-error.ts';
+import { parseDigits } from '../../values/decimal.ts';
+import { setProperty } from '../records.ts';
 import { type EdnKind, EdnKinds, parseCharacter, readAtom, unescapeEdn } from './edn-atom.ts';
+import { ATOM, classify, findClosingQuote, SEMICOLON, SPACE } from './edn-characters.ts';
 
 /** How many characters of the input an error message quotes. */
 const MAX_SHOWN_LENGTH = 20;
-const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
-/** Whitespace, commas and comments between forms. */
-const SEPARATORS = /(?:[\s,]+|;[^\n]*)*/y;
-const STRING = /"((?:[^"\\]|\\[\s\S])*)"/y;
 const CHARACTER = /\\(?:[^\s,;()[\]{}"\\]+|\S)/y;
-const ATOM = /[^\s,()[\]{}"\\;]+/y;
-/** The fields of an operation whose contents the checker compares. They must be valid EDN. */
-const COMPARED: ReadonlySet<string> = new Set([':value', ':key']);
 const TAG = /^#[a-zA-Z]/;
 
 /**
@@ -69,8 +65,17 @@ class Parser {
     return this.#text.slice(this.#at);
   }
 
-  skip(): void {
-    this.#match(SEPARATORS);
+  /** Skips whitespace, commas and comments. Returns the next character, or '' at the end. */
+  skip(): string {
+    const text = this.#text;
+    while (this.#at < text.length) {
+      const code = text.charCodeAt(this.#at);
+      const kind = classify(code);
+      if (kind === SPACE) this.#at += 1;
+      else if (kind === SEMICOLON) this.#at = text.indexOf('\n', this.#at) + 1 || text.length;
+      else return String.fromCharCode(code);
+    }
+    return '';
   }
 
   form(): Json {
@@ -85,49 +90,52 @@ class Parser {
   }
 
   #form(): Json {
-    this.skip();
-    const two = this.#text.slice(this.#at, this.#at + 2);
-    if (two === '#_') {
-      this.#at += 2;
-      this.#discard();
-      return this.form();
+    switch (this.skip()) {
+      case '[':
+        return this.#items(']');
+      case '(':
+        return this.#items(')');
+      case '{':
+        return this.#map();
+      case '"':
+        return this.#record(unescapeEdn(this.#string()), 'a string');
+      case '\\':
+        return this.#record(this.#character(), 'a character');
+      case '#':
+        return this.#dispatch();
+      case '^':
+        this.#at += 1;
+        this.#discard();
+        return this.form();
+      default:
+        return this.#atom();
     }
-    if (two === '#{') return this.#items('#{').sort(compareTexts);
-    const first = two.charAt(0);
-    if (first === '(' || first === '[') return this.#items(first);
-    if (first === '{') return this.#map();
-    if (first === '"') return this.#record(unescapeEdn(this.#string()), 'a string');
-    if (first === '\\') {
-      return this.#record(parseCharacter(this.#match(CHARACTER)?.[0] ?? first), 'a character');
-    }
-    return this.#atom();
   }
 
-  #items(open: string): Json[] {
-    this.#at += open.length;
+  #items(close: string): Json[] {
+    this.#at += 1;
     const items: Json[] = [];
-    while (!this.#closes(open)) items.push(this.form());
+    while (!this.#closes(close)) items.push(this.form());
     return items;
   }
 
   /** @param namespace the default namespace of the keys, such as `a` in `#:a{:b 1}` */
   #map(namespace = ''): Json {
     const isOperation = this.#depth === 1;
+    const kinds = this.#kinds;
+    const map: Record<string, Json> = {};
+    let twice: string | undefined;
     this.#at += 1;
-    const entries: [string, Json][] = [];
-    while (!this.#closes('{')) {
-      const key = this.form();
-      const name = qualifyName(typeof key === 'string' ? key : nameOf(key), namespace);
-      if (this.#closes('{')) throw new SyntaxError('expected a value for every key of a map');
-      const kinds = this.#kinds;
-      if (isOperation && !COMPARED.has(name)) this.#kinds = null;
-      entries.push([name, this.form()]);
+    while (!this.#closes('}')) {
+      const name = qualifyName(nameOf(this.form()), namespace);
+      if (this.#closes('}')) throw new SyntaxError('expected a value for every key of a map');
+      if (Object.hasOwn(map, name)) twice ??= name;
+      // The checker compares only these fields of an operation, so only they must be valid EDN.
+      if (isOperation && name !== ':value' && name !== ':key') this.#kinds = null;
+      setProperty(map, name, this.form());
       this.#kinds = kinds;
     }
-    const map = Object.fromEntries(entries);
-    if (this.#kinds === null || Object.keys(map).length === entries.length) return map;
-    const names = entries.map(([name]) => name);
-    const twice = names.find((name, at) => names.indexOf(name) < at);
+    if (kinds === null || twice === undefined) return map;
     throw new SyntaxError(`expected the keys of a map to differ, got ${twice} twice`);
   }
 
@@ -135,16 +143,16 @@ class Parser {
    * Advances to the next item of a collection, or past its closing bracket. Returns true if the
    * collection has ended.
    */
-  #closes(open: string): boolean {
+  #closes(close: string): boolean {
     for (;;) {
-      this.skip();
-      if (this.atEnd) throw new SyntaxError(`expected ${CLOSING[open]}, got the end`);
-      if (this.#text.charAt(this.#at) === CLOSING[open]) {
+      const next = this.skip();
+      if (next === '') throw new SyntaxError(`expected ${close}, got the end`);
+      if (next === close) {
         this.#at += 1;
         return true;
       }
       // `#_` comments out the next form. Skip that form, then look for the closing bracket again.
-      if (!this.#text.startsWith('#_', this.#at)) return false;
+      if (next !== '#' || this.#text[this.#at + 1] !== '_') return false;
       this.#at += 2;
       this.#discard();
     }
@@ -159,32 +167,62 @@ class Parser {
   }
 
   #string(): string {
-    const text = this.#match(STRING)?.[1];
-    if (text === undefined) throw new SyntaxError('expected " at the end of a string');
-    return text;
+    const from = this.#at + 1;
+    const end = findClosingQuote(this.#text, from);
+    if (end < 0) throw new SyntaxError('expected " at the end of a string');
+    this.#at = end + 1;
+    return this.#text.slice(from, end);
+  }
+
+  #character(): string {
+    CHARACTER.lastIndex = this.#at;
+    const token = CHARACTER.exec(this.#text)?.[0] ?? '\\';
+    this.#at += token.length;
+    return parseCharacter(token);
   }
 
   #atom(): Json {
-    const atom = this.#match(ATOM)?.[0];
-    if (atom === undefined) {
-      throw new SyntaxError(
-        `expected a form, got ${this.atEnd ? 'the end' : this.rest.slice(0, MAX_SHOWN_LENGTH)}`,
-      );
-    }
-    if (/^#(?!#)/.test(atom)) return this.#tagged(atom);
-    if (atom.startsWith('^')) {
-      this.#at -= atom.length - 1;
-      this.#discard();
-      return this.form();
-    }
-    const known = readAtom(atom);
-    if (known === null) return this.#unreadable(atom);
-    const { value, kind } = known;
-    return kind === null ? value : this.#record(String(value), kind);
+    const from = this.#at;
+    this.#skipAtom();
+    const integer = parseDigits(this.#text, from, this.#at);
+    if (integer !== null) return integer;
+    const token = this.#text.slice(from, this.#at);
+    const atom = readAtom(token);
+    if (atom === null) return this.#unreadable(token);
+    return atom.kind === null ? atom.value : this.#record(atom.value as string, atom.kind);
   }
 
-  /** Parses the form after a token that begins with `#`. */
-  #tagged(tag: string): Json {
+  /** Advances past a number, keyword, symbol or tag. */
+  #skipAtom(): void {
+    const text = this.#text;
+    let at = this.#at;
+    while (at < text.length && classify(text.charCodeAt(at)) === ATOM) at += 1;
+    if (at === this.#at) {
+      const got = this.atEnd ? 'the end' : this.rest.slice(0, MAX_SHOWN_LENGTH);
+      throw new SyntaxError(`expected a form, got ${got}`);
+    }
+    this.#at = at;
+  }
+
+  /** Parses a form that begins with `#`. */
+  #dispatch(): Json {
+    const second = this.#text[this.#at + 1];
+    if (second === '#') return this.#atom();
+    if (second === '{') {
+      this.#at += 1;
+      return this.#items('}').sort(compareTexts);
+    }
+    if (second !== '_') return this.#tagged();
+    this.#at += 2;
+    this.#discard();
+    return this.form();
+  }
+
+  /** Parses the form after a tag. */
+  #tagged(): Json {
+    const from = this.#at;
+    this.#skipAtom();
+    const tag = this.#text.slice(from, this.#at);
     const next = this.#text.charAt(this.#at);
     if (tag.startsWith('#:') && next === '{') return this.#map(tag.slice(2));
     if (tag === '#' && next === '"') {
@@ -207,13 +245,6 @@ class Parser {
 
   #record(text: string, kind: EdnKind): string {
     return this.#kinds?.record(text, kind) ?? text;
-  }
-
-  #match(pattern: RegExp): RegExpExecArray | null {
-    pattern.lastIndex = this.#at;
-    const match = pattern.exec(this.#text);
-    if (match !== null) this.#at = pattern.lastIndex;
-    return match;
   }
 }
 

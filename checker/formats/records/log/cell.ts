@@ -1,8 +1,10 @@
 import { DEFAULT_READING, type Reading, splitExpression } from '../../reading/reading.ts';
 import { PLACEHOLDERS } from '../../reading/vocabulary.ts';
+import { parseDigits } from '../../values/decimal.ts';
 import { parseExactJson, parseVerbatimJson, parseVerbatimNumber } from '../../values/exact-json.ts';
+import { memoize } from '../../values/memoize.ts';
 
-type Parse = (text: string, hasDecimalCommas?: boolean) => unknown;
+type Parse = (text: string) => unknown;
 
 /** The kinds of value seen in a column. */
 interface Forms {
@@ -15,6 +17,7 @@ interface Forms {
 
 /** The ways in which databases and languages print null. */
 const NULL_WORDS = new Set(['', 'NULL', '\\N', '<nil>', 'nil', 'None']);
+const NUMBER_START = /^[-\d]/;
 const MAYBE_JSON = /^(?:-?\d|[[{"]|null$)/;
 /** Matches `true` or `false`, ignoring case, as in Python's `True` or a spreadsheet's `TRUE`. */
 const BOOLEAN = /^(?:true|false)$/i;
@@ -23,13 +26,16 @@ const FLOAT = /^(-?\d+)\.0$/;
 const DECIMAL_COMMA = /^(\d+),(\d+(?:E\+\d+)?)$/;
 /** Matches a large number that a spreadsheet has rounded: `1.77245E+12`. */
 const ROUNDED = /^\d\.\d{1,5}E\+(?:09|[1-9]\d)$/;
+/** How deep in nested lists to look for numbers. A transaction's read of a list has 3 levels. */
+const MAX_LIST_DEPTH = 3;
 const VALUES = ['value', 'input', 'output'];
 /** The models whose values are all numbers, so that `5.0` and `5` are the same value. */
 const NUMERIC_MODELS = ['counter', 'fenced-lock'];
 
 /** Parses a cell as JSON, or returns its text if it is not JSON. Both `5.0` and `5` become 5. */
-function parseCell(cell: string, hasDecimalCommas = false): unknown {
-  const text = hasDecimalCommas ? cell.replace(DECIMAL_COMMA, '$1.$2') : cell;
+function parseCell(text: string): unknown {
+  const integer = parseDigits(text);
+  if (integer !== null) return integer;
   if (PLACEHOLDERS.has(text)) return null;
   return ROUNDED.test(text) ? text : parse(text, parseExactJson);
 }
@@ -76,20 +82,25 @@ export class CellParser {
     );
   }
 
-  read(text: string, column: string, hasDecimalCommas = false): unknown {
+  read(text: string, column: string): unknown {
     let parse = this.#parsers.get(column);
     if (parse === undefined) {
-      parse = this.#createParser(column);
+      parse = this.createParser(column);
       this.#parsers.set(column, parse);
     }
-    return parse(text, hasDecimalCommas);
+    return parse(text);
   }
 
-  #createParser(column: string): Parse {
+  /** Returns the function that parses the cells of a column. Call it once for each column. */
+  createParser(column: string, hasDecimalCommas = false): Parse {
     if (this.#isAt('key', column)) return parseKey;
     if (this.#isAt('process', column)) return parseVerbatim;
     const isValue = VALUES.some((field) => this.#isAt(field, column));
-    if (!isValue || this.#areNumbers) return parseCell;
+    if (!isValue || this.#areNumbers) {
+      return hasDecimalCommas
+        ? (text) => parseCell(text.replace(DECIMAL_COMMA, '$1.$2'))
+        : parseCell;
+    }
     const forms: Forms = { hasWhole: false, hasFloats: false, hasText: false };
     this.#forms.push(forms);
     return (text) => {
@@ -106,10 +117,10 @@ export class CellParser {
   }
 }
 
-function addForm(forms: Forms, value: unknown): void {
+function addForm(forms: Forms, value: unknown, depth = 0): void {
   if (typeof value === 'number') forms.hasWhole ||= Number.isInteger(value);
   else if (Array.isArray(value)) {
-    for (const one of value.flat(2)) if (!Array.isArray(one)) addForm(forms, one);
+    if (depth < MAX_LIST_DEPTH) for (const one of value) addForm(forms, one, depth + 1);
   } else if (typeof value === 'string') {
     if (FLOAT.test(value)) forms.hasFloats = true;
     else forms.hasText ||= !PLACEHOLDERS.has(value);
@@ -121,18 +132,20 @@ function parseKey(text: string): string | null {
 }
 
 function parseVerbatim(text: string): unknown {
-  const number = parseVerbatimNumber(text);
-  if (typeof number === 'number') return number;
-  return parse(text, /^[-\d]/.test(text) ? String : parseVerbatimJson);
+  if (!NUMBER_START.test(text)) return parse(text, parseVerbatimJson);
+  return parseDigits(text) ?? parseVerbatimNumber(text);
 }
 
 function parse(text: string, parseJson: Parse): unknown {
-  if (NULL_WORDS.has(text)) return null;
-  if (BOOLEAN.test(text)) return text.toLowerCase() === 'true';
-  if (!MAYBE_JSON.test(text)) return text;
+  if (!MAYBE_JSON.test(text)) return parseWord(text);
   try {
     return parseJson(text);
   } catch {
     return text;
   }
 }
+
+const parseWord = memoize((word) => {
+  if (NULL_WORDS.has(word)) return null;
+  return BOOLEAN.test(word) ? word.toLowerCase() === 'true' : word;
+});

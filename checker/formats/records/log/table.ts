@@ -1,6 +1,6 @@
 import type { Line } from '../../bytes/lines.ts';
 import { LimitError } from '../../file-format-error.ts';
-import type { FileRecord } from '../records.ts';
+import { type FileRecord, setProperty } from '../records.ts';
 import type { CellParser } from './cell.ts';
 
 const DELIMITERS = [',', ';', '\t'];
@@ -51,11 +51,19 @@ export class Table {
   /** The number of columns, not counting unnamed columns at the end. */
   readonly #width: number;
   readonly #cells: CellParser;
+  /** The function that parses each column's cells. */
+  readonly #parsers: readonly ((cell: string) => unknown)[];
+  /** Kibana writes a dash for a missing value. */
+  readonly #isKibana: boolean;
 
   constructor(header: Header, cells: CellParser) {
     this.#header = header;
     this.#width = header.columns.findLastIndex((name) => name !== '') + 1;
     this.#cells = cells;
+    this.#parsers = header.columns.map((name) =>
+      cells.createParser(name, header.delimiter === ';'),
+    );
+    this.#isKibana = header.columns.includes('@timestamp');
   }
 
   /**
@@ -66,9 +74,11 @@ export class Table {
    */
   add({ text: added, number, ended }: Line): FileRecord | null {
     const { columns, delimiter } = this.#header;
-    const [text, line] = [this.#open + added, this.openLine ?? number];
-    const cells = splitRow(text.replace(/\r$/, ''), delimiter, this.#cells);
-    [this.#open, this.openLine] = cells === null ? [`${text}\n`, line] : ['', null];
+    const text = this.#open + added;
+    const line = this.openLine ?? number;
+    const cells = splitRow(text.endsWith('\r') ? text.slice(0, -1) : text, delimiter, this.#cells);
+    this.#open = cells === null ? `${text}\n` : '';
+    this.openLine = cells === null ? line : null;
     if (cells === null && text.length > MAX_ROW_LENGTH) {
       const limit = 'a row of several lines may have 100,000 characters at most';
       const fix = 'if no closing " is missing, write the history as JSON Lines';
@@ -76,25 +86,29 @@ export class Table {
     }
     if (cells === null || cells.every((cell, at) => cell === '' || cell === columns[at]))
       return null;
-    if (cells.length < this.#width || cells.slice(this.#width).some((cell) => cell !== '')) {
+    const isTooLong =
+      cells.length > this.#width && cells.slice(this.#width).some((cell) => cell !== '');
+    if (cells.length < this.#width || isTooLong) {
       const shown = text.slice(0, 60);
       throw new SyntaxError(`expected ${this.#width} cells, as in the header, got ${shown}`);
     }
     if (!ended && /[^"\r]$/.test(text) && cells.length === this.#width) {
       this.#cells.remarks.add('the last line has no line break, so it may be cut off');
     }
-    // Kibana writes a dash for a missing value.
-    const isKibana = columns.includes('@timestamp');
-    const properties: [string, unknown][] = [];
-    for (const [at, column] of columns.entries()) {
-      const cell = isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
-      const value = this.#cells.read(cell, column, delimiter === ';');
+    return { object: this.#toObject(cells), line };
+  }
+
+  #toObject(cells: readonly string[]): object {
+    const object: Record<string, unknown> = {};
+    this.#parsers.forEach((parse, at) => {
+      const column = this.#header.columns[at] as string;
+      const cell = this.#isKibana && cells[at] === '-' ? '' : (cells[at] ?? '');
       // An unnamed column gets a name like `column 3`. An unnamed first column is dropped if it
       // holds row numbers.
-      if (column !== '') properties.push([column, value]);
-      else if (at > 0 ? cell !== '' : /\D/.test(cell)) properties.push([`column ${at + 1}`, value]);
-    }
-    return { object: Object.fromEntries(properties), line };
+      if (column !== '') setProperty(object, column, parse(cell));
+      else if (at > 0 ? cell !== '' : /\D/.test(cell)) object[`column ${at + 1}`] = parse(cell);
+    });
+    return object;
   }
 }
 
@@ -105,10 +119,11 @@ export class Table {
 function splitRow(line: string, delimiter: string, reader?: CellParser): string[] | null {
   const cells: string[] = [];
   for (let at = 0; ; ) {
-    let [cell, from] = ['', at];
-    while (line.charAt(from) === ' ') from += 1;
-    if (line.charAt(from) === '"') {
-      for (at = from; line.charAt(at) === '"'; ) {
+    let cell = '';
+    let from = at;
+    while (from < line.length && line[from] === ' ') from += 1;
+    if (from < line.length && line[from] === '"') {
+      for (at = from; at < line.length && line[at] === '"'; ) {
         const end = line.indexOf('"', at + 1);
         if (end < 0) return null;
         cell += line.slice(at === from ? at + 1 : at, end);
@@ -116,7 +131,7 @@ function splitRow(line: string, delimiter: string, reader?: CellParser): string[
       }
     }
     const next = line.indexOf(delimiter, at);
-    const rest = line.slice(at, next < 0 ? undefined : next);
+    const rest = line.slice(at, next < 0 ? line.length : next);
     const trimmed = cell === '' ? rest.trim() : rest.trimEnd();
     if (trimmed.length < rest.length) reader?.remarks.add('spaces around cells do not count');
     cells.push(cell + trimmed);
