@@ -15,6 +15,7 @@ const PORCUPINE_LIMITS = { timeoutMs: 5_000, memoryMiB: 4_096 };
 const PORCUPINE_RUNS = 5;
 const PORCUPINE_RUNS_OF_EACH = 15;
 const SERIES_OF_EACH = 4;
+const SLOW_LOG_MS = 1;
 const FIRST_PASSES = 5;
 const FIRST_PASS_TARGET_MS = 60;
 
@@ -55,7 +56,8 @@ export async function benchChecker(
   const porcupine = Porcupine.build(join(root, 'bench', 'porcupine'), folder);
   const rows: Row[] = [];
   for (const one of cases().filter(isIn)) {
-    for (const row of await rowsOf(one, porcupine, folder)) {
+    const { row: whole, each } = await compare(one, porcupine, folder);
+    for (const row of each === null ? [whole] : [whole, ...byEach(whole, each)]) {
       rows.push(row);
       process.stdout.write(`${tableOf(rows).split('\n').at(-1)}\n`);
     }
@@ -77,7 +79,57 @@ export async function benchChecker(
   process.stdout.write(`${await publisher.writePage(pageOf(rows, growth, { command, other }))}\n`);
 }
 
-async function rowsOf(one: Case, porcupine: Porcupine | null, folder: string): Promise<Row[]> {
+/** The 102 etcd logs, decided by splitbrain and by Porcupine. */
+export interface EtcdComparison {
+  /** The time of one pass over all logs. */
+  readonly ms: number;
+  readonly porcupineMs: number;
+  /** How many times faster splitbrain's pass is. */
+  readonly ratio: number;
+  /** The number of logs that take Porcupine over a millisecond. */
+  readonly slowLogs: number;
+  /** On how many of these Porcupine is faster than splitbrain. */
+  readonly slowLogsLost: number;
+}
+
+/**
+ * Measures only the etcd logs, in the same way as `benchChecker`.
+ *
+ * @returns null if the logs are not found, or if Porcupine cannot be built or does not decide them
+ */
+export async function compareEtcdLogs(
+  root: string,
+  folder: string,
+): Promise<EtcdComparison | null> {
+  const logs = cases().find(({ comparesEach }) => comparesEach === true);
+  const porcupine = Porcupine.build(join(root, 'bench', 'porcupine'), folder);
+  if (logs === undefined || porcupine === null) return null;
+  const { row, each } = await compare(logs, porcupine, folder);
+  const { ms, otherMs: porcupineMs } = row;
+  if (each === null || porcupineMs === null) return null;
+  const slow = [...each.theirs.entries()].filter(([, theirs]) => theirs > SLOW_LOG_MS);
+  const lost = slow.filter(([log, theirs]) => theirs < (each.ours[log] as number));
+  return {
+    ms,
+    porcupineMs,
+    ratio: porcupineMs / ms,
+    slowLogs: slow.length,
+    slowLogsLost: lost.length,
+  };
+}
+
+/** The time of each history by itself, in milliseconds. */
+interface TimesOfEach {
+  readonly ours: readonly number[];
+  readonly theirs: readonly number[];
+}
+
+/** @returns the row of a case, and the time of each history if the case asks for it */
+async function compare(
+  one: Case,
+  porcupine: Porcupine | null,
+  folder: string,
+): Promise<{ row: Row & { ms: number }; each: TimesOfEach | null }> {
   const source =
     'plan' in one ? sourceOfPlan(one.plan, folder) : sourceOf(await one.histories(), folder);
   const { timeLimitMs = 60_000 } = one;
@@ -87,13 +139,13 @@ async function rowsOf(one: Case, porcupine: Porcupine | null, folder: string): P
   const { targetMs } = one;
   // Porcupine comes second, because preparing its input leaves garbage.
   const { each, ...other } = await otherOf(one, source, porcupine);
-  const row: Row = {
+  const row = {
     name: one.name,
     ...{ verdicts: measured.verdicts, engines: measured.engines, ms, ...other },
     target: targetMs === null ? '' : `<= ${targetMs} ms`,
     isMet: targetMs === null ? null : ms <= targetMs && isDecided(one, measured.verdicts),
   };
-  if (one.comparesEach !== true || porcupine === null || each === null) return [row];
+  if (one.comparesEach !== true || porcupine === null || each === null) return { row, each: null };
   let [ours, theirs] = [await measureEach(source, one.model, options), each];
   // Other work can slow the machine down for seconds, so both get the best of several series.
   for (let series = 1; series < SERIES_OF_EACH; series++) {
@@ -101,7 +153,7 @@ async function rowsOf(one: Case, porcupine: Porcupine | null, folder: string): P
     const { each: again } = await otherOf(one, source, porcupine);
     theirs = bestOf(theirs, again ?? []);
   }
-  return [row, ...byEach(row, ours, theirs)];
+  return { row, each: { ours, theirs } };
 }
 
 function sumOf(ms: readonly number[]): number {
@@ -116,7 +168,7 @@ function bestOf(some: readonly number[], others: readonly number[]): number[] {
  * Two rows for measurements of each history by itself: the sum of all, and the history with the
  * worst ratio to Porcupine.
  */
-function byEach(whole: Row, ours: readonly number[], theirs: readonly number[]): Row[] {
+function byEach(whole: Row, { ours, theirs }: TimesOfEach): Row[] {
   const name = whole.name.replace('one pass', 'each log repeated');
   const ratios = ours.map((ms, place) => (theirs[place] ?? Number.NaN) / ms);
   const slower = ratios.filter((ratio) => !(ratio >= 1)).length;

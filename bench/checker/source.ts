@@ -40,12 +40,18 @@ export function sourceOfPlan(plan: Synthetic, folder: string): Source {
   return fromFiles([file]);
 }
 
-/** Writes a history as JSON Lines. */
-export function writeHistory(file: string, history: Iterable<HistoryEvent>): void {
+/** Writes a history with one event a line. The default format is JSON Lines. */
+export function writeHistory(
+  file: string,
+  history: Iterable<HistoryEvent>,
+  formatEvent: (event: HistoryEvent) => string = JSON.stringify,
+  header = '',
+): void {
   const out = openSync(file, 'w');
+  writeSync(out, header);
   let lines: string[] = [];
   for (const event of history) {
-    lines.push(`${JSON.stringify(event)}\n`);
+    lines.push(`${formatEvent(event)}\n`);
     if (lines.length < LINES_AT_A_TIME) continue;
     writeSync(out, lines.join(''));
     lines = [];

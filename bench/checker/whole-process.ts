@@ -9,9 +9,11 @@ const RUNS = 3;
 const TARGET_RATIO = 1.5;
 const TARGET_MIB = 1024;
 
-/** Makes a process print its peak memory in KiB when it exits. */
-const PRINT_PEAK =
-  "data:text/javascript,process.on('exit',()=>process.stderr.write('\\n'+process.resourceUsage().maxRSS))";
+/** Makes a process print its peak memory in KiB and its CPU time in microseconds when it exits. */
+const PRINT_USAGE = `data:text/javascript,process.on('exit', () => {
+  const { maxRSS, userCPUTime, systemCPUTime } = process.resourceUsage();
+  process.stderr.write('\\n' + maxRSS + ' ' + (userCPUTime + systemCPUTime));
+})`;
 
 /** The baseline: Node reads the lines of the file and parses each. */
 const READ_AND_PARSE = `
@@ -29,15 +31,13 @@ export function wholeProcess(root: string, folder: string, operations: number): 
   const file = join(folder, 'long.jsonl');
   const plan = { operations, clients: 10, keys: 10, crashedPerMille: 5, seed: 9 };
   writeHistory(file, syntheticHistory(plan));
-  const command = join(root, 'bin', 'splitbrain.js');
   const ours: number[] = [];
   const theirs: number[] = [];
   const peaks: number[] = [];
   let exitCode: number | null = null;
   for (let run = 0; run < RUNS; run++) {
     theirs.push(timed(['-e', READ_AND_PARSE, file]).ms);
-    const args = ['--import', PRINT_PEAK, command, 'check', file, '--model', 'cas-register'];
-    const { ms, status, peakMiB } = timed(args);
+    const { ms, status, peakMiB } = timeCheck(root, file);
     peaks.push(peakMiB);
     ours.push(ms);
     exitCode = status;
@@ -66,6 +66,14 @@ interface Timed {
   readonly status: number | null;
   /** NaN if the process does not print it. */
   readonly peakMiB: number;
+  /** Of all threads. NaN if the process does not print it. */
+  readonly cpuSeconds: number;
+}
+
+/** Runs `splitbrain check` on a history of registers, in a process of its own. */
+export function timeCheck(root: string, file: string): Timed {
+  const command = join(root, 'bin', 'splitbrain.js');
+  return timed(['--import', PRINT_USAGE, command, 'check', file, '--model', 'cas-register']);
 }
 
 function timed(args: readonly string[]): Timed {
@@ -76,5 +84,6 @@ function timed(args: readonly string[]): Timed {
     encoding: 'utf8',
   });
   const ms = performance.now() - startMs;
-  return { ms, status, peakMiB: Number(stderr.split('\n').at(-1)) / 1024 };
+  const [, peakKiB, cpuUs] = /\n(\d+) (\d+)$/.exec(stderr) ?? [];
+  return { ms, status, peakMiB: Number(peakKiB) / 1024, cpuSeconds: Number(cpuUs) / 1e6 };
 }
