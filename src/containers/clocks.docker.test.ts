@@ -79,14 +79,20 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
     });
   }
 
-  /** At how many times the true speed a node's clock runs, as a run would measure it. */
-  async function rateOf(node: NodeId): Promise<number> {
-    const observe = async () => (await cluster.observe()).find((each) => each.node === node);
-    const was = await observe();
-    await cluster.clock.sleep(1000);
-    const is = await observe();
-    const shownMs = (is?.status?.clock?.monotonicMs ?? 0) - (was?.status?.clock?.monotonicMs ?? 0);
-    return shownMs / (((is?.atNs ?? 0) - (was?.atNs ?? 0)) / 1e6);
+  /**
+   * Times an answer, and measures how far the node's clock fell behind meanwhile. An observation
+   * shows the clock as the node last read it, which an idle node with a slow clock rarely does. So
+   * both observations follow an answer, for which the node has just read its clock.
+   */
+  async function measureAnswer(node: NodeId, name: string, message: string) {
+    const answer = async () => {
+      const tookMs = await answerMs(name, message);
+      const seen = (await cluster.observe()).find((each) => each.node === node);
+      const shownMs = seen?.status?.clock?.monotonicMs ?? Number.NaN;
+      return { tookMs, behindMs: (seen?.atNs ?? 0) / 1e6 - shownMs };
+    };
+    const [first, second] = [await answer(), await answer()];
+    return { tookMs: second.tookMs, lostMs: second.behindMs - first.behindMs };
   }
 
   test.each([
@@ -96,12 +102,14 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
     '$name runs at another rate, with its timers, until the cluster heals',
     async ({ node, name, message }) => {
       await cluster.skew(node, { rate: 0.2 });
-      expect(await rateOf(node)).toBeLessThan(0.5);
-      expect(await answerMs(name, message)).toBeGreaterThan(2400);
+      const slow = await measureAnswer(node, name, message);
+      expect(slow.tookMs).toBeGreaterThan(2400);
+      expect(slow.lostMs).toBeGreaterThan(0.8 * 2400);
       await cluster.heal();
-      expect(await rateOf(node)).toBeGreaterThan(0.5);
+      const healed = await measureAnswer(node, name, message);
+      expect(healed.tookMs).toBeGreaterThan(480);
+      expect(healed.lostMs).toBeCloseTo(0, 1);
       expect((await cluster.observe())[node - 1]?.wallOffsetMs).toBe(0);
-      expect(await answerMs(name, message)).toBeGreaterThan(480);
     },
   );
 
