@@ -1,12 +1,14 @@
 import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type History, paired } from './history/operations.ts';
+import type { Paired } from './history/paired.ts';
 import { Memory } from './memory.ts';
 import { modelOf } from './models/index.ts';
 import type { Model } from './models/model.ts';
 import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
 import { createPartitions } from './partition/partition.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
+import type { Timeouts } from './timeouts/schedule.ts';
 
 /** The options of `check`. If it runs out of time or memory, the verdict is `inconclusive`. */
 export interface CheckOptions {
@@ -34,6 +36,12 @@ export interface CheckOptions {
    * but it reports the same violating operation.
    */
   readonly minimizingMs?: number;
+  /**
+   * Assume that an operation which timed out takes effect at most this long after its `info` event,
+   * or never. A violation that rests on this says so. It needs a history with times. Default: no
+   * limit.
+   */
+  readonly maxLatenessMs?: number;
   /** The clock for the time limit. Default: `performance.now`. */
   readonly nowMs?: () => number;
 }
@@ -52,6 +60,7 @@ export const DEFAULT_MINIMIZING_MS = 2_000;
 
 /** `checkAsync` yields to the event loop at this interval. */
 const TURN_MS = 10;
+const NO_TIMES: Timeouts['givenUpAt'] = new Map();
 
 /**
  * Checks whether a history is linearizable.
@@ -67,7 +76,7 @@ const TURN_MS = 10;
  * @param model a model or the name of one
  * @throws HistoryError if the history contradicts itself, the format or the model
  * @throws ModelError if a custom model breaks a rule or throws
- * @throws RangeError if there is no model with this name
+ * @throws RangeError if there is no model with this name, or `maxLatenessMs` cannot apply
  */
 export function check(
   history: History,
@@ -116,8 +125,10 @@ export function beginCheck(
   const startMs = nowMs();
   const known = modelOf(model);
   const memory = new Memory(options.memoryLimitBytes ?? DEFAULT_MEMORY_LIMIT_BYTES);
-  const context = { model: known, memory, engines: options.engines ?? engines };
-  return new ObjectChecks(createPartitions(paired(history), context), known, {
+  const operations = paired(history);
+  const timeouts = describeTimeouts(operations, options.maxLatenessMs);
+  const context = { model: known, memory, engines: options.engines ?? engines, timeouts };
+  return new ObjectChecks(createPartitions(operations, context), known, {
     nowMs,
     startMs,
     memoryLimitBytes: memory.limitBytes,
@@ -125,6 +136,19 @@ export function beginCheck(
     minimizingMs: options.minimizingMs ?? DEFAULT_MINIMIZING_MS,
     stopAtViolation: options.stopAtViolation ?? true,
   });
+}
+
+/** @throws RangeError if the limit is no duration, or the history has no times */
+function describeTimeouts(
+  { givenUpAt = NO_TIMES, clock }: Paired,
+  limitMs = Number.POSITIVE_INFINITY,
+): Timeouts {
+  if (!(limitMs >= 0))
+    throw new RangeError(`expected maxLatenessMs to be 0 or more, got ${limitMs}`);
+  if (Number.isFinite(limitMs) && clock !== 'time') {
+    throw new RangeError('maxLatenessMs needs a history with times');
+  }
+  return { givenUpAt, maxLateness: Math.round(limitMs * 1e6) };
 }
 
 /** A history without answers is trivially linearizable, but that must not count as a pass. */
@@ -135,8 +159,9 @@ export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults)
   const results = objects.results(elsewhere);
   const { model, limits, isStopped } = objects;
   const isSilent = results.every(({ answered }) => answered === 0);
-  const exhausted = results.find((result) => result.exhausted !== null)?.exhausted ?? null;
-  return {
+  const undecided = results.find((result) => result.exhausted !== null);
+  const exhausted = undecided?.exhausted ?? null;
+  const result: CheckResult = {
     verdict: isSilent ? 'inconclusive' : findWorstVerdict(results),
     model: model.name,
     engine: summarizeEngines(results),
@@ -147,6 +172,8 @@ export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults)
     results,
     durationMs: limits.nowMs() - limits.startMs,
   };
+  const unexplained = undecided?.unexplained;
+  return unexplained === undefined ? result : { ...result, unexplained };
 }
 
 /** Returns the counterexample whose violating operation was called first. */

@@ -18,7 +18,11 @@ export { type History, paired, toOperations } from './history/operations.ts';
 export type { Paired } from './history/paired.ts';
 export type { TimedOperation } from './history/timed-operation.ts';
 export { ModelError } from './models/custom-model.ts';
-export { defineModel, type ModelDefinition } from './models/define-model.ts';
+export {
+  defineModel,
+  type ModelDefinition,
+  type NondeterministicDefinition,
+} from './models/define-model.ts';
 export {
   modelByName,
   models,

@@ -30,7 +30,8 @@ export interface Counterexample {
   readonly earliest?: boolean;
   /**
    * The ids of a few operations that contradict each other, in call order. No order explains their
-   * answers, no matter which of the other operations took effect.
+   * answers, no matter which of the other operations took effect. Empty if the proof needs the whole
+   * history, as under `maxLatenessMs`.
    */
   readonly culprits: readonly number[];
   /**
@@ -38,8 +39,18 @@ export interface Counterexample {
    * value, this violation disappears. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
-  /** The method that confirmed the violation: `search`, `brute force` or the name of an engine. */
+  /** The method that confirmed the violation: `search`, `brute force`, `numbers` or an engine. */
   readonly refutedBy: string;
+}
+
+/** The first answer for which a search that ran out of time or memory had no order. */
+export interface Unexplained {
+  /** The id of the operation. */
+  readonly operation: number;
+  /** An order of operation ids that explains the history until `operation` returns. */
+  readonly linearizedPrefix: readonly number[];
+  /** What is known about the answer, such as how late a timeout must take effect to explain it. */
+  readonly explanation: string;
 }
 
 /** The result for one object, or for the whole history if the model is not per key. */
@@ -56,6 +67,8 @@ export interface PartitionResult {
   readonly counterexample: Counterexample | null;
   /** For `inconclusive`: which limit was reached. */
   readonly exhausted: string | null;
+  /** For `inconclusive`: where the search was stuck, if it had begun. */
+  readonly unexplained?: Unexplained;
   /**
    * How many answered operations the checker had put into a valid order when it stopped. A fast
    * engine reports a violation as a subset of the operations; then only that subset is counted.
@@ -81,6 +94,8 @@ export interface CheckResult {
   readonly operations: number;
   /** Says why the verdict is `inconclusive`: a limit was reached, or no operation was answered. */
   readonly exhausted: string | null;
+  /** For `inconclusive`: where the search was stuck, on the object that `exhausted` is about. */
+  readonly unexplained?: Unexplained;
   /** The earliest violation of any object. `results` has each object's own counterexample. */
   readonly counterexample: Counterexample | null;
   /** The result of every object, in the order of their first operations. */

@@ -6,6 +6,7 @@ import { engineTrial } from '../../checker/testing/trials/engine-trial.ts';
 import { partsTrial } from '../../checker/testing/trials/parts-trial.ts';
 import { prunedTrial, searchTrial } from '../../checker/testing/trials/search-trials.ts';
 import { streamTrial } from '../../checker/testing/trials/stream-trial.ts';
+import { timeoutsTrial } from '../../checker/testing/trials/timeouts-trial.ts';
 import type { Trial } from '../../checker/testing/trials/try-many.ts';
 
 /** A trial for the fuzzer, and the model whose histories it gets. */
@@ -13,7 +14,7 @@ export interface Target {
   /** `zones on kv`, `search on set`, `check on lock`. */
   readonly name: string;
   /**
-   * An engine's name, `search`, `parts`, `streaming`, `streaming frontier`, or `check` for all of them
+   * An engine's name, `search`, `timeouts`, `parts`, `streaming`, `streaming frontier`, or `check` for all of them
    * together.
    */
   readonly engine: string;
@@ -26,6 +27,7 @@ export interface Target {
  *
  * - each of its engines, except `witness`, because random histories have no log indexes;
  * - the search, with and without pruning, and for small contradictions;
+ * - the searches for timeouts, with and without a limit on lateness;
  * - streams that verify and forget after every return, also without zones, and streams that build
  *   counterexamples;
  * - `check`, also with the model as a custom model.
@@ -44,6 +46,7 @@ export function fuzzTargets(): Target[] {
       ...own.map((engine) => target(engine.name, engineTrial(engine))),
       target('search', searchTrial(model)),
       target('search', prunedTrial, ', pruned'),
+      target('timeouts', timeoutsTrial),
       target('parts', partsTrial),
       target('streaming', streamTrial({ keptOperations: 0, cutEvery: 1 })),
       target('streaming', streamTrial(), ', counterexamples'),

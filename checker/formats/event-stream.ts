@@ -305,8 +305,9 @@ export class EventStream {
 
   #begin(format: FormatName): void {
     this.format = format;
-    this.#records = createRecords(format, this.#file, this.#reading, this.#cells);
-    this.#interpreter = new Interpreter(this.#list, this.#reading, format, this.#options.model);
+    const { model } = this.#options;
+    this.#records = createRecords(format, this.#file, this.#reading, this.#cells, model);
+    this.#interpreter = new Interpreter(this.#list, this.#reading, format, model);
     for (const line of this.#firstLines.splice(0)) this.#addLine(line);
   }
 

@@ -12,8 +12,8 @@ export interface Paired {
   /** The events of the nemesis, for reports. The check ignores them. */
   readonly notes?: readonly Note[];
   /**
-   * Maps the id of each `info` operation to the time at which its client stopped waiting. The check
-   * ignores these times.
+   * Maps the id of each `info` operation to the time at which its client stopped waiting. A verdict
+   * depends on these times only under `maxLatenessMs`.
    */
   readonly givenUpAt?: ReadonlyMap<number, number>;
 }

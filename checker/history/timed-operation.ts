@@ -143,8 +143,13 @@ export function pairTimedOperations(operations: readonly TimedOperation[]): Pair
     }
     if (event.type === 'invoke') ids.push(position);
   }
-  const { table, clock } = pairing.paired;
-  return { table: table.withIds(ids), clock };
+  const { table, clock, givenUpAt: timeouts } = pairing.paired;
+  const givenUpAt = new Map<number, number>();
+  for (const [row, id] of ids.entries()) {
+    const at = timeouts?.get(table.ids[row] as number);
+    if (at !== undefined) givenUpAt.set(id, at);
+  }
+  return { table: table.withIds(ids), clock, givenUpAt };
 }
 
 function toMoments(operation: TimedOperation, position: number): Moment[] {

@@ -2,8 +2,8 @@ import type { Json } from '../history/event.ts';
 import { isList, isPlainObject } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { recordedId } from '../history/sub-operations.ts';
-import { callText } from '../history/text.ts';
-import { type Model, REFUSED } from './model.ts';
+import { callText, valueText } from '../history/text.ts';
+import { type Model, type Monotonic, REFUSED } from './model.ts';
 
 /**
  * Thrown if a custom model throws an error, or breaks a rule on which verdicts depend. The message
@@ -23,6 +23,7 @@ export class ModelError extends Error {
  * - mutates a state
  * - returns a state that is not a JSON value
  * - changes the state in an operation that `isPure` declares read-only
+ * - contradicts its `monotonic`
  * - throws in `init` or `step`
  *
  * To detect mutation, `step` gets a copy of the state, which is then compared with the original.
@@ -32,8 +33,12 @@ export class ModelError extends Error {
 export function addRuntimeChecks(model: Model): Model {
   const parts = copyProperties(model);
   const { name, init, step, isPure, keyOf } = parts;
+  const monotonic = parts.monotonic && checkNumbers(name, parts.monotonic);
+  // A search tries several operations on one state in a row, and they can share its copy.
+  let last: { readonly state: Json; readonly copy: Json } | null = null;
   return {
     ...parts,
+    ...(monotonic && { monotonic }),
     init: () =>
       copyResult(
         name,
@@ -42,17 +47,68 @@ export function addRuntimeChecks(model: Model): Model {
       ),
     step: (state, operation) => {
       const from = () => `step for ${callText(operation)} of event ${recordedId(operation)}`;
-      const copy = copyState(state);
+      if (last?.state !== state) last = { state, copy: copyState(state) };
+      const { copy } = last;
       const next = attempt(name, from, () => step(copy, operation));
       if (!isUnchanged(copy, state)) throw createMutationError(name, from());
       if (next === REFUSED) return next;
-      if (next === copy) return state;
-      const after = copyResult(name, from, next);
-      if (isPure(operation) && keyOf(after) !== keyOf(state))
+      const after = next === copy ? state : copyResult(name, from, next);
+      if (after !== state && isPure(operation) && keyOf(after) !== keyOf(state))
         throw createImpurityError(name, operation);
+      const problem = monotonic && findNumberProblem(monotonic, state, after, operation);
+      if (problem) throw new ModelError(name, `${from()} ${problem}`);
       return after;
     },
   };
+}
+
+/** Makes the functions of `monotonic` throw a `ModelError` unless they return numbers. */
+function checkNumbers(model: string, monotonic: Monotonic): Monotonic {
+  const expectNumber = (
+    from: () => string,
+    read: () => number | undefined,
+    isOptional: boolean,
+  ) => {
+    const value = attempt(model, from, read);
+    if (Number.isFinite(value) || (isOptional && value === undefined)) return value;
+    throw new ModelError(model, `${from()} returned ${valueText(value)}. It must return a number.`);
+  };
+  return {
+    name: monotonic.name ?? 'number',
+    inLaterAnswers: (operations) =>
+      attempt(
+        model,
+        () => 'monotonic.inLaterAnswers',
+        () => monotonic.inLaterAnswers?.(operations) ?? new Map(),
+      ),
+    inState: (state) =>
+      expectNumber(
+        () => 'monotonic.inState',
+        () => monotonic.inState(state),
+        false,
+      ) as number,
+    inAnswer: (operation) => {
+      const from = () =>
+        `monotonic.inAnswer for ${callText(operation)} of event ${recordedId(operation)}`;
+      return expectNumber(from, () => monotonic.inAnswer(operation), true);
+    },
+  };
+}
+
+/** Says how a step contradicts what `monotonic` promises; null if it does not. */
+function findNumberProblem(
+  monotonic: Monotonic,
+  state: Json,
+  next: Json,
+  operation: Operation,
+): string | null {
+  const { name } = monotonic;
+  const [before, after] = [monotonic.inState(state), monotonic.inState(next)];
+  if (after < before)
+    return `lowered the ${name} from ${before} to ${after}. Fix step or monotonic.`;
+  const shown = operation.outcome === 'info' ? after : (monotonic.inAnswer(operation) ?? after);
+  if (shown === after) return null;
+  return `accepted an answer with the ${name} ${shown}, but its new state has ${after}. Refuse such an answer, or fix monotonic.`;
 }
 
 /**
@@ -98,7 +154,7 @@ function createImpurityError(model: string, operation: Operation): ModelError {
 }
 
 /** Copies a model's properties into a plain object, including methods inherited from a class. */
-function copyProperties(model: Model): Model {
+export function copyProperties(model: Model): Model {
   const parts: Record<string, unknown> = {};
   for (let at: object = model; Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     for (const name of Object.getOwnPropertyNames(at)) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../check.ts';
+import type { Json } from '../history/event.ts';
 import { Checker } from '../streaming/checker.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
 import { defineModel } from './define-model.ts';
@@ -71,4 +72,35 @@ test('a state may be declared as an interface', () => {
     },
   });
   expect(check(historyOf('0 1 2 write 7 \n 0 3 4 read 7'), account).verdict).toBe('valid');
+});
+
+/** A register whose writes may be lost, which only a later read shows. */
+const lossy = defineModel<Json>({
+  name: 'lossy',
+  init: () => null,
+  isPure: ({ f }) => f === 'read',
+  nextStates: (held, { f, input = null, output }) => {
+    if (f === 'write') return [held, input];
+    return output === held ? [held] : [];
+  },
+});
+
+test.each([
+  ['null null', 'valid'],
+  ['1 1', 'valid'],
+  ['2 2', 'valid'],
+  ['1 2', 'violation'],
+  ['3 3', 'violation'],
+])('a step may have several results: reads of %s are %s', (reads, verdict) => {
+  const [first, second] = reads.split(' ');
+  const history = historyOf(`
+    0 1 2 write 1
+    0 3 4 write 2
+    2 3 4 read null info
+    1 5 6 read ${first}
+    1 7 8 read ${second}`);
+  expect(check(history, lossy).verdict).toBe(verdict);
+  const stream = new Checker(lossy);
+  for (const event of history) stream.push(event);
+  expect(stream.verdict().verdict).toBe(verdict);
 });

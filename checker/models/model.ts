@@ -4,7 +4,7 @@ import type { ClockKind, Meaning, Operation } from '../history/operation.ts';
 import type { ModelHints } from './hints.ts';
 
 /** What `step` returns if the operation cannot give its recorded answer in the given state. */
-export const REFUSED: unique symbol = Symbol('refused');
+export const REFUSED: unique symbol = Symbol.for('splitbrain.refused');
 
 /** The argument of `Model.explain`: an object's history that is not linearizable. */
 export interface Violation {
@@ -18,6 +18,28 @@ export interface Violation {
 }
 
 /**
+ * A number of the object's state that no operation lowers, and that answers show: a revision, an
+ * offset, the end of a log. Two answers in the wrong order are a violation, whatever the crashed
+ * operations did.
+ */
+export interface Monotonic<S = Json> {
+  /** What explanations call the number, such as `revision`. */
+  readonly name: string;
+  inState(state: S): number;
+  /**
+   * Returns the number that the state has right after this answered operation, or undefined if its
+   * answer does not show it.
+   */
+  inAnswer(operation: Operation): number | undefined;
+  /**
+   * For stores whose answers say which change had which number, as in "key a has the value 7 since
+   * revision 12". Maps the id of a crashed operation to the number that it must have raised the
+   * state to. A wrong entry can cause a wrong verdict.
+   */
+  inLaterAnswers?(operations: readonly Operation[]): ReadonlyMap<number, number>;
+}
+
+/**
  * The sequential specification of an object: how it behaves with one client at a time.
  *
  * You write `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure` makes
@@ -25,7 +47,7 @@ export interface Violation {
  * `explain` improves the message for a violation. Everything else is tuning: see {@link
  * ModelHints}.
  *
- * A model must be deterministic. `step` must not change the state that it is given, or keep state
+ * `step` must be deterministic; `defineModel` also takes steps with several results. `step` must not change the state that it is given, or keep state
  * elsewhere. The checker detects some of these mistakes and throws a `ModelError`.
  */
 export interface Model<S = Json> extends ModelHints<S> {
@@ -68,6 +90,15 @@ export interface Model<S = Json> extends ModelHints<S> {
    * `empty` becomes a dequeue that returned null. Return the operation itself to leave it as it is.
    */
   interpret?(operation: Operation): Meaning;
+
+  /** A number that never goes back, such as a revision. It makes timeouts much cheaper to check. */
+  readonly monotonic?: Monotonic<S>;
+
+  /** Words an operation and its answer for the page, such as `append "a" at offset 7`. */
+  describeOperation?(operation: Operation): string;
+
+  /** Words a state for the page. If a model has this, the page shows the state after each step. */
+  describeState?(state: S): string;
 
   /**
    * Says why the violating operation is impossible, in a sentence without the final period. Return

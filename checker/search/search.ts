@@ -143,16 +143,26 @@ export class Search {
    * Runs the search for about `maxSteps` steps, or until it ends.
    *
    * @param maxEntered the search also pauses when `entered` reaches this number
+   * @param maxWork the same for `work`
    */
-  run(maxSteps: number, maxEntered: number = Number.POSITIVE_INFINITY): SearchStatus {
-    for (this.#spent = 0; this.#spent < maxSteps && this.status === 'running'; ) {
-      if (this.entered >= maxEntered) break;
+  run(
+    maxSteps: number,
+    maxEntered: number = Number.POSITIVE_INFINITY,
+    maxWork: number = Number.POSITIVE_INFINITY,
+  ): SearchStatus {
+    for (const endAt = this.#spent + maxSteps; this.#spent < endAt && this.status === 'running'; ) {
+      if (this.entered >= maxEntered || this.work >= maxWork) break;
       const frame = this.#stack[this.#stack.length - 1];
       if (this.#entry !== null) this.#enter(this.#entry);
       else if (frame !== undefined) this.#advance(frame);
       else if (!this.#startNext()) this.#finish();
     }
     return this.status;
+  }
+
+  /** The steps so far, plus the calls of the model. Unlike time, it is the same on every machine. */
+  get work(): number {
+    return this.#spent + this.#states.modelCalls;
   }
 
   /** Stops the search and frees its memory. `longestOrder` stays available. */

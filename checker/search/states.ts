@@ -22,6 +22,7 @@ const BYTES_PER_STATE = 150;
 
 /** Gives each state an id, and caches the model's transitions between states. */
 export class States {
+  modelCalls = 0;
   readonly #model: Model;
   readonly #kinds: Kinds;
   readonly #numbers: StateNumbers;
@@ -81,6 +82,7 @@ export class States {
 
   #step(state: number, kind: number): number {
     const operation = this.#kinds.examples[kind] as Operation;
+    this.modelCalls += 1;
     const next = this.#model.step(this.#numbers.at(state), operation);
     return next === REFUSED ? -1 : this.#numbers.intern(next);
   }

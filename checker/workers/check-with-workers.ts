@@ -1,13 +1,13 @@
 import { availableParallelism } from 'node:os';
 import { beginCheck, type CheckOptions, combineResults } from '../check.ts';
 import { engines } from '../engines/index.ts';
-import type { ClockKind } from '../history/operation.ts';
 import { type History, paired } from '../history/operations.ts';
 import { isBuiltIn } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import type { ObjectChecks } from '../partition/object-checks.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { CheckResult, PartitionResult } from '../result.ts';
+import { findModule, loadModel } from './load-model.ts';
 import type { Task } from './task.ts';
 
 /**
@@ -27,7 +27,7 @@ const OWN_WORKER = import.meta.url.endsWith('.ts')
 export interface WorkersOptions
   extends Pick<
     CheckOptions,
-    'timeLimitMs' | 'memoryLimitBytes' | 'minimizingMs' | 'stopAtViolation'
+    'timeLimitMs' | 'memoryLimitBytes' | 'minimizingMs' | 'stopAtViolation' | 'maxLatenessMs'
   > {
   /** The number of threads. Default: one per processor. */
   readonly threads?: number;
@@ -51,24 +51,28 @@ interface ThreadsOptions {
  * calling thread starts alone, so an easy history never waits for a worker to start. If at least
  * two objects have no verdict after `aloneMs`, workers check those objects from scratch.
  *
- * The time limit covers the whole check. The memory limit is divided equally among the workers. A
- * custom model cannot be sent to a worker, so it is always checked in the calling thread.
+ * The time limit covers the whole check. The memory limit is divided equally among the workers.
  *
+ * @param model a model, its name, or the URL of a module whose default export is a custom model.
+ *   Functions cannot be sent to a thread, so a custom model gets threads only as a URL
  * @throws HistoryError, ModelError or RangeError, as `check` does
  * @throws the error that a worker threw, or the abort reason of `options.signal`
  */
 export async function checkWithWorkers(
   history: History,
-  model: string | Model,
+  model: string | Model | URL,
   options: WorkersOptions = {},
 ): Promise<CheckResult> {
   const list = paired(history);
   // Functions cannot be sent to a thread, so always use the default `engines` and `nowMs`.
   const same = { engines, nowMs: () => performance.now() };
-  const objects = beginCheck(list, model, { ...options, ...same });
-  const threads = chooseThreads(options, objects.model);
+  const given = model instanceof URL ? await loadModel(model) : model;
+  const objects = beginCheck(list, given, { ...options, ...same });
+  const module = typeof given === 'string' ? undefined : findModule(given);
+  const threads = chooseThreads(options, isBuiltIn(objects.model) || module !== undefined);
   const hard = tryAlone(objects, threads, options.aloneMs ?? DEFAULT_ALONE_MS);
-  return combineResults(objects, await decideInThreads(hard, threads, objects, list.clock));
+  const shared = { clock: list.clock, module: module?.href ?? null };
+  return combineResults(objects, await decideInThreads(hard, threads, objects, shared));
 }
 
 /**
@@ -90,9 +94,12 @@ function tryAlone(
   return [];
 }
 
-/** A custom model cannot be sent to a worker, so it gets `count: 1`: the calling thread. */
-function chooseThreads({ threads, worker, signal }: WorkersOptions, model: Model): ThreadsOptions {
-  const count = isBuiltIn(model) ? (threads ?? availableParallelism()) : 1;
+/** If threads cannot get the model, `count` is 1: the calling thread. */
+function chooseThreads(
+  { threads, worker, signal }: WorkersOptions,
+  canShareModel: boolean,
+): ThreadsOptions {
+  const count = canShareModel ? (threads ?? availableParallelism()) : 1;
   return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };
 }
 
@@ -105,14 +112,15 @@ async function decideInThreads(
   objects: readonly Partition[],
   { count, ...threads }: ThreadsOptions,
   { model, limits }: ObjectChecks,
-  clock: ClockKind,
+  { clock, module }: Pick<Task, 'clock' | 'module'>,
 ): Promise<Map<Partition, PartitionResult>> {
   const decided = new Map<Partition, PartitionResult>();
   if (objects.length === 0) return decided;
   const { startMs, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = limits;
   const { name, initialValue, initialValues, isInitialUnknown } = model;
   const initial = { initialValue, initialValues, isInitialUnknown };
-  const shared = { model: name, initial, clock, minimizingMs, stopAtViolation };
+  const timeouts = objects[0]?.context.timeouts ?? null;
+  const shared = { model: name, module, initial, clock, timeouts, minimizingMs, stopAtViolation };
   const groups = divide(objects, Math.min(count, objects.length));
   const share = Math.floor(memoryLimitBytes / groups.length);
   const stop = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);

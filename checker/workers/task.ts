@@ -1,16 +1,20 @@
 import type { ClockKind, Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 import type { PartitionResult } from '../result.ts';
+import type { Timeouts } from '../timeouts/schedule.ts';
 
 /** The work of one thread. A task is copied to its thread, so it cannot contain functions. */
 export interface Task {
   /** The model's name. */
   readonly model: string;
+  /** The URL of a custom model's module. */
+  readonly module: string | null;
   /** The model's settings for initial values. */
   readonly initial: {
     readonly [Name in 'initialValue' | 'initialValues' | 'isInitialUnknown']: Model[Name];
   };
   readonly clock: ClockKind;
+  readonly timeouts: Timeouts | null;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
   /** The time limit of the whole check. */
   readonly timeLimitMs: number;

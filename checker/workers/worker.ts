@@ -1,20 +1,23 @@
 import { engines } from '../engines/index.ts';
 import { ListRows } from '../history/table/rows.ts';
 import { Memory } from '../memory.ts';
-import { modelByName, withInitialValue, withInitialValues } from '../models/index.ts';
+import { modelByName, modelOf, withInitialValue, withInitialValues } from '../models/index.ts';
 import type { Model } from '../models/model.ts';
 import { ObjectChecks } from '../partition/object-checks.ts';
 import { Partition, selectCandidates } from '../partition/partition.ts';
+import { loadModel } from './load-model.ts';
 import type { Task, TaskResult } from './task.ts';
 
 /**
  * The entry point of a worker thread. It checks the task's objects (usually keys), taking turns
  * between them. With `stopAtViolation`, it stops once any thread has found a violation.
  */
-export default function decideObjects(task: Task): TaskResult {
-  const { clock, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
-  const model = restoreModel(task);
-  const context = { model, engines, memory: new Memory(memoryLimitBytes) };
+export default async function decideObjects(task: Task): Promise<TaskResult> {
+  const { clock, timeouts, timeLimitMs, memoryLimitBytes, minimizingMs, stopAtViolation } = task;
+  const model =
+    task.module === null ? restoreModel(task) : modelOf(await loadModel(new URL(task.module)));
+  const memory = new Memory(memoryLimitBytes);
+  const context = { model, engines, memory, ...(timeouts && { timeouts }) };
   const partitions = task.objects.map(({ key, operations }) => {
     const subject = { key, operations: selectCandidates(operations, model), clock };
     return new Partition(subject, new ListRows(operations), context);

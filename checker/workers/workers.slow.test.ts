@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,7 +8,7 @@ import { check } from '../check.ts';
 import type { HistoryEvent } from '../history/event.ts';
 import { modelByName, withInitialValue, withInitialValues } from '../models/index.ts';
 import { historyOf } from '../testing/histories/history-of.ts';
-import { syntheticHistory, withStaleRead } from '../testing/histories/synthetic.ts';
+import { syntheticHistory, withFewValues, withStaleRead } from '../testing/histories/synthetic.ts';
 import { checkWithWorkers } from './check-with-workers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-workers-'));
@@ -191,4 +191,28 @@ test('threads decide hard objects', async () => {
   await expect(checkWithWorkers(hard, 'cas-register', { ...options, worker })).rejects.toThrow(
     'a thread was asked',
   );
+});
+
+test('threads import a custom model from its module', async () => {
+  const module = join(folder, 'model.mjs');
+  const mark = join(folder, 'imported in a thread');
+  writeFileSync(
+    module,
+    `import { writeFileSync } from 'node:fs';
+    import { threadId } from 'node:worker_threads';
+    writeFileSync(${JSON.stringify(mark)}, threadId + ' ', { flag: 'a' });
+    export default {
+      name: 'mine',
+      init: () => null,
+      isPure: ({ f }) => f === 'read',
+      step: (held, { f, input, output }) =>
+        f !== 'read' ? input : output === held ? held : Symbol.for('splitbrain.refused'),
+    };`,
+  );
+  const plan = { operations: 600, clients: 8, keys: 2, crashedPerMille: 20, seed: 3 };
+  const history = withFewValues(syntheticHistory(plan), 9);
+  const options = { aloneMs: 0, threads: 2, timeLimitMs: 500_000 };
+  const { results } = await checkWithWorkers(history, pathToFileURL(module), options);
+  expect(results).toMatchObject([{ verdict: 'valid' }, { verdict: 'valid' }]);
+  expect(new Set(readFileSync(mark, 'utf8').trim().split(' ')).size).toBeGreaterThan(1);
 });

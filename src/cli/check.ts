@@ -1,6 +1,11 @@
 import type { CommandModule } from 'yargs';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
-import { type CheckSettings, MODEL_NAMES } from '../../checker/formats/files/options.ts';
+import {
+  type CheckSettings,
+  findOwnModel,
+  isModelPath,
+  MODEL_NAMES,
+} from '../../checker/formats/files/options.ts';
 import type { Failure, HistorySource } from '../../checker/formats/files/result.ts';
 import { parseFields } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
@@ -30,6 +35,7 @@ interface CheckArguments {
   readonly 'initial-values'?: string | undefined;
   readonly format?: string | undefined;
   readonly fields?: string | undefined;
+  readonly 'max-lateness'?: string | undefined;
   readonly 'time-limit': string;
   readonly 'memory-limit': number;
   readonly independent?: boolean | undefined;
@@ -47,9 +53,8 @@ const OPTIONS = {
   model: {
     type: 'string',
     requiresArg: true,
-    choices: MODEL_NAMES,
     defaultDescription: 'that of the run.json next to the file, or cas-register',
-    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/models.md describes them`,
+    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/models.md describes them. Or your own, such as ./my-model.mjs`,
   },
   consistency: {
     type: 'string',
@@ -97,6 +102,13 @@ const OPTIONS = {
     describe:
       'Whether several files are one history, such as a file for each client; --no-merge if each is one alone',
   },
+  'max-lateness': {
+    type: 'string',
+    requiresArg: true,
+    defaultDescription: 'no limit',
+    describe:
+      'Assume that an operation takes effect at most this long after its timeout, or never, such as 5s',
+  },
   'time-limit': {
     type: 'string',
     requiresArg: true,
@@ -141,6 +153,7 @@ const SINGLE_VALUED = [
   'fields',
   'independent',
   'merge',
+  'max-lateness',
   'time-limit',
   'memory-limit',
   'report',
@@ -185,6 +198,8 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
       settings: parseSettings(args),
       formatCommand: (changes) => formatCommand({ ...args, ...changes }),
     };
+    // A module without a model is reported once, not for every file.
+    await findOwnModel(args.model ?? '').catch((error) => Promise.reject(toUsageError(error)));
     const files = await checkFiles(args.file, invocation.settings);
     const histories = [...new Set(files.map(({ result }) => result))];
     const [first] = histories;
@@ -229,16 +244,21 @@ async function printResult(result: PathResult, args: CheckArguments): Promise<vo
 }
 
 /**
- * Writes the HTML page if `--report` asks for it. A violation also gets a page, except with
- * `--json`.
+ * Writes the HTML page if `--report` asks for it. A violation, or an answer at which the search was
+ * stuck, also gets a page, except with `--json`.
  *
  * @returns the path of the page, or null if none was written
  */
 async function writePageIfNeeded(result: PathResult, args: CheckArguments): Promise<string | null> {
   const { report, ...others } = args;
-  if (report === undefined && (args.json || result.verdict !== 'violation')) return null;
+  if (report === undefined && (args.json || result.verdict === 'valid')) return null;
   const { writePage } = await import('./check/write-page.ts');
-  return await writePage(result, report, formatCommand(others, forFile));
+  return await writePage(
+    result,
+    report,
+    formatCommand(others, forFile),
+    await findOwnModel(args.model ?? ''),
+  );
 }
 
 /** Formats the arguments as a command line that the user can copy. */
@@ -259,15 +279,18 @@ function takeLast<T>(given: T | readonly T[]): T | undefined {
 }
 
 function parseSettings(args: CheckArguments): CheckSettings {
-  const { model, consistency, format, fields, independent, merge } = args;
+  const { model, consistency, format, fields, independent, merge, 'max-lateness': lateness } = args;
   return {
-    ...(model !== undefined && { model: oneOf('--model', model, MODEL_NAMES) }),
+    ...(model !== undefined && {
+      model: isModelPath(model) ? model : oneOf('--model', model, MODEL_NAMES),
+    }),
     ...(consistency !== undefined && { consistency: oneOf('--consistency', consistency, LEVELS) }),
     ...parseInitialValues(args['initial-value'], args['initial-values']),
     ...(format !== undefined && { format: oneOf('--format', format, formatNames) }),
     ...(fields !== undefined && { fields: validateFields(fields) }),
     ...(independent !== undefined && { independent }),
     ...(merge !== undefined && { merge }),
+    ...(lateness !== undefined && { maxLatenessMs: parseDurationMs(lateness, '--max-lateness') }),
     timeLimitMs: parseDurationMs(args['time-limit'], '--time-limit'),
     memoryLimitBytes: parseMemoryLimit(args['memory-limit']),
     allowTruncated: args['allow-truncated'],

@@ -75,7 +75,8 @@ export function stepTexts({ input, output, outcome }: ReportedOperation): readon
 
 /** An operation with its result, as short as possible: `read → 5`, `cas 1→2`. */
 export function operationText(op: ReportedOperation): string {
-  const { input, output, f } = op;
+  const { input, output, f, text } = op;
+  if (text !== undefined) return text;
   const steps = isTransaction(f) ? stepTexts(op) : null;
   if (steps !== null) return `T${op.index}: ${steps.join(', ')}`;
   if (f === 'cas' && Array.isArray(input) && input.length === 2) {

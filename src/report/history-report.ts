@@ -4,7 +4,7 @@ import { type History, paired } from '../../checker/history/operations.ts';
 import type { Note } from '../../checker/history/paired.ts';
 import { valueText } from '../../checker/history/text.ts';
 import { visible } from '../../checker/history/visible.ts';
-import type { CheckResult } from '../../checker/index.ts';
+import type { CheckResult, Model } from '../../checker/index.ts';
 import { adviceFor } from '../run/findings/advice.ts';
 import {
   type CheckSummary,
@@ -16,6 +16,7 @@ import { summarizeGuarantee } from '../run/findings/guarantee-summary.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { pageDataOf } from './data/collect.ts';
+import { addModelWords } from './data/model-words.ts';
 import { EVENT_NS, type ReportedOperation, reportedOperations } from './data/operations.ts';
 import { type Violation, violationOf } from './data/violation.ts';
 import { count, countNoun, durationOfMs, moment } from './format.ts';
@@ -27,7 +28,7 @@ import { pageHeadline } from './sections/headline.ts';
 import { command, facts, section } from './sections/parts.ts';
 import { historyTimeline } from './sections/timeline.ts';
 import { badge } from './sections/verdict.ts';
-import { violationSection } from './sections/violation.ts';
+import { unexplainedSection, violationSection } from './sections/violation.ts';
 
 /** Additional information for the page of a history. */
 export interface HistoryReportOptions {
@@ -37,10 +38,14 @@ export interface HistoryReportOptions {
   readonly command?: string;
   /** Notes on how the history was read, as sentences. */
   readonly remarks?: readonly string[];
+  /** A custom model, if it has `describeOperation` or `describeState`. */
+  readonly model?: Model;
 }
 
 /** In longer histories, nobody follows the order, and it would make the page much larger. */
 const MAX_ORDERED = 200_000;
+
+const STUCK = 'The search found no order for one answer, and did not prove that there is none.';
 
 const listMeanings = (check: CheckSummary): Record<CheckResult['verdict'], string> => ({
   valid:
@@ -63,11 +68,13 @@ const listMeanings = (check: CheckSummary): Record<CheckResult['verdict'], strin
 export function renderReport(
   history: History,
   result: CheckResult,
-  { name = 'history', command: again, remarks = [] }: HistoryReportOptions = {},
+  { name = 'history', command: again, remarks = [], model }: HistoryReportOptions = {},
 ): string {
   const all = paired(history);
   const areEvents = all.clock === 'index';
-  const operations = reportedOperations(all);
+  const orders = all.table.length > MAX_ORDERED ? [] : listOrders(result);
+  const plain = reportedOperations(all);
+  const operations = model === undefined ? plain : addModelWords(plain, all, orders, model);
   const answeredAt = answerTimes(operations, result);
   const check = isOfGuarantee(result)
     ? summarizeGuarantee(result, answeredAt)
@@ -76,25 +83,29 @@ export function renderReport(
   const [first] = check.counterexamples;
   const wrong =
     guarantee === undefined ? first?.explanation : first && `${first.kind}: ${first.explanation}`;
-  const why = wrong ?? result.exhausted ?? guarantee ?? `the history is ${promiseOf(check)}`;
+  const unexplained = result.verdict === 'inconclusive' ? result.unexplained : undefined;
+  const doubt = unexplained?.explanation ?? result.exhausted;
+  const why = wrong ?? doubt ?? guarantee ?? `the history is ${promiseOf(check)}`;
   const levels = consistencyFacts(result);
   const verdict = { verdict: result.verdict, sentence: `${result.verdict}: ${why}`, check };
   const violation = violationOf(operations, first ?? null);
+  const stuck =
+    unexplained && violationOf(operations, { violatingOperation: unexplained.operation });
   const data = pageDataOf(
     {
       ...{ nodes: [], concurrency: 0, areEvents },
       notes: listNotes(all.notes ?? [], areEvents),
-      orders: operations.length > MAX_ORDERED ? [] : listOrders(result),
+      orders,
     },
     { ...verdict, ...NO_RUN },
     operations,
-    violation,
+    violation ?? stuck ?? null,
   );
   return renderPage({
     title: `${result.verdict}: ${name} · splitbrain`,
     styles: [asset('style/report.css')],
     scripts: [asset('browser/copy.js'), ...(data === null ? [] : [asset('browser/history.js')])],
-    data,
+    data: data && stuck ? { ...data, violationName: 'unexplained' } : data,
     body: [
       h(
         'header',
@@ -105,7 +116,7 @@ export function renderReport(
         h('header', { class: `verdict ${result.verdict}` }, [
           h('p', { class: 'kicker' }, [
             badge(result.verdict),
-            h('span', null, listMeanings(check)[result.verdict]),
+            h('span', null, stuck ? STUCK : listMeanings(check)[result.verdict]),
           ]),
           h('h1', null, pageHeadline(verdict)),
           anomalyFigure(first?.anomaly, operations),
@@ -119,6 +130,7 @@ export function renderReport(
           again !== undefined && command('Check it again', again),
         ]),
         violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),
+        stuck && unexplainedSection(stuck, { areEvents }),
         data !== null && historyTimeline(data),
         section(
           'check',
@@ -151,7 +163,7 @@ const NO_RUN: Pick<VerdictFile, 'faults' | 'phases' | 'invariants' | 'leaders' |
 /** How the operations on each object can be ordered, as far as there is an order. */
 function listOrders({ results }: CheckResult): readonly (readonly number[])[] {
   return results.map(
-    ({ linearization, counterexample }) => linearization ?? counterexample?.linearizedPrefix ?? [],
+    (one) => one.linearization ?? (one.counterexample ?? one.unexplained)?.linearizedPrefix ?? [],
   );
 }
 

@@ -20,6 +20,7 @@ import { EvidenceCounter } from './evidence.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
 import { mergeFiles } from './merge-files.ts';
 import {
+  ArgumentError,
   type CheckSettings,
   chooseConsistency,
   chooseGuarantee,
@@ -31,6 +32,7 @@ import { describeTimeUnit, type FileResult, type FirstCheck, toFailure } from '.
 const UNSORTED =
   'its events are not in the order of their times, as in joined files, so only the times count';
 const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
+const LATENESS_NEEDS_MODEL = '--max-lateness applies only to linearizability; leave it out';
 /**
  * How many operations to examine when deciding whether a history has transactions. One is not
  * enough, because a test may begin with plain setup operations.
@@ -175,18 +177,24 @@ async function checkHistory(
   file: string,
   settings: CheckSettings,
 ): Promise<{ result: CheckResult; anomalyLines: readonly string[]; remarks?: readonly string[] }> {
-  const { model, consistency, timeLimitMs, memoryLimitBytes } = settings;
+  const { model, consistency, timeLimitMs, memoryLimitBytes, maxLatenessMs } = settings;
   const isRequested = consistency !== undefined || model === RW_REGISTER;
   const isPossible = model === undefined || model === 'list-append';
   if (isRequested || (isPossible && hasTransactions(history))) {
+    if (maxLatenessMs !== undefined) throw new ArgumentError(LATENESS_NEEDS_MODEL);
     const { analyzeTransactions } = await import('../../transactions/check-transactions.ts');
     const level = chooseConsistency(file, settings);
     return analyzeTransactions(history, { ...settings, consistency: level });
   }
   const guarantee = chooseGuarantee(file, settings);
-  if (guarantee !== undefined)
+  if (guarantee !== undefined) {
+    if (maxLatenessMs !== undefined) throw new ArgumentError(LATENESS_NEEDS_MODEL);
     return { ...checkGuarantee(history, guarantee, settings.initialValue), anomalyLines: [] };
-  const result = await checkWithWorkers(history, chooseModel(file, settings), {
+  }
+  if (maxLatenessMs !== undefined && history.clock !== 'time')
+    throw new ArgumentError(`--max-lateness needs times, and ${file} has none`);
+  const result = await checkWithWorkers(history, await chooseModel(file, settings), {
+    ...(maxLatenessMs !== undefined && { maxLatenessMs }),
     ...(timeLimitMs !== undefined && { timeLimitMs }),
     ...(memoryLimitBytes !== undefined && { memoryLimitBytes }),
     stopAtViolation: false,

@@ -6,6 +6,7 @@ import {
   ArgumentError,
   type CheckFilesOptions,
   type CheckSettings,
+  findOwnModel,
   MODEL_NAMES,
 } from './options.ts';
 import { type FileResult, type HistorySource, toFailure } from './result.ts';
@@ -31,7 +32,7 @@ export async function checkHistoryFiles(
   options: CheckFilesOptions = {},
 ): Promise<FileResult[]> {
   const { model, fields } = options;
-  if (model !== undefined && !MODEL_NAMES.includes(model)) {
+  if (model !== undefined && !MODEL_NAMES.includes(model) && !(await findOwnModel(model))) {
     throw new ArgumentError(`no model is called '${model}'; choose from ${MODEL_NAMES.join(', ')}`);
   }
   // Parse `fields` here, so that an invalid value is reported once and not for every file.

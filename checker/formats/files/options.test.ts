@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { chooseConsistency, chooseModel } from './options.ts';
 
-test('an initial value that does not fit the model is refused, and the option is named', () => {
-  expect(chooseModel('-', { initialValue: 42 })).toMatchObject({ name: 'cas-register' });
-  expect(() => chooseModel('-', { model: 'counter', initialValue: 'x' })).toThrow(
+test('an initial value that does not fit the model is refused, and the option is named', async () => {
+  expect(await chooseModel('-', { initialValue: 42 })).toMatchObject({ name: 'cas-register' });
+  await expect(chooseModel('-', { model: 'counter', initialValue: 'x' })).rejects.toThrow(
     '--initial-value: expected the initial value to be a whole number, got "x" (model counter)',
   );
 });
 
-test('unknown initial values are refused by name where they cannot be checked', () => {
+test('unknown initial values are refused by name where they cannot be checked', async () => {
   const any = { isInitialUnknown: true };
-  expect(() => chooseModel('-', { ...any, stream: true })).toThrow('Leave out --stream');
-  expect(() => chooseModel('-', { ...any, model: 'semaphore' })).toThrow(
+  await expect(chooseModel('-', { ...any, stream: true })).rejects.toThrow('Leave out --stream');
+  await expect(chooseModel('-', { ...any, model: 'semaphore' })).rejects.toThrow(
     "--initial-value: model 'semaphore' has no",
   );
   expect(() => chooseConsistency('-', any)).toThrow('--initial-value any is not for transactions');

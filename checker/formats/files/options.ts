@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import type { GuaranteeModel } from '../../guarantees/guarantee-model.ts';
 import { guaranteeModels } from '../../guarantees/index.ts';
 import {
@@ -8,7 +10,9 @@ import {
   withInitialValues,
 } from '../../index.ts';
 import { type Consistency, DEFAULT_CONSISTENCY } from '../../transactions/consistency.ts';
+import { loadModel } from '../../workers/load-model.ts';
 import type { EventStreamOptions, HistoryFileOptions } from '../event-stream.ts';
+import { ETCD, etcdModel } from '../records/json/etcd-model.ts';
 
 const DEFAULT_MODEL = 'cas-register';
 /** The `model` value for transactions on registers. The name comes from Elle. */
@@ -16,13 +20,17 @@ export const RW_REGISTER = 'rw-register';
 /** The values that the `model` option accepts. */
 export const MODEL_NAMES: readonly string[] = [
   ...namedModels.map(({ name }) => name),
+  ETCD,
   RW_REGISTER,
   ...guaranteeModels.map(({ name }) => name),
 ];
 
 /** The options of `checkHistoryFiles`. They mirror the flags of `splitbrain check`. */
 export interface CheckFilesOptions extends HistoryFileOptions {
-  /** The name of a built-in model. Default: `cas-register`, unless the history has transactions. */
+  /**
+   * The name of a built-in model, or the path of a module whose default export is a model. Default:
+   * `cas-register`, unless the history has transactions.
+   */
   readonly model?: string;
   /** The consistency that transactions must have. Default: `strict-serializable`. */
   readonly consistency?: Consistency | 'all';
@@ -41,6 +49,8 @@ export interface CheckFilesOptions extends HistoryFileOptions {
   readonly stream?: boolean;
   /** The time limit for each history. Default: as for `check`. */
   readonly timeLimitMs?: number;
+  /** How long after its timeout an operation may take effect. Default: as for `check`. */
+  readonly maxLatenessMs?: number;
   /** The memory limit of the search. Default: as for `check`. */
   readonly memoryLimitBytes?: number;
 }
@@ -56,14 +66,35 @@ export interface CheckSettings extends CheckFilesOptions, Pick<EventStreamOption
 /** Thrown if options are invalid or contradict each other, or if a folder has no history. */
 export class ArgumentError extends RangeError {}
 
+/** Whether the value of the option `model` names a module, such as `./my-model.mjs`. */
+export function isModelPath(model: string): boolean {
+  return /[\\/]|\.[mc]?[jt]s$/.test(model);
+}
+
+/**
+ * Returns the model that a value of the option `model` stands for, unless it is a built-in one.
+ *
+ * @throws ArgumentError if the value is a path, but not that of a module with a model
+ */
+export async function findOwnModel(model: string): Promise<Model | undefined> {
+  if (!isModelPath(model)) return model === ETCD ? etcdModel : undefined;
+  if (!existsSync(model)) throw new ArgumentError(`--model: there is no file ${model}`);
+  try {
+    return await loadModel(pathToFileURL(model));
+  } catch (error) {
+    throw new ArgumentError(`--model: ${(error as Error).message}`);
+  }
+}
+
 /**
  * Returns the model for a file, with the initial values from the options.
  *
  * @throws ArgumentError if the model cannot start with these values
  */
-export function chooseModel(file: string, settings: CheckSettings): string | Model {
+export async function chooseModel(file: string, settings: CheckSettings): Promise<string | Model> {
   const { initialValue, isInitialUnknown, initialValues, stream } = settings;
-  let model: string | Model = settings.model ?? settings.findModel?.(file) ?? DEFAULT_MODEL;
+  const name = settings.model ?? settings.findModel?.(file) ?? DEFAULT_MODEL;
+  let model = (await findOwnModel(name)) ?? name;
   if (isInitialUnknown === true && stream === true) {
     throw new ArgumentError(
       '--initial-value any needs the whole history. Leave out --stream, or state the values with --initial-values',

@@ -1,4 +1,5 @@
 import type { CheckResult, CheckVerdict, Paired, StreamResult } from '../../index.ts';
+import { ModelError } from '../../models/custom-model.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import type { Doubt } from '../reading/doubts.ts';
 import type { ReadingNotes } from '../reading/notes.ts';
@@ -97,7 +98,9 @@ export interface FirstCheck extends Omit<CheckedHistory, 'verdict'> {
 
 /** Turns a thrown error into a result, so that the remaining files can still be checked. */
 export function toFailure(file: string, error: unknown): HistorySource & Failure {
-  const isRefused = error instanceof FileFormatError || error instanceof ArgumentError;
+  const isRefused = [FileFormatError, ArgumentError, ModelError].some(
+    (kind) => error instanceof kind,
+  );
   const problem = error instanceof Error ? error.message : String(error);
   return { file, verdict: isRefused ? 'refused' : 'error', problem, error };
 }

@@ -43,7 +43,9 @@ const NO_TRANSACTIONS = 'transactions are checked as a whole; leave out --stream
 export async function streamFile(file: string, settings: CheckSettings): Promise<FirstCheck> {
   // This refuses to stream a model that needs the whole history.
   chooseGuarantee(file, settings);
-  const model = chooseModel(file, settings);
+  const model = await chooseModel(file, settings);
+  if (settings.maxLatenessMs !== undefined)
+    throw new ArgumentError('--max-lateness needs the whole history; leave out --stream');
   if (settings.consistency !== undefined || model === RW_REGISTER)
     throw new ArgumentError(NO_TRANSACTIONS);
   const checked = await streamOnce(file, model, settings);

@@ -98,8 +98,9 @@ export function createRecords(
   file: string,
   reading: Reading,
   cells?: CellParser,
+  model?: string,
 ): RecordReader {
-  if (format === 'jsonl') return new JsonRecords(file);
+  if (format === 'jsonl') return new JsonRecords(file, model);
   if (format === 'edn') return new EdnRecords(file);
   if (format === 'jepsen-log') return new JepsenLogRecords();
   if (format === 'steps') return new StepsText();

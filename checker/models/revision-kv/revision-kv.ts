@@ -38,6 +38,17 @@ export const revisionKv: Model<Json> = {
   relevant: dropUnseenCrashes,
   firstWrong: verifyRevisionOrder,
   explain: explainRevision,
+  monotonic: {
+    name: 'revision',
+    inState: (state) => Number((isList(state) ? state[1] : state) ?? 0),
+    inAnswer: ({ f, output, outcome }) => {
+      const revision = f === 'get' && isList(output) ? output[1] : f === 'put' ? output : null;
+      // Revision 0 stands for an absent key, also after a delete.
+      return outcome === 'ok' && typeof revision === 'number' && revision > 0
+        ? revision
+        : undefined;
+    },
+  },
 };
 
 /**

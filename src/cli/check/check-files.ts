@@ -13,6 +13,7 @@ import {
   type HistorySource,
   toFailure,
 } from '../../../checker/formats/files/result.ts';
+import { ModelError } from '../../../checker/models/custom-model.ts';
 import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
 import { UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
@@ -41,16 +42,23 @@ export async function checkFiles(
   }
 }
 
-/** Converts the checker's ArgumentError, so that the command exits with the code for bad usage. */
+/** Converts the user's mistakes, so that the command exits with the code for bad usage. */
 export function toUsageError(error: unknown): unknown {
-  return error instanceof ArgumentError ? new UsageError(error.message) : error;
+  return error instanceof ArgumentError || error instanceof ModelError
+    ? new UsageError(error.message)
+    : error;
 }
 
 async function checkPath(path: string, settings: CheckSettings): Promise<PathResult> {
   const { model, consistency, initialValue, isInitialUnknown, initialValues, stream } = settings;
-  const overridesRun = [model, consistency, initialValue, isInitialUnknown, initialValues].some(
-    (option) => option !== undefined,
-  );
+  const overridesRun = [
+    model,
+    consistency,
+    initialValue,
+    isInitialUnknown,
+    initialValues,
+    settings.maxLatenessMs,
+  ].some((option) => option !== undefined);
   const isRun = existsSync(join(path, RUN_FILES.observations));
   if (!isRun || overridesRun || stream) return checkFile(path, settings);
   try {

@@ -1,4 +1,6 @@
+import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
 import type { CheckedHistory } from '../../../checker/formats/files/result.ts';
+import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
 import { plural } from '../../../checker/plural.ts';
 import { isOfTransactions } from '../../../checker/transactions/result.ts';
 
@@ -66,7 +68,7 @@ export function describeWeakness({ result, evidence, notes, format }: CheckedHis
         ? 'by the times, no operation ended before another began'
         : 'all operations have the same time';
     lines.push(format === 'steps' ? NO_TIMES : `${why}, so every store would pass`);
-  } else if (writtenValues + acquisitions === 0) {
+  } else if (writtenValues + acquisitions === 0 && knowsReads(result.model)) {
     lines.push('no read showed a written value, so this proves little: every store would pass');
   }
   if (evidence.hasTies === true) lines.push(TIES);
@@ -88,4 +90,9 @@ function listSome(names: readonly string[]): string {
 function listCounts(counts: Readonly<Record<string, number>>): string {
   const sorted = Object.entries(counts).sort(([, a], [, b]) => b - a);
   return listSome(sorted.map(([word, count]) => `${word} (${count})`));
+}
+
+/** With other models, the evidence cannot tell which answers show a written value. */
+function knowsReads(model: string): boolean {
+  return model !== ETCD && MODEL_NAMES.includes(model);
 }

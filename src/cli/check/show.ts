@@ -171,6 +171,7 @@ function describeCaveats(entry: CheckedFile): string[] {
     lines.push('none of its operations was answered, so it proves nothing');
   else if (result.exhausted !== null) {
     lines.push(result.exhausted);
+    if ('unexplained' in result && result.unexplained) lines.push(result.unexplained.explanation);
     if ('violation' in result && file !== STANDARD_INPUT) lines.push(STREAM_HINT);
   }
   return [...lines, ...describeWeakness(entry), ...describeReading(entry)];

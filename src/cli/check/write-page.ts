@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import type { Model } from '../../../checker/index.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { PathResult } from './check-files.ts';
 import { describeForPage, formatName } from './show.ts';
@@ -14,11 +15,12 @@ const MAX_NAME_LENGTH = 100;
 const MAX_OPERATIONS = 1_000_000;
 
 /**
- * Writes the HTML page of a result. Without `file`, only a violation gets a page, and write errors
- * are ignored.
+ * Writes the HTML page of a result. Without `file`, only a violation or an unexplained answer gets
+ * a page, and write errors are ignored.
  *
  * @param file the path that the user asked for
  * @param command the command that repeats the check
+ * @param model a custom model, which may word its operations and states
  * @returns the path of the page, or null if none was written
  * @throws UsageError if a requested page is impossible for this history
  * @throws HarnessError if a requested page cannot be written
@@ -27,9 +29,10 @@ export async function writePage(
   entry: PathResult,
   file: string | undefined,
   command: string,
+  model?: Model,
 ): Promise<string | null> {
   const isRequested = file !== undefined;
-  const page = await renderPage(entry, isRequested, command);
+  const page = await renderPage(entry, isRequested, command, model);
   if (page === null) return null;
   const path = file ?? join(FOLDER, `${choosePageName(entry.file)}.html`);
   try {
@@ -46,8 +49,10 @@ async function renderPage(
   entry: PathResult,
   isRequested: boolean,
   command: string,
+  model?: Model,
 ): Promise<string | Buffer | null> {
-  if (!isRequested && ('run' in entry || entry.verdict !== 'violation')) return null;
+  const isStuck = 'result' in entry && 'unexplained' in entry.result;
+  if (!isRequested && ('run' in entry || (entry.verdict !== 'violation' && !isStuck))) return null;
   if ('run' in entry) {
     // A run has its own page, which shows more than the history.
     const { writeReport } = await import('../../report/write.ts');
@@ -66,7 +71,12 @@ async function renderPage(
   // Loading the renderer takes longer than checking a small history.
   const { renderReport } = await import('../../report/history-report.ts');
   const remarks = describeForPage(entry);
-  return renderReport(history, result, { name: formatName(entry), command, remarks });
+  return renderReport(history, result, {
+    name: formatName(entry),
+    command,
+    remarks,
+    ...(model && { model }),
+  });
 }
 
 /** Flattens a path into a file name: `client-1/history.jsonl` becomes `client-1-history.jsonl`. */

@@ -145,6 +145,7 @@ export function pageDataOf(
     node: unlessNull(operations.map((op) => op.node)),
     logIndex: unlessNull(operations.map((op) => op.logIndex)),
     term: unlessNull(operations.map((op) => op.term)),
+    state: unlessNull(operations.map(({ state }) => (state === undefined ? null : visible(state)))),
     place: unlessNull(operations.map((op) => placeOf.get(op.index) ?? null)),
   };
   return {

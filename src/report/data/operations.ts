@@ -25,6 +25,9 @@ export interface ReportedOperation {
   readonly node: number | null;
   readonly logIndex: number | null;
   readonly term: number | null;
+  /** How a custom model words the operation, and the state after it in the order that was found. */
+  readonly text?: string | undefined;
+  readonly state?: string | undefined;
 }
 
 /** Events without a time are drawn in their order, a microsecond apart. */

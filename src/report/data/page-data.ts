@@ -20,7 +20,7 @@ export interface OperationColumns {
   /** Indices into `OUTCOMES`. */
   readonly outcome: readonly number[];
   readonly text: readonly string[];
-  /** This and the next three are empty if nothing is known. */
+  /** This and the next four are empty if nothing is known. */
   readonly node: readonly (number | null)[];
   readonly logIndex: readonly (number | null)[];
   readonly term: readonly (number | null)[];
@@ -29,6 +29,8 @@ export interface OperationColumns {
    * there.
    */
   readonly place: readonly (number | null)[];
+  /** The state after it in that order, in the words of a custom model. */
+  readonly state: readonly (string | null)[];
 }
 
 /** A fault as a coloured band in the background. */

@@ -95,11 +95,12 @@ function isRelevant(op: ReportedOperation): boolean {
   return op.outcome !== 'fail' || op.error === 'mismatch';
 }
 
+/** What `violationOf` needs to know about a counterexample. */
+type Culprits = Pick<CounterexampleSummary, 'violatingOperation'> &
+  Partial<Pick<CounterexampleSummary, 'conflictingOperations' | 'anomaly'>>;
+
 /** If there are too many to show: only those of a cycle. */
-function conflictingIn({
-  conflictingOperations = [],
-  anomaly,
-}: CounterexampleSummary): ReadonlySet<number> {
+function conflictingIn({ conflictingOperations = [], anomaly }: Culprits): ReadonlySet<number> {
   const isReadable = conflictingOperations.length <= MAX_CONFLICTING;
   return new Set(isReadable ? conflictingOperations : anomaly?.cycle.map(({ from }) => from));
 }
@@ -148,7 +149,7 @@ function windowOf(
 /** Finds a counterexample in the history; null if there is none, or if the history lacks it. */
 export function violationOf(
   operations: readonly ReportedOperation[],
-  counterexample: CounterexampleSummary | null,
+  counterexample: Culprits | null,
 ): Violation | null {
   const operation = operations.find((op) => op.index === counterexample?.violatingOperation);
   if (!counterexample || !operation) return null;

@@ -17,7 +17,7 @@ import { type Column, details, section, table } from './parts.ts';
 function relationText(
   { operation, relation }: RelatedOperation,
   violating: ReportedOperation,
-  { isGuarantee }: Wording,
+  { claim }: Wording,
 ): string {
   const value = valueText(readValue(violating));
   const wrote = { ok: 'wrote', info: 'may have written', fail: 'failed to write' }[
@@ -25,9 +25,10 @@ function relationText(
   ];
   switch (relation) {
     case 'violating':
-      return isGuarantee
-        ? 'the wrong answer'
-        : `no order of the operations explains this ${violating.f}`;
+      if (claim === 'guarantee') return 'the wrong answer';
+      return claim === 'no order'
+        ? `no order of the operations explains this ${violating.f}`
+        : `no order was found that explains this ${violating.f}`;
     case 'writer':
       return `${wrote} the value that was read`;
     case 'origin':
@@ -61,8 +62,8 @@ export interface Names {
 }
 
 interface Wording extends Names {
-  /** Whether the store promises less than an order of its operations. */
-  readonly isGuarantee: boolean;
+  /** The operation broke a guarantee, has no place in any order, or only stopped the search. */
+  readonly claim: 'guarantee' | 'no order' | 'stuck';
 }
 
 const COLUMNS: readonly Column[] = [
@@ -104,7 +105,7 @@ function conflictTable({ operation, related }: Violation, names: Wording): Html 
   const title =
     conflicting.length === 1
       ? `This operation${on} is impossible by itself`
-      : `These ${conflicting.length} operations${on} contradict each other${names.isGuarantee ? '' : ': no order explains all answers'}`;
+      : `These ${conflicting.length} operations${on} contradict each other${names.claim === 'guarantee' ? '' : ': no order explains all answers'}`;
   return table(
     title,
     COLUMNS,
@@ -119,22 +120,39 @@ const LOG_COLUMNS: readonly Column[] = [
 const LOG_NOTE =
   '“Log index” is the entry of a write in the log. For a read, it is the last entry that the answer includes.';
 
+const STATE_COLUMN: Column = { title: 'State after it' };
+const STATE_NOTE =
+  'The states are those of the order that explains most answers. That order can differ from the order of the calls.';
+
 /** All operations around the violation, with what a developer of the store may need. */
 function relatedTable({ operation, related }: Violation, names: Wording): Html {
   const hasLog = related.some((one) => one.operation.logIndex !== null);
-  const columns = hasLog ? [...COLUMNS, ...LOG_COLUMNS] : COLUMNS;
+  const hasStates = related.some((one) => one.operation.state !== undefined);
+  const columns = [
+    ...COLUMNS,
+    ...(hasLog ? LOG_COLUMNS : []),
+    ...(hasStates ? [STATE_COLUMN] : []),
+  ];
   const rows = related.map((one) => ({
     class: classOf(one),
     cells: [
       ...cellsOf(one, operation, names),
       ...(hasLog ? [one.operation.logIndex ?? '', one.operation.term ?? ''] : []),
+      ...(hasStates ? [one.operation.state ?? ''] : []),
     ],
   }));
   const on = operation.key === null ? '' : ` on key ${operation.key}`;
   return [
     table(`Operations${on}, without those that failed with an error`, columns, rows),
     hasLog && h('p', { class: 'note' }, LOG_NOTE),
+    hasStates && h('p', { class: 'note' }, STATE_NOTE),
   ];
+}
+
+/** Shows the answer at which an inconclusive search was stuck. */
+export function unexplainedSection(stuck: Violation, names: Names): Html {
+  const rows = relatedTable(stuck, { ...names, claim: 'stuck' });
+  return section('violation', 'Where the search was stuck', rows);
 }
 
 /** Explains the earliest violation that clients saw; nothing if there is none. */
@@ -144,7 +162,8 @@ export function violationSection(
   around: { readonly nodeLogs: readonly LogLine[]; readonly messages: readonly MessageLine[] },
   given: Names = {},
 ): Html | null {
-  const names = { ...given, isGuarantee: verdict.check?.guarantee !== undefined };
+  const claim = verdict.check?.guarantee === undefined ? 'no order' : 'guarantee';
+  const names: Wording = { ...given, claim };
   const [counterexample, ...others] = verdict.check?.counterexamples ?? [];
   if (!counterexample) return null;
   const { explanation, violatingOperation, key } = counterexample;

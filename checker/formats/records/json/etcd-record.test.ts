@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../check.ts';
 import { interpretObjects } from '../../testing/interpret.ts';
+import { etcdModel } from './etcd-model.ts';
+import { convertEtcdRecord } from './etcd-record.ts';
 
 /** Builds a request as etcd's tests record it. Consecutive requests begin 10 ns apart. */
 const request = (client: number, Input: object, Output: object) => ({
@@ -71,4 +73,63 @@ test('a request of etcd with another type is refused by name', () => {
   expect(() => interpretObjects([request(0, { Type: 'watch' }, {})])).toThrow(
     'a request of the type watch',
   );
+});
+
+const putKey = (Key: string, Value: string, LeaseID = 0) => ({
+  ...{ Type: 'put-operation', Put: { Key, Value: { Value }, LeaseID } },
+});
+/** A range over all keys. A pair is written as key, value and revision: `a12`. */
+const scan = (client: number, Revision: number, pairs: string, Limit = 0, Count?: number) => {
+  const KVs = (pairs.match(/\S+/g) ?? []).map(([Key, Value, revision]) => {
+    return { Key, Value: { Value }, ModRevision: Number(revision) };
+  });
+  const Range = { Start: 'a', End: 'z', Limit };
+  return request(
+    client,
+    { Type: 'range', Range },
+    { Revision, Range: { KVs, Count: Count ?? KVs.length } },
+  );
+};
+const both = txn(0, [putKey('a', '1'), putKey('b', '2')], { Revision: 2 });
+const lost = (client: number, key: string) => txn(client, [putKey(key, '7')], { Error: 'timeout' });
+const guarded = (ExpectedRevision: number, Output: object) => {
+  const Txn = { Conditions: [{ Key: 'a', ExpectedRevision }], OperationsOnSuccess: [put('3')] };
+  return request(1, { Type: 'txn', Txn }, Output);
+};
+const leased = txn(0, [putKey('a', '1', 5)], { Revision: 2 });
+const revoke = request(1, { Type: 'leaseRevoke', LeaseRevoke: { LeaseID: 5 } }, {});
+
+test.each<[string, readonly object[], 'valid' | 'violation']>([
+  ['a range that sees a whole transaction', [both, scan(1, 2, 'a12 b22')], 'valid'],
+  ['a range that misses a key', [both, scan(1, 2, 'a12')], 'violation'],
+  ['a range with a limit', [both, scan(1, 2, 'a12', 1, 2)], 'valid'],
+  [
+    'a revision that goes back on another key',
+    [both, txn(1, [putKey('c', '3')], { Revision: 2 })],
+    'violation',
+  ],
+  ['a condition that holds', [both, guarded(2, { Revision: 3 })], 'valid'],
+  ['a condition that passes wrongly', [both, guarded(1, { Revision: 3 })], 'violation'],
+  ['a condition that fails', [both, guarded(1, { Revision: 2, Txn: { Failure: true } })], 'valid'],
+  ['lost puts in any order', [lost(0, 'a'), lost(1, 'b'), scan(2, 3, 'a73 b72')], 'valid'],
+  ['a revision that no put explains', [lost(0, 'a'), scan(2, 3, 'a72')], 'violation'],
+  ['a revoked lease', [leased, revoke, scan(2, 3, '')], 'valid'],
+  ['a key that outlives its lease', [leased, revoke, scan(2, 2, 'a12')], 'violation'],
+])('the model etcd judges %s', (_, requests, verdict) => {
+  const operations = requests.flatMap((one) => convertEtcdRecord(one as never, true) as never[]);
+  expect(check(operations, etcdModel).verdict).toBe(verdict);
+});
+
+test('the model etcd orders many lost puts by the revisions that a range shows', () => {
+  const keys = [...'abcdefghijklmnopqrstuvwx'];
+  const KVs = keys.map((Key, at) => ({
+    Key,
+    Value: { Value: '7' },
+    ModRevision: 2 + ((7 * at) % 24),
+  }));
+  const Output = { Revision: 25, Range: { KVs, Count: 24 } };
+  const all = request(24, { Type: 'range', Range: { Start: 'a', End: 'z' } }, Output);
+  const requests = [...keys.map((key, at) => lost(at, key)), all];
+  const operations = requests.flatMap((one) => convertEtcdRecord(one as never, true) as never[]);
+  expect(check(operations, etcdModel).verdict).toBe('valid');
 });

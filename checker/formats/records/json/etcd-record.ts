@@ -1,4 +1,5 @@
 import type { TimedOperation } from '../../../history/timed-operation.ts';
+import type { EtcdAnswer, EtcdPair, EtcdRequest, EtcdStep } from './etcd-model.ts';
 
 /**
  * A request in a `client-N/operations.json` file of etcd's robustness tests. Fields that belong to
@@ -11,7 +12,12 @@ interface EtcdRecord {
   readonly Input: {
     readonly Type: string;
     readonly Range?: (Range & { readonly Revision?: number }) | null;
-    readonly Txn?: { readonly OperationsOnSuccess?: Steps; readonly OperationsOnFailure?: Steps };
+    readonly Txn?: {
+      readonly Conditions?: readonly Condition[] | null;
+      readonly OperationsOnSuccess?: Steps;
+      readonly OperationsOnFailure?: Steps;
+    };
+    readonly LeaseRevoke?: { readonly LeaseID: number | string } | null;
   };
   /**
    * The response. `Error` means that the outcome is unknown. `ClientError` means that the request
@@ -20,14 +26,22 @@ interface EtcdRecord {
   readonly Output: {
     readonly Error?: string;
     readonly ClientError?: string;
+    readonly Revision?: number;
     readonly Range?: Result | null;
     readonly Txn?: { Failure?: boolean; Results?: readonly Result[] | null } | null;
   };
 }
 
 /** A range of keys. If `End` is empty, the range is just the key `Start`. */
-type Range = { readonly Start: string; readonly End?: string };
-type Result = { readonly KVs?: readonly { Key: string; Value?: Value }[] | null };
+type Range = {
+  readonly Start: string;
+  readonly End?: string;
+  readonly Limit?: number;
+  readonly KeysOnly?: boolean;
+};
+type Condition = { Key: string; ExpectedRevision?: number; ExpectedVersion?: number };
+type Pair = { Key: string; Value?: Value; ModRevision?: number; Version?: number };
+type Result = { readonly KVs?: readonly Pair[] | null; Count?: number; Deleted?: number };
 /** The value of a key. If the value is long, the file has only its hash. */
 type Value = { readonly Value?: string; readonly Hash?: number };
 type Steps = readonly Step[] | null;
@@ -55,15 +69,19 @@ export function isEtcdRecord(object: object): object is EtcdRecord {
  * Splits a request into reads and writes of single keys, all with the request's times. A delete
  * becomes a write of null. If the answer was lost, only the writes remain.
  *
+ * @param isWhole true to get the request as one operation of the model `etcd` instead
  * @returns the operations, or an error message if the request type is unknown
  */
-export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string {
+export function convertEtcdRecord(record: EtcdRecord, isWhole = false): TimedOperation[] | string {
   const { ClientId, Call, Return, Input, Output } = record;
   const isLost = (Output.Error ?? '') !== '';
-  if ((Output.ClientError ?? '') !== '' || WITHOUT_KEYS.includes(Input.Type)) return [];
+  if ((Output.ClientError ?? '') !== '') return [];
+  if (isWhole && Input.LeaseRevoke) return convertWhole(record, isLost);
+  if (WITHOUT_KEYS.includes(Input.Type)) return [];
   if (Input.Type !== 'range' && Input.Type !== 'txn') {
     return `expected a range, txn, ${WITHOUT_KEYS.join(', ')}, got a request of the type ${Input.Type}`;
   }
+  if (isWhole) return convertWhole(record, isLost);
   const steps = listExecutedSteps(record, isLost);
   const accesses = steps.flatMap(([step, result]) => listAccesses(step, result));
   const known = accesses.filter(({ f }) => f === 'write' || !isLost);
@@ -81,6 +99,65 @@ export function convertEtcdRecord(record: EtcdRecord): TimedOperation[] | string
     process: `lease of ${ClientId} at ${Call}`,
   };
   return [...operations, ...leased.map((key) => ({ ...expiry, key }))];
+}
+
+function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
+  const { ClientId: process, Call: callAt, Return: returnAt, Input, Output } = record;
+  const { Range, Txn, LeaseRevoke } = Input;
+  if (Range && isLost) return [];
+  if (Range?.Revision) {
+    const pairs = (Output.Range?.KVs ?? []).map((pair) =>
+      convertPair(pair, Range.KeysOnly === true),
+    );
+    const input: EtcdRequest = {
+      conditions: [],
+      success: [['old range', Range.Start]],
+      failure: [],
+    };
+    const output: EtcdAnswer = { revision: null, succeeded: true, results: [[0, pairs]] };
+    return [{ f: 'range', input, output, callAt, returnAt, process }];
+  }
+  const f = Range ? 'range' : LeaseRevoke ? 'revoke' : 'request';
+  const success: readonly Step[] = Range
+    ? [{ Type: 'range-operation', Range }]
+    : (Txn?.OperationsOnSuccess ?? []);
+  const input: EtcdRequest = {
+    conditions: (Txn?.Conditions ?? []).map(({ Key, ExpectedRevision = 0, ExpectedVersion = 0 }) =>
+      ExpectedVersion > 0 ? [Key, 'version', ExpectedVersion] : [Key, 'revision', ExpectedRevision],
+    ),
+    success: LeaseRevoke ? [['revoke', String(LeaseRevoke.LeaseID)]] : success.map(convertStep),
+    failure: (Txn?.OperationsOnFailure ?? []).map(convertStep),
+  };
+  if (isLost) return [{ f, input, callAt, process, outcome: 'info' }];
+  const output: EtcdAnswer = {
+    // The answer to a revoke does not come from the same step as the change.
+    revision: LeaseRevoke || !Output.Revision ? null : Output.Revision,
+    succeeded: Output.Txn?.Failure !== true,
+    results: listExecutedSteps(record, false).map(([step, result]) => [
+      (step.Type === 'delete-operation' ? result?.Deleted : result?.Count) ?? 0,
+      (result?.KVs ?? []).map((pair) => convertPair(pair, step.Range?.KeysOnly === true)),
+    ]),
+  };
+  return [{ f, input, output, callAt, returnAt, process }];
+}
+
+/** @throws SyntaxError if the type of the step is unknown */
+function convertStep({ Type, Range, Put, Delete }: Step): EtcdStep {
+  if (Type === 'put-operation' && Put) {
+    return ['put', Put.Key, formatValue(Put.Value), String(Put.LeaseID || '')];
+  }
+  if (Type === 'delete-operation' && Delete) return ['delete', Delete.Key];
+  if (Type === 'range-operation' && Range) {
+    return ['range', Range.Start, Range.End ?? '', Range.Limit ?? 0];
+  }
+  throw new SyntaxError(`a transaction with a step of the type ${Type}`);
+}
+
+function convertPair(
+  { Key, Value = {}, ModRevision = 0, Version }: Pair,
+  isKeysOnly: boolean,
+): EtcdPair {
+  return [Key, isKeysOnly ? null : formatValue(Value), ModRevision, Version || null];
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Line } from '../../bytes/lines.ts';
 import { FileFormatError } from '../../file-format-error.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
+import { ETCD } from './etcd-model.ts';
 import { convertEtcdRecord, isEtcdRecord } from './etcd-record.ts';
 import { JsonObjects } from './json-objects.ts';
 
@@ -12,14 +13,17 @@ const NOT_A_NUMBER = /[:,[] ?(?:NaN|-?Infinity)\b/;
 export class JsonRecords implements RecordReader {
   readonly expected = 'one JSON object per line';
   readonly #file: string;
+  readonly #isForEtcd: boolean;
   readonly #objects: JsonObjects = new JsonObjects();
   /** Whether all numbers so far were safe integers. If so, plain `JSON.parse` loses nothing. */
   #areExact = true;
   #lastLine: Line | null = null;
   #cut: Truncation | null = null;
 
-  constructor(file: string) {
+  /** @param model the name of the model that will check the history */
+  constructor(file: string, model?: string) {
     this.#file = file;
+    this.#isForEtcd = model === ETCD;
   }
 
   add(line: Line): FileRecord[] {
@@ -31,7 +35,9 @@ export class JsonRecords implements RecordReader {
       for (const one of this.#objects.add(text, number)) {
         at = one.line;
         const parsed = parseExactJson(one.text) as object;
-        const objects = isEtcdRecord(parsed) ? convertEtcdRecord(parsed) : [parsed];
+        const objects = isEtcdRecord(parsed)
+          ? convertEtcdRecord(parsed, this.#isForEtcd)
+          : [parsed];
         if (typeof objects === 'string') throw new FileFormatError(this.#file, at, objects);
         for (const object of objects) records.push({ object, line: at });
       }

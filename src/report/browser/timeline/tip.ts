@@ -34,6 +34,7 @@ export function factsOfOperation(data: PageData, i: number): [string, Fact[]] {
       ['log index', ops.logIndex[i]],
       ['term', ops.term[i]],
       ['place in the order', ops.place[i]],
+      ['state after it', ops.state[i]],
       ['history index', cell(ops.index, i)],
     ],
   ];
