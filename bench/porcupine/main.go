@@ -7,6 +7,7 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"runtime/debug"
 	"runtime/metrics"
@@ -30,6 +31,7 @@ type line struct {
 }
 
 func main() {
+	maps.Copy(models, ownModels)
 	model, known := models[os.Args[1]]
 	timeoutMs, _ := strconv.Atoi(os.Args[2])
 	memoryMiB, _ := strconv.Atoi(os.Args[3])
@@ -39,7 +41,7 @@ func main() {
 	}
 	go limitMemory(uint64(memoryMiB) << 20)
 	for _, file := range os.Args[5:] {
-		history := read(file, os.Args[1] == "etcd")
+		history := read(file, os.Args[1])
 		var took []float64
 		var result porcupine.CheckResult
 		for run := 0; run < runs; run++ {
@@ -71,7 +73,7 @@ func limitMemory(limit uint64) {
 	}
 }
 
-func read(file string, isEtcd bool) []porcupine.Operation {
+func read(file string, model string) []porcupine.Operation {
 	f, err := os.Open(file)
 	if err != nil {
 		panic(err)
@@ -86,8 +88,10 @@ func read(file string, isEtcd bool) []porcupine.Operation {
 			panic(err)
 		}
 		var input, output any = l, l
-		if isEtcd {
+		if model == "etcd" {
 			input, output = etcdOperation(l)
+		} else if _, isOwn := ownModels[model]; isOwn {
+			input = ownOperation(l)
 		}
 		history = append(history, porcupine.Operation{
 			ClientId: l.Client, Call: l.Call, Return: l.Return, Input: input, Output: output,

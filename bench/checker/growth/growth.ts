@@ -22,21 +22,27 @@ export interface Growth {
  * @param only part of a shape's name
  */
 export function measureGrowth(folder: string, only = ''): Growth[] {
-  const file = join(folder, 'growth.jsonl');
   const all: Growth[] = [];
-  for (const [number, { name }] of shapes.entries()) {
+  for (const { name } of shapes) {
     if (!name.includes(only)) continue;
     const measured: Measurement[] = [];
     for (const size of SIZES) {
-      run('write-shape.js', [file, `${number}`, `${size}`]);
-      const one = JSON.parse(run('measure-check.js', [file, `${number}`])) as Measurement;
+      const one = measureShape(folder, name, size);
       measured.push(one);
       if (one.verdict === 'inconclusive') break;
     }
-    rmSync(file);
     all.push({ name, measured });
   }
   return all;
+}
+
+/** Writes a history of a shape in one process, and checks it in another. */
+export function measureShape(folder: string, name: string, size: number): Measurement {
+  const file = join(folder, 'growth.jsonl');
+  run('write-shape.js', [file, name, `${size}`]);
+  const measured = JSON.parse(run('measure-check.js', [file, name])) as Measurement;
+  rmSync(file);
+  return measured;
 }
 
 /** A table in Markdown: the first size as a time, the others as time per operation, relative to the first. */

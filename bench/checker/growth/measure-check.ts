@@ -3,7 +3,7 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { check } from '../../../checker/check.ts';
 import { readOperations } from '../../../checker/formats/history-file.ts';
 import type { CheckVerdict } from '../../../checker/result.ts';
-import { shapes } from './shapes.ts';
+import { findShape } from './shapes.ts';
 
 /**
  * `node --expose-gc measure-check.js FILE SHAPE`: checks a history, and prints a {@link Measurement} as JSON.
@@ -28,8 +28,8 @@ if (parentPort === null) await main();
 else watch(new Float64Array(workerData as SharedArrayBuffer));
 
 async function main(): Promise<void> {
-  const [file = '', number] = process.argv.slice(2);
-  const model = shapes[Number(number)]?.model ?? '';
+  const [file = '', name] = process.argv.slice(2);
+  const { model } = findShape(name);
   const shared = new SharedArrayBuffer(2 * Float64Array.BYTES_PER_ELEMENT);
   const seen = new Float64Array(shared);
   const watcher = new Worker(new URL(import.meta.url), { workerData: shared });
