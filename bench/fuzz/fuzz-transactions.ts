@@ -34,5 +34,5 @@ export function fuzzTransactions(
 }
 
 function lineOf(name: string, cells: readonly (string | number)[]): string {
-  return `${name.padEnd(28)}${cells.map((cell) => String(cell).padStart(14)).join('')}\n`;
+  return `${name.padEnd(34)}${cells.map((cell) => String(cell).padStart(14)).join('')}\n`;
 }

@@ -13,6 +13,7 @@ const HEAD = [
   'later checks',
   'a second',
   'memory: history, peak',
+  'goal',
 ];
 
 const LISTS: Case = {
@@ -24,11 +25,15 @@ const LISTS: Case = {
 const CASES: readonly Case[] = [
   { ...LISTS, transactions: 10_000 },
   LISTS,
-  { ...LISTS, transactions: 1_000_000 },
+  { ...LISTS, transactions: 1_000_000, goalMs: 5000 },
   { ...LISTS, lag: 30 },
   { ...LISTS, lag: 30, consistency: 'serializable' },
   { ...LISTS, lag: 30, consistency: 'snapshot-isolation' },
   { ...LISTS, hasRegisters: true },
+  {
+    ...{ transactions: 10_000, hasRegisters: true, consistency: 'snapshot-isolation' },
+    ...{ lag: 0, isUntimed: true, goalMs: 5000 },
+  },
 ];
 
 /**
@@ -57,18 +62,22 @@ export async function benchTransactions(root: string, isQuick: boolean): Promise
     command: 'npm run bench -- transactions',
     other: `Elle: ${NOT_RUN}`,
     intro: `20 clients run transactions of one to four
-operations on 10 keys, and a new key replaces each after 16 writes. Times are CPU time of \`checkTransactions\` on a paired
+operations on 10 keys, and a new key replaces each after 16 writes. In the history without times, 20 sessions run at
+different speeds, and a transaction has 15 operations on 10,000 keys. Times are CPU time of \`checkTransactions\` on a paired
 history in memory, with the replay of its order. Reading a file does not count. The first check of a process
-includes compiling the checker; the rate is that of later checks. The goal is a million in 5 s and 1 GB.`,
+includes compiling the checker; the rate is that of later checks. A goal is for the first check; a million should also fit into 1 GB.`,
   });
 }
 
 function cellsOf(row: Case & Measured): readonly string[] {
   const rate = 1000 * Math.round(row.transactions / row.laterMs);
+  const { goalMs, isUntimed, firstMs, verdict } = row;
+  const isMet = goalMs !== undefined && firstMs <= goalMs && verdict !== 'inconclusive';
   return [
-    `${row.hasRegisters ? 'registers' : 'lists'}${row.lag > 0 ? ', stale reads' : ''}`,
+    `${row.hasRegisters ? 'registers' : 'lists'}${row.lag > 0 ? ', stale reads' : ''}${isUntimed ? ', without times' : ''}`,
     ...[row.consistency, count(row.transactions), row.verdict],
     ...[`${count(row.firstMs)} ms`, `${count(row.laterMs)} ms`, count(rate)],
     `${count(row.historyMb)} MB, ${count(row.memoryMb)} MB`,
+    goalMs === undefined ? '' : `${goalMs / 1000} s: ${isMet ? 'met' : 'missed'}`,
   ];
 }

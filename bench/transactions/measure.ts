@@ -1,6 +1,7 @@
 import { type Consistency, checkTransactions, paired } from '../../checker/index.ts';
 import { Chance } from '../../checker/testing/histories/chance.ts';
 import { toyHistory } from '../../checker/transactions/testing/toy-database.ts';
+import { untimedHistory } from '../../checker/transactions/testing/untimed-history.ts';
 import { median } from '../checker/measure.ts';
 
 /** `node measure.js CASE`: checks one history in a process of its own, and prints a `Measured`. */
@@ -11,6 +12,10 @@ export interface Case {
   readonly consistency: Consistency;
   /** How many commits old the snapshots of readers may be. */
   readonly lag: number;
+  /** Whether only the order within each session is known. Such a history has registers. */
+  readonly isUntimed?: boolean;
+  /** The goal for the first check. */
+  readonly goalMs?: number;
 }
 
 export interface Measured {
@@ -23,18 +28,27 @@ export interface Measured {
   readonly memoryMb: number;
 }
 
-const { transactions, hasRegisters, consistency, lag } = JSON.parse(process.argv[2] ?? '') as Case;
+const given = JSON.parse(process.argv[2] ?? '') as Case;
+const { transactions, hasRegisters, consistency, lag, isUntimed = false } = given;
+const untimed = {
+  sessions: 20,
+  transactionsPerSession: transactions / 20,
+  keys: 10_000,
+  steps: 15,
+};
 const history = paired(
-  toyHistory(new Chance(1), {
-    transactions,
-    clients: 20,
-    keys: 10,
-    writesPerKey: 16,
-    unknownPercent: 0,
-    isRegister: () => hasRegisters,
-    lag,
-    lagging: 'readers',
-  }),
+  isUntimed
+    ? untimedHistory(new Chance(1), untimed)
+    : toyHistory(new Chance(1), {
+        transactions,
+        clients: 20,
+        keys: 10,
+        writesPerKey: 16,
+        unknownPercent: 0,
+        isRegister: () => hasRegisters,
+        lag,
+        lagging: 'readers',
+      }),
 );
 
 function timeCheck(): { readonly verdict: string; readonly ms: number } {
@@ -48,6 +62,7 @@ const peakMb = () => Math.round((process.resourceUsage().maxRSS * 1024) / 1e6);
 const historyMb = peakMb();
 const { verdict, ms: firstMs } = timeCheck();
 const memoryMb = peakMb();
-const later = Array.from({ length: Math.ceil(300_000 / transactions) }, () => timeCheck().ms);
+const repeats = isUntimed ? 3 : Math.ceil(300_000 / transactions);
+const later = Array.from({ length: repeats }, () => timeCheck().ms);
 const measured: Measured = { verdict, firstMs, laterMs: median(later), historyMb, memoryMb };
 process.stdout.write(JSON.stringify(measured));

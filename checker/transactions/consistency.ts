@@ -74,8 +74,3 @@ export function implies(consistency: Consistency, other: Consistency): boolean {
 export function readsAtLeast({ reads }: Rules, least: Rules['reads']): boolean {
   return READS.indexOf(reads) >= READS.indexOf(least);
 }
-
-/** True for the levels that a store without transactions can promise in a run. */
-export function isForSingleOperations(consistency: string | undefined): boolean {
-  return consistency === 'sequential' || consistency === 'causal';
-}

@@ -54,12 +54,13 @@ export function findOrder(
   ]);
   do {
     for (const attempt of attempts) {
+      if (attempts.size === 1 && task.isQuick !== true) search.maxSteps = Number.POSITIVE_INFINITY;
       const outcome = attempt();
       if (typeof outcome !== 'string') return outcome;
       if (outcome === 'refuted') attempts.delete(attempt);
       search.reset();
     }
-    search.maxSteps *= attempts.size > 1 ? GROWTH : Number.POSITIVE_INFINITY;
+    search.maxSteps *= GROWTH;
   } while (hasTime(task) && task.isQuick !== true);
   return 'late';
 }
@@ -115,7 +116,7 @@ class Search {
     const { graph, byCall } = this.#dependencies;
     addProcessEdges(graph, this.#task.history.table, byCall, false);
     const { order, hasCycle } = this.#saturate(true).components;
-    const outcome = hasCycle ? 'refuted' : this.guessFrom(order);
+    const outcome = hasCycle ? 'refuted' : this.guessFrom(order, true);
     return outcome === 'late' || outcome instanceof NodeOrder ? outcome : 'refuted';
   }
 
@@ -124,15 +125,15 @@ class Search {
     const { graph, byReturn } = this.#dependencies;
     const { saturation, components } = this.#saturate(hasSessions);
     const [edges] = findCycles(graph, components, byReturn);
-    const outcome = edges ? { edges, support: [] } : this.guessFrom(components.order);
+    const outcome = edges ? { edges, support: [] } : this.guessFrom(components.order, true);
     return outcome === 'late' || outcome instanceof NodeOrder ? outcome : saturation.prove(outcome);
   }
 
-  guessFrom(nodes: Int32Array): NodeOrder | Cycle | 'late' {
+  guessFrom(nodes: Int32Array, isSaturated = false): NodeOrder | Cycle | 'late' {
     const { graph } = this.#dependencies;
     const order = new NodeOrder(graph, nodes);
     const mayGoOn = (steps: number) => steps < this.maxSteps && hasTime(this.#task);
-    const outcome = new WriteOrders(graph, order).search(this.#keys, mayGoOn);
+    const outcome = new WriteOrders(graph, order).search(this.#keys, mayGoOn, isSaturated);
     return outcome === 'found' ? order : outcome;
   }
 

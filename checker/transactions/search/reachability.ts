@@ -1,7 +1,8 @@
 import type { Graph } from '../graph/graph.ts';
 
-/** With more sessions, vector clocks take too much time and memory. */
+/** Beyond these limits, vector clocks take too much time or memory. */
 const MAX_SESSIONS = 128;
+const MAX_CLOCK_ENTRIES = 2 ** 26;
 /** The length of a slice, in words of 32 nodes. */
 const SLICE_WORDS = 32;
 
@@ -21,7 +22,8 @@ export function indexPaths(
   positions: Int32Array,
   sessions: readonly (readonly number[])[] | null,
 ): Reaches {
-  return sessions === null || sessions.length > MAX_SESSIONS
+  const maxSessions = Math.min(MAX_SESSIONS, MAX_CLOCK_ENTRIES / graph.nodeCount);
+  return sessions === null || sessions.length > maxSessions
     ? indexSlices(graph, order, positions)
     : indexSessions(graph, order, positions, sessions);
 }

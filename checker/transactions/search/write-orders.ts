@@ -52,13 +52,18 @@ export class WriteOrders {
    *
    * @param keys for each key, the chains of versions to put in order
    * @param mayGoOn is asked now and then, with the number of steps so far
+   * @param isSaturated whether the graph already orders the chains that have only one order
    * @returns a cycle if there is no such order, or `'late'` if it may not go on
    */
-  search(keys: readonly Chain[][], mayGoOn: (steps: number) => boolean): Cycle | 'found' | 'late' {
+  search(
+    keys: readonly Chain[][],
+    mayGoOn: (steps: number) => boolean,
+    isSaturated: boolean,
+  ): Cycle | 'found' | 'late' {
     // First settle every pair of writes that has only one order without a cycle, and only then
     // guess. Otherwise the search could backtrack on unrelated keys for a long time before it finds
     // a simple violation.
-    let mayGuess = false;
+    let mayGuess = isSaturated;
     for (let isSettled = false, passes = 0; !isSettled; passes++) {
       const known = this.#choices.length;
       isSettled = true;
@@ -93,6 +98,7 @@ export class WriteOrders {
     return null;
   }
 
+  /** Yields the neighbouring chains that overlap, in the order that moves fewer nodes. */
   *#overlaps(keys: readonly Chain[][]): Generator<readonly [Chain, Chain]> {
     const byPosition = (a: Chain, b: Chain) =>
       this.#order.getPosition(a.first) - this.#order.getPosition(b.first);
@@ -101,25 +107,29 @@ export class WriteOrders {
       chains.sort(byPosition);
       for (let at = 1; at < chains.length; at++) {
         const [one, next] = [chains[at - 1] as Chain, chains[at] as Chain];
-        if (!this.#isBefore(one, next) && !this.#isBefore(next, one)) yield [one, next];
+        const forward = this.#measureOverlap(one, next);
+        const backward = forward < 0 ? forward : this.#measureOverlap(next, one);
+        if (backward >= 0) yield forward <= backward ? [one, next] : [next, one];
       }
     }
   }
 
   #areInOrder(chains: readonly Chain[]): boolean {
     for (let at = 1; at < chains.length; at++) {
-      if (!this.#isBefore(chains[at - 1] as Chain, chains[at] as Chain)) return false;
+      if (this.#measureOverlap(chains[at - 1] as Chain, chains[at] as Chain) >= 0) return false;
     }
     return true;
   }
 
-  #isBefore({ last, readers }: Chain, { first }: Chain): boolean {
+  /** Returns by how many positions one chain ends after another begins; negative if it is before. */
+  #measureOverlap({ last, readers }: Chain, { first }: Chain): number {
     const graph = this.#graph;
     const order = this.#order;
     const position = order.getPosition(first);
+    let overlap = order.getPosition(last) - order.getPosition(graph.snapshotNode(first));
     for (const row of readers)
-      if (order.getPosition(graph.snapshotNode(row)) >= position) return false;
-    return order.getPosition(last) < order.getPosition(graph.snapshotNode(first));
+      overlap = Math.max(overlap, order.getPosition(graph.snapshotNode(row)) - position);
+    return overlap;
   }
 
   /**

@@ -69,9 +69,12 @@ class VisibleOrders {
   /** Finds an order in which every transaction sees the whole of those that it read from. */
   orderForAll(): Int32Array | Cycle {
     const sources = this.#sources;
+    const lastReaders = new Int32Array(sources.rowCount).fill(-1);
     for (const reader of this.#dependencies.byCall) {
       const reads = sources.getReads(reader);
       sources.forEachWriter(reader, (writer) => {
+        if (lastReaders[writer] === reader) return;
+        lastReaders[writer] = reader;
         const writes = sources.getWrites(writer);
         // One transaction may write all keys, and another may read them all.
         for (const key of (writes.size < reads.size ? writes : reads).keys()) {

@@ -6,10 +6,11 @@ import { isOfTransactions } from '../../../checker/transactions/result.ts';
 
 const TUPLES =
   'values are read as [key value] tuples of jepsen.independent; if they are not, pass --no-independent';
-const STEPS =
-  'every key starts as 0, which is shown as null; T4 is the third transaction of the file';
-const NO_TIMES =
-  'this format has no times; choose a level that needs none, such as --consistency serializable';
+const STEPS = [
+  'every key starts as 0, which is shown as null; T4 is the third transaction of the file',
+  'this format has no times, so strict-serializable and strong-snapshot-isolation cannot be tested',
+];
+const NO_TIMES = 'choose a level that needs no times, such as --consistency serializable';
 const TIES =
   'some calls have the same time as a return and count as concurrent with it, so a finer clock may show more';
 /** Longer lists are shortened. `--json` has them in full. */
@@ -23,7 +24,7 @@ export function describeReading({
   skipped,
   timeUnit,
 }: CheckedHistory): string[] {
-  if (format === 'steps') return [STEPS];
+  if (format === 'steps') return [...STEPS];
   const { fields, unused, remarks } = notes;
   const parts = [
     ...(fields.length === 0 ? [] : [`read with ${fields.join(', ')}`]),

@@ -9,6 +9,8 @@ import type { StreamRecord } from '../records/results.ts';
  */
 const GROWTH = 1.25;
 const MIN_EVENTS = 200;
+/** How long a search for the order of writes may take. The check at the end has more time. */
+const TICKS_PER_EVENT = 0.25;
 
 /** `StreamCheck` for transactions: checks the history so far, now and then. */
 export class TransactionWatch {
@@ -41,8 +43,14 @@ export class TransactionWatch {
   #check(foundNs: number): Partial<StreamRecord> {
     const time = formatSeconds(foundNs, 1);
     try {
-      // Without time for a search, the same seed stops at the same event on every machine.
-      const options = { consistency: this.#consistency, timeLimitMs: 0 };
+      // This clock counts how often the search asks for it. So the same seed stops at the same event
+      // on every machine.
+      let ticks = 0;
+      const options = {
+        consistency: this.#consistency,
+        timeLimitMs: this.#events.length * TICKS_PER_EVENT,
+        nowMs: () => ticks++,
+      };
       const { counterexample, partitions: keys } = checkTransactions(this.#events, options);
       if (counterexample === null)
         return { keys, detail: `found no violation in the first ${time}` };
