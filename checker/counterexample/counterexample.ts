@@ -102,7 +102,8 @@ export function buildCounterexample(
     );
   };
   const prefix = toRecordedIds(first.prefix, rows);
-  return new LazyCounterexample(subject.key, { ...first, prefix, earliest }, culprits, explain);
+  const found = { violatingOperation: first.violatingOperation, prefix, earliest };
+  return new LazyCounterexample(subject.key, found, culprits, explain);
 }
 
 /** Returns the prefix of the history that ends when the last of `culprits` returns. */

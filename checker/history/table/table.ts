@@ -5,6 +5,8 @@ import { NameNumbers } from './name-numbers.ts';
 import { FAIL, OUTCOMES, outcomeNumber } from './outcomes.ts';
 import type { Rows } from './rows.ts';
 
+type Writable<T> = { -readonly [K in keyof T]: T[K] };
+
 /** A table of operations, stored as columns. It may be a view of some rows of a larger table. */
 export class OperationTable implements Rows {
   readonly length: number;
@@ -122,7 +124,7 @@ export class OperationTable implements Rows {
   }
 
   inOrder(positions: Int32Array): Iterable<Operation> {
-    return { [Symbol.iterator]: () => new RowIterator(this, positions) };
+    return new RowIterator(this, positions);
   }
 
   [Symbol.iterator](): Iterator<Operation> {
@@ -142,12 +144,10 @@ export class OperationTable implements Rows {
   }
 
   #makeOperation(position: number): Operation {
-    const [columns, { fs, keys, processes }, row] = [
-      this.#columns,
-      this.#names,
-      this.#row(position),
-    ];
-    const one: Operation = {
+    const columns = this.#columns;
+    const { fs, keys, processes } = this.#names;
+    const row = this.#row(position);
+    const one: Writable<Operation> = {
       id: columns.ids[row] as number,
       process: decodeProcess(columns.processes[row] as number, processes),
       f: fs[columns.fs[row] as number] as string,
@@ -158,18 +158,13 @@ export class OperationTable implements Rows {
       callAt: columns.callsAt[row] as number,
       returnAt: columns.returnsAt[row] as number,
     };
-    const [error, logIndex, term] = [
-      columns.errors[row],
-      columns.logIndices[row],
-      columns.terms[row],
-    ];
-    if (error === undefined && logIndex === undefined && term === undefined) return one;
-    return {
-      ...one,
-      ...(error === undefined ? {} : { error }),
-      ...(logIndex === undefined ? {} : { logIndex }),
-      ...(term === undefined ? {} : { term }),
-    };
+    const error = columns.errors[row];
+    const logIndex = columns.logIndices[row];
+    const term = columns.terms[row];
+    if (error !== undefined) one.error = error;
+    if (logIndex !== undefined) one.logIndex = logIndex;
+    if (term !== undefined) one.term = term;
+    return one;
   }
 }
 
@@ -273,7 +268,7 @@ export class TableRow implements Operation {
 }
 
 /** Iterates over the given positions of a table. A class is faster than a generator. */
-class RowIterator implements Iterator<Operation> {
+class RowIterator implements IterableIterator<Operation> {
   readonly #table: OperationTable;
   readonly #positions: Int32Array;
   #next = 0;
@@ -281,6 +276,11 @@ class RowIterator implements Iterator<Operation> {
   constructor(table: OperationTable, positions: Int32Array) {
     this.#table = table;
     this.#positions = positions;
+  }
+
+  /** Starts again from the first position. */
+  [Symbol.iterator](): RowIterator {
+    return new RowIterator(this.#table, this.#positions);
   }
 
   next(): IteratorResult<Operation> {
