@@ -78,9 +78,15 @@ describe('the key of a finding', () => {
     expect(CONSISTENCIES.map((consistency) => `not ${promiseOf({ consistency })}`)).toEqual([
       'not strictly serializable',
       'not strong session serializable',
+      'not sequentially consistent',
       'not serializable',
+      'not strong snapshot isolated',
+      'not strong session snapshot isolated',
       'not snapshot isolated',
+      'not causally consistent',
+      'not read atomic',
       'not read committed',
+      'not read uncommitted',
     ]);
   });
 });
