@@ -105,7 +105,7 @@ export function renderReport(
     title: `${result.verdict}: ${name} · splitbrain`,
     styles: [asset('style/report.css')],
     scripts: [asset('browser/copy.js'), ...(data === null ? [] : [asset('browser/history.js')])],
-    data: data && stuck ? { ...data, violationName: 'unexplained' } : data,
+    data: data && stuck ? { ...data, violationName: 'unexplained', isUnproven: true } : data,
     body: [
       h(
         'header',

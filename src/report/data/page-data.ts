@@ -74,6 +74,8 @@ export interface PageData {
    * checked.
    */
   readonly violationName: string;
+  /** True if `violation` is only the answer at which an inconclusive search was stuck. */
+  readonly isUnproven?: boolean;
   /** The violation that the page explains. Operations are given as indices into the columns. */
   readonly violation: {
     readonly operation: number;

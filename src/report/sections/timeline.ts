@@ -65,7 +65,10 @@ function timeline(data: PageData, about: string): Html {
         button('out', '−', 'Zoom out'),
         button('in', '+', 'Zoom in'),
         button('all', 'Whole run', 'Show the whole run'),
-        data.window !== null && button('violation', 'Violation', 'Show the violation'),
+        data.window !== null &&
+          (data.isUnproven
+            ? button('violation', 'Unexplained', 'Show the unexplained answer')
+            : button('violation', 'Violation', 'Show the violation')),
       ]),
       h('output', { id: 'timeline-window' }),
     ]),

@@ -51,7 +51,7 @@ export function fillKeys(select: HTMLSelectElement, data: PageData): void {
     return rank(b) - rank(a) || nameA.localeCompare(nameB, 'en', { numeric: true });
   });
   for (const [key, name] of names) {
-    const mark = rank(key) > 0 ? ' ✗ violation' : '';
+    const mark = rank(key) > 0 ? (data.isUnproven ? ' ? unexplained' : ' ✗ violation') : '';
     option(key, `${name}${mark}, ${counts.get(key) ?? 0} operations`);
   }
   select.value = String(data.violation?.key ?? ALL_KEYS);
