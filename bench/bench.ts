@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
+import { benchHardHistories } from './hard-histories/bench-hard-histories.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { refuse } from './mutants/options.ts';
@@ -51,6 +52,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     usage: ['[--quick | --full | --only SHAPE] [--skip-growth]'],
     run: (folder, options) => benchChecker(ROOT, folder, options),
   },
+  'hard-histories': { usage: ['[--quick]'], run: (folder, { quick }) => benchHardHistories(ROOT, folder, quick) },
   transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
   raft: { usage: ['[--quick]'], run: (folder, { quick }) => benchRaft(ROOT, folder, quick) },
   recorder: {
