@@ -14,6 +14,7 @@ test.each(models.map(({ name }) => name))(
       ...cases,
       plan: (chance) => ({ ...smallPlan(name, chance, 11), crashes: chance.pick([20, 50]) }),
     });
+    expect(tally.unknown).toBeLessThan(cases.runs / 100);
     expect(tally.valid).toBeGreaterThan(cases.runs / 10);
     expect(tally.violation).toBeGreaterThan(cases.runs / 50);
   },

@@ -17,11 +17,11 @@ const MEMORY_BYTES = 2 ** 26;
  */
 export const timeoutsTrial: Trial = (testCase) => {
   const { paired, history, model, answer, expected } = testCase;
-  expectVerdict(testCase, Number.POSITIVE_INFINITY, answer === 'valid');
+  if (!expectVerdict(testCase, Number.POSITIVE_INFINITY, answer === 'valid')) return 'unknown';
   if (paired.clock !== 'time' || (paired.givenUpAt?.size ?? 0) === 0) return answer;
   const limit = Math.floor(((history.at(-1)?.time ?? 0) * (history.length % 4)) / 8);
   const isValid = tryOrders(addDeadlines(testCase.operations, testCase, limit), testCase.spec);
-  expectVerdict(testCase, limit, isValid);
+  if (!expectVerdict(testCase, limit, isValid)) return 'unknown';
   const { verdict } = check(paired, model, { maxLatenessMs: limit / 1e6, minimizingMs: 0 });
   if (verdict !== (isValid ? expected : 'violation')) {
     throw new Error(`check says ${verdict} with a lateness of at most ${limit} ns`);
@@ -29,7 +29,8 @@ export const timeoutsTrial: Trial = (testCase) => {
   return answer;
 };
 
-function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean): void {
+/** @returns false if the memory ran out, as it does for ten crashed appends in all their orders */
+function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean): boolean {
   const { paired, model } = testCase;
   const operations = splitIntoObjects(paired, model)[0]?.candidates.list ?? [];
   const timeouts = { givenUpAt: paired.givenUpAt ?? new Map(), maxLateness };
@@ -39,11 +40,13 @@ function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean
     const memory = new Memory(MEMORY_BYTES);
     const search = new BestFirstSearch(schedule, model, [model.init()], memory, strategy);
     const status = search.runUntil(Number.POSITIVE_INFINITY);
+    if (status === 'gave up') return false;
     const limited = addDeadlines(operations, testCase, maxLateness);
     const problem = status === 'found' ? replay(limited, search.order, model) : null;
     if (status === (isValid ? 'found' : 'refuted') && problem === null) continue;
     throw new Error(`the ${strategy} with lateness ${maxLateness} is wrong: ${problem ?? status}`);
   }
+  return true;
 }
 
 /** Brute force may leave out a crashed operation, but never orders it after its `returnAt`. */
