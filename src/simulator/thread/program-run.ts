@@ -100,6 +100,8 @@ export class ProgramRun {
 
   #continue(order: Order): void {
     this.#cancelAlarms();
+    // The thread may belong to the next run by now.
+    if (this.isOver) return;
     if (this.#isPaused) this.#postponed = order;
     else if (order !== CONTINUE) this.#work(order);
     else this.#work({ kind: 'continue', answer: this.#completions.shift() ?? null });
