@@ -52,7 +52,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     usage: ['[--quick | --full | --only SHAPE] [--skip-growth]'],
     run: (folder, options) => benchChecker(ROOT, folder, options),
   },
-  'hard-histories': { usage: ['[--quick]'], run: (folder, { quick }) => benchHardHistories(ROOT, folder, quick) },
+  'hard-histories': {
+    usage: ['[--quick]'],
+    run: (folder, { quick }) => benchHardHistories(ROOT, folder, quick),
+  },
   transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
   raft: { usage: ['[--quick]'], run: (folder, { quick }) => benchRaft(ROOT, folder, quick) },
   recorder: {

@@ -16,8 +16,10 @@ const GB = 1e9;
 /** What a profile showed, for each row that is known to miss its goal at times. */
 const PROFILES = {
   bank: 'Transfers commute, so a wrong order shows only at a later read. The search takes about 65 steps for each operation, and 5 on the other two models.',
-  states: 'Most of the time goes into copying and comparing states, which is how a model that changes its state is caught, and into collecting these copies.',
-  reading: 'No function dominates: the time is spread over parsing, interpreting fields and collecting garbage.',
+  states:
+    'Most of the time goes into copying and comparing states, which is how a model that changes its state is caught, and into collecting these copies.',
+  reading:
+    'No function dominates: the time is spread over parsing, interpreting fields and collecting garbage.',
   etcd: 'No function dominates: the time is spread over the search, its setup and verifying the result.',
 };
 
@@ -35,13 +37,21 @@ interface Row {
  * `npm run bench -- hard-histories [--quick]`: the checker's goals for timeouts, custom models and
  * file formats. With `--quick`, histories are a hundred times shorter, and no page is written.
  */
-export async function benchHardHistories(root: string, folder: string, isQuick: boolean): Promise<void> {
+export async function benchHardHistories(
+  root: string,
+  folder: string,
+  isQuick: boolean,
+): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const porcupine = Porcupine.build(join(root, 'bench', 'porcupine'), folder);
   const million = isQuick ? 10_000 : 1_000_000;
   const rows = [
-    ...[BANK, KEYS.plain, LOG.plain].flatMap((shape) => measureOwnModel(shape, million, folder, porcupine)),
-    ...[KEYS, LOG].map(({ numbered, stale }) => measureStaleRead(numbered, stale, million / 10, folder)),
+    ...[BANK, KEYS.plain, LOG.plain].flatMap((shape) =>
+      measureOwnModel(shape, million, folder, porcupine),
+    ),
+    ...[KEYS, LOG].map(({ numbered, stale }) =>
+      measureStaleRead(numbered, stale, million / 10, folder),
+    ),
     measureHotKey(million, folder),
     measureRegisters(),
     ...measureFormats(root, million),
@@ -51,17 +61,29 @@ export async function benchHardHistories(root: string, folder: string, isQuick: 
   const body = [
     table(
       ['history', 'splitbrain', 'compared with', 'goal', 'met'],
-      rows.map(({ history, result, peer, goal, isMet }) => [history, result, peer, goal, isMet ? 'yes' : '**missed**']),
+      rows.map(({ history, result, peer, goal, isMet }) => [
+        history,
+        result,
+        peer,
+        goal,
+        isMet ? 'yes' : '**missed**',
+      ]),
     ),
     '## Missed goals',
-    table(['history', 'what the profile shows'], missed.map(({ history, profile = NOT_RUN }) => [history, profile])),
+    table(
+      ['history', 'what the profile shows'],
+      missed.map(({ history, profile = NOT_RUN }) => [history, profile]),
+    ),
   ].join('\n\n');
   process.stdout.write(`${body}\n`);
   await publisher?.writePage({
     name: 'hard-histories',
     title: 'Timeouts, custom models and large files',
     command: 'npm run bench -- hard-histories',
-    other: porcupine === null ? `Porcupine: ${NOT_RUN}` : `Porcupine ${porcupine.version} (${porcupine.goVersion})`,
+    other:
+      porcupine === null
+        ? `Porcupine: ${NOT_RUN}`
+        : `Porcupine ${porcupine.version} (${porcupine.goVersion})`,
     intro: `In the generated histories, ten clients are
 always busy, and half of the operations with an unknown outcome take effect. Times are CPU time. A check stops after 60 s.
 Reading the file counts only in the rows about formats, which measure the whole process. Memory is how much the process
@@ -71,10 +93,19 @@ grew during the check. Porcupine gets the same model in Go, and at most 10 s and
   });
 }
 
-function measureOwnModel(shape: Shape, million: number, folder: string, porcupine: Porcupine | null): Row[] {
+function measureOwnModel(
+  shape: Shape,
+  million: number,
+  folder: string,
+  porcupine: Porcupine | null,
+): Row[] {
   const name = typeof shape.model === 'string' ? shape.model : shape.model.name;
-  const [short, long] = [million / 10, million].map((size) => measureShape(folder, shape.name, size)) as [Measurement, Measurement];
-  const theirs = porcupine?.time(name, 'register', [paired(shape.history(million / 10))], PORCUPINE_LIMITS) ?? NOT_RUN;
+  const [short, long] = [million / 10, million].map((size) =>
+    measureShape(folder, shape.name, size),
+  ) as [Measurement, Measurement];
+  const theirs =
+    porcupine?.time(name, 'register', [paired(shape.history(million / 10))], PORCUPINE_LIMITS) ??
+    NOT_RUN;
   const profile = shape === BANK ? PROFILES.bank : PROFILES.states;
   return [
     {
@@ -84,13 +115,19 @@ function measureOwnModel(shape: Shape, million: number, folder: string, porcupin
     },
     {
       ...{ history: `${shape.name}, ${count(million)}`, result: describe(long), peer: '', profile },
-      ...{ goal: '60 s, 1 GB', isMet: long.verdict === 'valid' && long.ms <= 60_000 && long.bytes <= GB },
+      ...{
+        goal: '60 s, 1 GB',
+        isMet: long.verdict === 'valid' && long.ms <= 60_000 && long.bytes <= GB,
+      },
     },
   ];
 }
 
 function measureStaleRead(valid: Shape, stale: Shape, size: number, folder: string): Row {
-  const [right, wrong] = [measureShape(folder, valid.name, size), measureShape(folder, stale.name, size)];
+  const [right, wrong] = [
+    measureShape(folder, valid.name, size),
+    measureShape(folder, stale.name, size),
+  ];
   return {
     ...{ history: `${stale.name}, ${count(size)}`, result: describe(wrong) },
     peer: `without the stale read: ${describe(right)}`,
@@ -131,7 +168,8 @@ function measureFormats(root: string, size: number): Row[] {
 async function measureEtcdLogs(root: string, folder: string): Promise<Row[]> {
   const history = 'the 102 etcd logs of Porcupine’s tests';
   const logs = await compareEtcdLogs(root, folder);
-  if (logs === null) return [{ history, result: NOT_RUN, peer: '', goal: '100 times', isMet: false }];
+  if (logs === null)
+    return [{ history, result: NOT_RUN, peer: '', goal: '100 times', isMet: false }];
   const { ms, porcupineMs, ratio, slowLogs, slowLogsLost } = logs;
   return [
     {
@@ -142,7 +180,10 @@ async function measureEtcdLogs(root: string, folder: string): Promise<Row[]> {
     },
     {
       history: `the ${slowLogs} of them that take Porcupine over a millisecond`,
-      ...{ result: `ahead on ${slowLogs - slowLogsLost}`, peer: `Porcupine: ahead on ${slowLogsLost}` },
+      ...{
+        result: `ahead on ${slowLogs - slowLogsLost}`,
+        peer: `Porcupine: ahead on ${slowLogsLost}`,
+      },
       ...{ goal: 'ahead on each', isMet: slowLogsLost === 0, profile: PROFILES.etcd },
     },
   ];

@@ -22,6 +22,10 @@ const LISTS: Case = {
   consistency: 'strict-serializable',
   lag: 0,
 };
+export const UNTIMED: Case = {
+  ...{ transactions: 10_000, hasRegisters: true, consistency: 'snapshot-isolation' },
+  ...{ lag: 0, isUntimed: true, goalMs: 5000 },
+};
 const CASES: readonly Case[] = [
   { ...LISTS, transactions: 10_000 },
   LISTS,
@@ -30,10 +34,7 @@ const CASES: readonly Case[] = [
   { ...LISTS, lag: 30, consistency: 'serializable' },
   { ...LISTS, lag: 30, consistency: 'snapshot-isolation' },
   { ...LISTS, hasRegisters: true },
-  {
-    ...{ transactions: 10_000, hasRegisters: true, consistency: 'snapshot-isolation' },
-    ...{ lag: 0, isUntimed: true, goalMs: 5000 },
-  },
+  UNTIMED,
 ];
 
 /**
@@ -42,13 +43,8 @@ const CASES: readonly Case[] = [
  */
 export async function benchTransactions(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
-  const script = fileURLToPath(new URL('measure.js', import.meta.url));
-  const rows = CASES.filter(({ transactions }) => !isQuick || transactions < 1e6).map((one) => {
-    const text = execFileSync(process.execPath, [script, JSON.stringify(one)], {
-      encoding: 'utf8',
-    });
-    return { ...one, ...(JSON.parse(text) as Measured) };
-  });
+  const cases = CASES.filter(({ transactions }) => !isQuick || transactions < 1e6);
+  const rows = cases.map((one) => ({ ...one, ...measureTransactions(one) }));
   const body = [HEAD, HEAD.map(() => '---'), ...rows.map(cellsOf)]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n');
@@ -67,6 +63,13 @@ different speeds, and a transaction has 15 operations on 10,000 keys. Times are 
 history in memory, with the replay of its order. Reading a file does not count. The first check of a process
 includes compiling the checker; the rate is that of later checks. A goal is for the first check; a million should also fit into 1 GB.`,
   });
+}
+
+/** Checks the history of a case in a process of its own. */
+export function measureTransactions(one: Case): Measured {
+  const script = fileURLToPath(new URL('measure.js', import.meta.url));
+  const args = [script, JSON.stringify(one)];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as Measured;
 }
 
 function cellsOf(row: Case & Measured): readonly string[] {
