@@ -19,8 +19,8 @@ const PROFILES = {
   states:
     'Most of the time goes into copying and comparing states, which is how a model that changes its state is caught, and into collecting these copies.',
   reading:
-    'No function dominates: the time is spread over parsing, interpreting fields and collecting garbage.',
-  etcd: 'No function dominates: the time is spread over the search, its setup and verifying the result.',
+    'V8 parses JSON natively, while EDN is parsed in JavaScript, which takes about 40 % of the time for reading. The rest is spread over naming the fields, splitting the tuples and pairing the events.',
+  etcd: 'These logs are short, and the search itself is under a third of the time. The rest is spread over validating the operations, preparing the search, and verifying the result.',
 };
 
 interface Row {
