@@ -76,6 +76,7 @@ export function claimRow(claim: Claim, nights: readonly StoredNight[], from: str
   return {
     name: claim.name,
     ...(claim.consistency && { consistency: claim.consistency }),
+    ...(claim.guarantee && { guarantee: claim.guarantee }),
     isViolationExpected: claim.expect === 'violation',
     state,
     before: before.length === 0 ? null : statusOf(claim, before).state,

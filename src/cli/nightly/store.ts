@@ -48,7 +48,7 @@ export async function readStore(path?: string): Promise<ClaimedStore> {
 /** The command that repeats a run of a night. */
 export function repeatCommand(
   { path, definition }: Pick<ClaimedStore, 'path' | 'definition'>,
-  { settings, faults, scenario, consistency }: Claim,
+  { settings, faults, scenario, consistency, workload }: Claim,
   { cluster, seed, durationMs }: Job,
 ): string {
   const set = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
@@ -59,6 +59,7 @@ export function repeatCommand(
   const args = {
     ...target,
     consistency,
+    workload,
     faults: faults && (faults.join() || 'none'),
     scenario,
     duration: durationMs % 1000 === 0 ? `${durationMs / 1000}s` : `${durationMs}ms`,

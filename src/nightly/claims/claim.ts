@@ -11,6 +11,10 @@ export interface Claim {
    * If there is one, the claim is about transactions, which must be this instead of linearizable.
    */
   readonly consistency?: Consistency;
+  /** What the clients of its runs do. Default: the store's usual workloads. */
+  readonly workload?: string;
+  /** What its workload checks instead of linearizability. */
+  readonly guarantee?: string;
   /** Kinds of fault in each run. Default: drawn from the seed. */
   readonly faults?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
@@ -72,11 +76,12 @@ export function nameOnOneLine(name: string): string {
  * What the runs of a claim have in common. Evidence from other settings or faults does not count,
  * so a claim that was edited starts again.
  */
-export function conditionsOf({ settings, faults, scenario, consistency }: Claim): string {
+export function conditionsOf({ settings, faults, scenario, consistency, workload }: Claim): string {
   return JSON.stringify({
     settings,
     faults,
     scenario: scenario?.split(/[/\\]/).at(-1),
     consistency,
+    workload,
   });
 }

@@ -11,6 +11,7 @@ const EXPECTED = {
   name: 'what is claimed to be linearizable, such as: Linearizable reads',
   set: 'settings of the store, such as { reads: linearizable }',
   consistency: `one of ${CONSISTENCIES.join(', ')}`,
+  workload: 'a workload, such as set-full',
   faults: 'a list of faults, such as [partition, crash]',
   scenario: 'a scenario, such as leader-crash',
   expect: 'linearizable or violation',
@@ -29,7 +30,16 @@ const evidence: z.ZodType<ClaimEntry['evidence']> = z.strictObject(
   },
   EXPECTED.evidence,
 );
-const CLAIM_KEYS = ['name', 'set', 'faults', 'scenario', 'expect', 'evidence', 'consistency'];
+const CLAIM_KEYS = [
+  'name',
+  'set',
+  'faults',
+  'scenario',
+  'expect',
+  'evidence',
+  'consistency',
+  'workload',
+];
 const EVIDENCE_KEYS = ['operations', 'time', 'faults'];
 
 /** A claim as it is written in the file. */
@@ -38,6 +48,7 @@ export interface ClaimEntry {
   readonly set?: Settings | undefined;
   readonly faults?: readonly string[] | undefined;
   readonly consistency?: Consistency | undefined;
+  readonly workload?: string | undefined;
   readonly scenario?: string | undefined;
   readonly expect?: 'linearizable' | 'violation' | undefined;
   readonly evidence?:
@@ -55,6 +66,7 @@ const claim: z.ZodType<ClaimEntry> = z.strictObject(
     set: z.record(z.string(), z.json(), EXPECTED.set).optional(),
     faults: z.array(z.string(EXPECTED.faults), EXPECTED.faults).optional(),
     consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
+    workload: z.string(EXPECTED.workload).optional(),
     scenario: z.string(EXPECTED.scenario).optional(),
     expect: z.enum(['linearizable', 'violation'], EXPECTED.expect).optional(),
     evidence: evidence.optional(),

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
-import { fitClaims, readClaims } from './read-claims.ts';
+import { fitClaims, optionsOf, readClaims } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -42,6 +42,17 @@ function errorOf(text: string): string {
 }
 
 describe('claims', () => {
+  it('can choose a workload, and then claim its guarantee', () => {
+    const text =
+      'claims:\n  - name: Nothing is lost\n    workload: set-full\n    expect: violation\n';
+    const [claim = DEFAULT_CLAIM] = read(text);
+    expect(claim.guarantee).toBe('no element is lost, made up or duplicated');
+    expect(optionsOf(claim)).toEqual({ settings: {}, workload: 'set-full' });
+    expect(errorOf(text.replace('set-full', 'kafka'))).toMatch(
+      /^splitbrain.yaml:3.*does not support 'kafka'/,
+    );
+  });
+
   it('are read with their settings, faults and evidence', () => {
     expect(read(GOOD)[0]).toEqual({
       name: 'Reads by lease',

@@ -11,7 +11,7 @@ import { possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
-import { planRun, type RunOptions } from '../../run/plan/plan.ts';
+import { describeGuarantee, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
   type Claim,
   DEFAULT_CLAIM,
@@ -34,7 +34,12 @@ export function readClaims(file: string, system: System): readonly Claim[] {
   const yaml = new YamlFile(file);
   const { claims } = (asWritten(yaml, TEXT_KEYS) ?? {}) as { readonly claims?: unknown };
   const promised = system.consistency;
-  if (claims === undefined && promised === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
+  if (claims === undefined && promised === undefined) {
+    const guarantee = describeGuarantee(system.workloads[0] ?? 'register');
+    if (guarantee === undefined) return [DEFAULT_CLAIM, PLANTED_BUG];
+    const name = guarantee.charAt(0).toUpperCase() + guarantee.slice(1);
+    return [{ ...DEFAULT_CLAIM, name, guarantee }, PLANTED_BUG];
+  }
   const entries =
     claims === undefined && promised !== undefined
       ? [{ name: `Transactions are ${ADJECTIVES[promised]}` }]
@@ -48,6 +53,9 @@ export function readClaims(file: string, system: System): readonly Claim[] {
     return claimOf(entry, system, yaml, index);
   });
   if (read.some(({ expect }) => expect === 'violation')) return read;
+  // A client that can only transact cannot run the usual workload.
+  if (read.some(({ workload }) => workload === 'bank'))
+    return [...read, { ...PLANTED_BUG, workload: 'bank' }];
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
   // Weaker promises allow old values.
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
@@ -90,17 +98,20 @@ export function optionsOf({
   scenario,
   expect,
   consistency,
+  workload,
+  guarantee,
 }: Claim): Pick<
   RunOptions,
-  'settings' | 'consistency' | 'faults' | 'scenario' | 'stopOnViolation'
+  'settings' | 'consistency' | 'workload' | 'faults' | 'scenario' | 'stopOnViolation'
 > {
   return {
     settings,
     ...(consistency && { consistency }),
+    ...(workload && { workload }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario }),
-    // One expected violation is enough.
-    ...(expect === 'violation' ? { stopOnViolation: true } : {}),
+    // One expected violation is enough. A guarantee is checked only at the end.
+    ...(expect === 'violation' && guarantee === undefined ? { stopOnViolation: true } : {}),
   };
 }
 
@@ -115,8 +126,20 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     }
   };
   const { name, set: settings = {}, expect = 'linearizable', scenario } = entry;
-  const { consistency = system.consistency } = entry;
-  at(['consistency'], () => consistency && planRun({ seed: 1, system, consistency, faults: [] }));
+  const { workload } = entry;
+  const plan = (options: Partial<RunOptions>) =>
+    planRun({
+      ...options,
+      seed: 1,
+      system,
+      faults: [],
+      ...(workload !== undefined && { workload }),
+    }).config;
+  const usual =
+    workload === undefined ? system.consistency : at(['workload'], () => plan({})).consistency;
+  const { consistency = usual } = entry;
+  at(['consistency'], () => consistency && plan({ consistency }));
+  const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register');
   const possible = possibleFaults(system).filter(
     (kind) => kind !== 'partition' || system.nodeCount !== 1,
   );
@@ -126,6 +149,8 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     settings,
     expect,
     ...(consistency && { consistency }),
+    ...(workload && { workload }),
+    ...(guarantee && { guarantee }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
     evidence: at(['evidence'], () => evidenceOf(entry, faults ?? possible)),

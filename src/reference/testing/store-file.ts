@@ -38,6 +38,8 @@ const CLAIM = {
   set: 'Settings of the store, as in `run --set`: `{ reads: linearizable }`.',
   consistency:
     "Makes it a claim about [transactions](../check-transactions.md), such as `serializable`. Default: the store's `consistency`, if it has one",
+  workload:
+    "What the clients do, such as [`set-full` or `bank`](../models.md#promises-that-are-weaker-than-linearizability). The claim is then about what this workload checks. Default: the store's usual workloads",
   faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',
   scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',
   evidence: 'The [evidence](#evidence) that the claim needs before it counts as upheld.',

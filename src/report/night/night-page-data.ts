@@ -10,6 +10,8 @@ export interface ClaimRow {
   readonly name: string;
   /** Only if it is about transactions. */
   readonly consistency?: Consistency;
+  /** Only if its workload checks something other than linearizability. */
+  readonly guarantee?: string;
   /** Whether the store is known to violate it. Then `refuted` is the expected state. */
   readonly isViolationExpected: boolean;
   readonly state: ClaimState;

@@ -27,6 +27,7 @@ export function tallyText(claims: readonly ClaimRow[]): string {
 
 /** What all claims say that the store is, in a word or two. */
 export function promiseIn(claims: readonly ClaimRow[]): string {
+  if (claims.some(({ guarantee }) => guarantee !== undefined)) return 'consistent';
   const promises = claims.filter((claim) => !claim.isViolationExpected).map(promiseOf);
   return new Set(promises).size > 1 ? 'consistent' : (promises[0] ?? promiseOf(claims[0] ?? null));
 }

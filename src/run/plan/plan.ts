@@ -255,6 +255,11 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
   );
 }
 
+/** What a workload checks instead of linearizability: `all ids are unique`. */
+export function describeGuarantee(workload: string): string | undefined {
+  return workloadByName(workload).guarantee?.describe;
+}
+
 function hasTransactions(workload: string): boolean {
   return workloadByName(workload).writes.includes(TXN);
 }

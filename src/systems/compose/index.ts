@@ -1,5 +1,5 @@
 import { join, relative } from 'node:path';
-import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
+import { workloadByName } from '../../../workloads/index.ts';
 import { forReader } from '../../base/command-line.ts';
 import { commitOf } from '../../base/commit.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -40,7 +40,15 @@ export async function loadComposeSystem(path: string): Promise<System> {
     nodeCount: definition.nodes.length,
     nodeNames: definition.nodes,
     workloads: [definition.consistency === undefined ? 'register' : 'transactions'],
-    workloadsOnRequest: ['register', 'counter', 'lock', 'transactions'],
+    workloadsOnRequest: [
+      'register',
+      'counter',
+      'lock',
+      'set-full',
+      'unordered-queue',
+      'transactions',
+      'bank',
+    ],
     consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
@@ -87,7 +95,7 @@ class WritableCluster extends ComposeCluster {
     this.#raftEvent = raftEvent;
     this.#definition = definition;
     this.#settings = config.settings;
-    this.#transacts = hasTransactions(config.workload);
+    this.#transacts = workloadByName(config.workload ?? 'register').needs === 'transact';
   }
 
   override async start(): Promise<void> {

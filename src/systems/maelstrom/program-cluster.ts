@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import type { Scheduler, Skew } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { ProgramError } from '../../base/errors.ts';
@@ -21,7 +20,7 @@ import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
 import { BoundedFile } from './node-log.ts';
-import { usesKeys } from './operations.ts';
+import { usesKeys, usesLists } from './operations.ts';
 import { usesLinks, waitForFirstWrite } from './probes.ts';
 import { ClusterNodes, type NodesConfig, type ProgramRuntime } from './program-cluster-nodes.ts';
 import { listNodeNames } from './program-definition.ts';
@@ -254,7 +253,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   /** A key-value store is ready when it accepts a write. Nobody can tell for others. */
   async #waitUntilReady(programs: readonly ProgramNode[]): Promise<string | null> {
     const { workload, electionTimeoutMs } = this.#config;
-    const hasWrites = usesKeys(workload) || hasTransactions(workload);
+    const hasWrites = usesKeys(workload) || usesLists(workload);
     return hasWrites
       ? await waitForFirstWrite(programs, workload, this.clock, electionTimeoutMs)
       : null;

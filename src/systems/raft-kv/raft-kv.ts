@@ -96,6 +96,7 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
     ...(cluster === 'sim' && { messageTypes: MESSAGE_TYPES }),
     evidence: EVIDENCE,
     workloads: WORKLOADS,
+    workloadsOnRequest: ['set-full', 'unordered-queue'],
     impossibleErrors: IMPOSSIBLE_ERRORS,
     electionTimeoutMs: timing.electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS[cluster],
