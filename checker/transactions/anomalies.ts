@@ -38,6 +38,14 @@ export interface Cycle {
 
 export type Finding = WrongRead | Cycle;
 
+/**
+ * Chooses the cycle to show from those of a proof: the first in which a read misses a write. The
+ * others only show that their supposed order of writes is wrong.
+ */
+export function chooseCycle(cycles: readonly (readonly Edge[])[]): readonly Edge[] {
+  return cycles.find((cycle) => cycle.some(({ kind }) => kind === 'rw')) ?? cycles[0] ?? [];
+}
+
 /** What each anomaly means for an application. Codes like G1a are from Adya's thesis (1999). */
 export const READ_ANOMALIES = {
   'aborted read (G1a)':

@@ -1,4 +1,4 @@
-import type { Cycle, Edge } from '../anomalies.ts';
+import { type Cycle, chooseCycle, type Edge } from '../anomalies.ts';
 import type { Chain } from '../graph/dependencies.ts';
 import { type Graph, RW, WW } from '../graph/graph.ts';
 import { type Components, findComponents, Paths } from '../graph/paths.ts';
@@ -59,12 +59,11 @@ export class Saturation {
    */
   prove({ edges, support }: Cycle): Cycle {
     const needed = new Set<Inference>();
-    const all: Edge[] = [];
+    const cycles = [edges];
     const use = (cycle: readonly Edge[]) => {
       for (const edge of cycle) {
         const inference = this.#inferences[(edge.index ?? -1) - this.#firstEdge];
         if (inference !== undefined) needed.add(inference);
-        all.push(edge);
       }
     };
     use([...edges, ...support]);
@@ -73,9 +72,11 @@ export class Saturation {
     for (const inference of this.#inferences.toReversed()) {
       if (!needed.delete(inference)) continue;
       this.#graph.truncate(inference.knownEdges);
-      use(this.#refuteOpposite(inference, paths));
+      const cycle = this.#refuteOpposite(inference, paths);
+      cycles.push(cycle);
+      use(cycle);
     }
-    return { edges, support: all };
+    return { edges: chooseCycle(cycles), support: [...support, ...cycles.flat()] };
   }
 
   #orderChains(chains: readonly Chain[], reaches: Reaches, knownEdges: number): void {

@@ -1,4 +1,4 @@
-import type { Cycle, Edge } from '../anomalies.ts';
+import { type Cycle, chooseCycle, type Edge } from '../anomalies.ts';
 import type { Chain } from '../graph/dependencies.ts';
 import { type Graph, RW, WW } from '../graph/graph.ts';
 import type { NodeOrder } from './node-order.ts';
@@ -190,12 +190,13 @@ export class WriteOrders {
 
   /**
    * Builds the violation after both "A before B" and "B before A" led to a cycle, where A and B are
-   * runs of writes. The result shows the cycle that was found first, which is easier to follow.
+   * runs of writes. The result prefers the cycle that was found first, which is easier to follow.
    */
   #buildProof(last: Conflict): Cycle {
     const conflicts = new Set([last]);
     for (const { reasons } of conflicts) for (const reason of reasons) conflicts.add(reason);
     const { edges } = this.#choices.at(-1)?.reason ?? last;
-    return { edges, support: [...conflicts].flatMap((conflict) => conflict.edges) };
+    const cycles = [...conflicts].map((conflict) => conflict.edges);
+    return { edges: chooseCycle([edges, ...cycles]), support: cycles.flat() };
   }
 }
