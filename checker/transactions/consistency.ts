@@ -65,6 +65,11 @@ export function listLevels(areSingleOperations: boolean): readonly Consistency[]
     : CONSISTENCIES.filter((level) => level !== 'sequential');
 }
 
+/** True for the levels that a store without transactions can promise in a run. */
+export function isForSingleOperations(consistency: string | undefined): boolean {
+  return consistency === 'sequential' || consistency === 'causal';
+}
+
 /** True if every history that satisfies `consistency` also satisfies `other`. */
 export function implies(consistency: Consistency, other: Consistency): boolean {
   const [one, two] = [RULES[consistency], RULES[other]];

@@ -81,7 +81,7 @@ const COMMON: Readonly<Record<Exclude<keyof CommonArguments, keyof StoreArgument
     requiresArg: true,
     choices: CONSISTENCIES,
     defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
-    describe: `Check this instead of linearizability: ${CONSISTENCIES.join(', ')}`,
+    describe: `Check this instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
   },
   concurrency: {
     type: 'number',

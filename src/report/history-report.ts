@@ -23,7 +23,7 @@ import { count, countNoun, durationOfMs, moment } from './format.ts';
 import { h } from './html.ts';
 import { renderPage } from './page.ts';
 import { advice } from './sections/advice.ts';
-import { anomalyFigure } from './sections/cycle.ts';
+import { anomalyFigure, otherAnomaliesSection } from './sections/cycle.ts';
 import { pageHeadline } from './sections/headline.ts';
 import { command, facts, section } from './sections/parts.ts';
 import { historyTimeline } from './sections/timeline.ts';
@@ -131,6 +131,7 @@ export function renderReport(
         ]),
         violationSection(verdict, violation, { nodeLogs: [], messages: [] }, { areEvents }),
         stuck && unexplainedSection(stuck, { areEvents }),
+        otherAnomaliesSection(result, operations),
         data !== null && historyTimeline(data),
         section(
           'check',

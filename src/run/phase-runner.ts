@@ -1,3 +1,4 @@
+import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
 import { workloadByName } from '../../workloads/index.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
@@ -85,7 +86,8 @@ export class PhaseRunner {
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });
     this.#steering = steering;
     const shared = { cluster, workload, generator, recorder, concurrency };
-    this.#context = { ...shared, operationTimeoutMs, steering };
+    const hasSessions = isForSingleOperations(config.consistency);
+    this.#context = { ...shared, operationTimeoutMs, steering, hasSessions };
     this.#clients = Array.from(
       { length: concurrency },
       (_, i) => new Client(this.#context, i, random.fork(`worker ${i}`)),

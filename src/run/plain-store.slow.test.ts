@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { HarnessError } from '../base/errors.ts';
+import { withPlantedBug } from '../nightly/runs/planted-bug.ts';
 import { writeReport } from '../report/write.ts';
 import { findBundledStore } from '../systems/index.ts';
 import { readRecords } from './records/run-records.ts';
@@ -34,6 +35,26 @@ describe('a store that reports nothing about itself', () => {
   it('is a violation if clients get wrong answers (seed 1)', async () => {
     const { verdict } = await run({ seed: 1, system, settings: { reads: 'stale' } });
     expect(verdict.sentence).toMatch(/^violation: not linearizable/);
+  });
+});
+
+describe('a store that claims sequential consistency', () => {
+  const system = plainStore({ abilities: ABILITIES, evidence: [] });
+  const options = { seed: 1, faults: FAULTS, consistency: 'sequential', durationMs: 20_000 };
+
+  it('is valid, and an error ends a session (seed 1)', async () => {
+    const { folder, verdict } = await run({ ...options, system });
+    expect(verdict.sentence).toMatch(/^valid: .* operations on .* are sequentially consistent/);
+    const { history } = await readRecords(folder, findBundledStore);
+    const errors = history.filter(({ type, error }) => type === 'fail' && error !== 'mismatch');
+    expect(errors).not.toEqual([]);
+    for (const { index, process } of errors)
+      expect(history.findLast((event) => event.process === process)?.index).toBe(index);
+  });
+
+  it('is a violation if clients go back to old values (seed 1)', async () => {
+    const { verdict } = await run({ ...options, system: withPlantedBug(system) });
+    expect(verdict.sentence).toMatch(/^violation: not sequentially consistent/);
   });
 });
 

@@ -28,7 +28,7 @@ const EXPECTED = {
   name: 'a name of letters, digits, dots and dashes, such as etcd',
   electionTimeout:
     'how long nodes wait before they replace a leader that is gone, from 50ms to 60s, such as 1s',
-  consistency: `what its transactions are, one of ${CONSISTENCIES.join(', ')}`,
+  consistency: `what it promises instead of linearizability, one of ${CONSISTENCIES.join(', ')}`,
   settings: 'a list of values for each setting, such as reads: [linearizable, serializable]',
 } as const;
 

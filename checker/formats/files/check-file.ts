@@ -2,6 +2,7 @@ import { checkGuarantee } from '../../guarantees/check-guarantee.ts';
 import { isOfGuarantee } from '../../guarantees/result.ts';
 import { areSteps, isTransaction } from '../../history/steps.ts';
 import type { CheckResult, Paired } from '../../index.ts';
+import { isForSingleOperations, RULES } from '../../transactions/consistency.ts';
 import { isOfTransactions } from '../../transactions/result.ts';
 import { checkWithWorkers } from '../../workers/check-with-workers.ts';
 import { appendArgument, STANDARD_INPUT } from '../bytes/standard-input.ts';
@@ -112,6 +113,10 @@ export async function checkParts(
   const notes = mergeNotes(parts.map((part) => part.notes));
   const mergeAndCheck = async (files: readonly FilePart[]) => {
     refuseMissingFields(files);
+    if (first.format === 'steps' && settings.initialValue !== undefined)
+      throw new ArgumentError(
+        '--initial-value: in this format, every key starts as 0. Leave it out',
+      );
     const { history, locate } = files.length === 1 ? (files[0] ?? first) : mergeFiles(files);
     const checked = await locateErrors(locate, () => checkHistory(history, first.file, settings));
     return { history, locate, ...checked };
@@ -133,7 +138,7 @@ export async function checkParts(
     return (await mergeAndCheck(reread)).result.verdict;
   };
   const counter = new EvidenceCounter(result.model, settings);
-  const needsOrder = !isOfTransactions(result) || result.consistency === 'strict-serializable';
+  const needsOrder = !isOfTransactions(result) || RULES[result.consistency].order === 'real time';
   const evidence = counter.countHistory(history, needsOrder && !isOfGuarantee(result));
   const detected = parts.find(({ times }) => times.detected !== null)?.times.detected ?? null;
   const hasTimes = history.clock === 'time';
@@ -180,7 +185,8 @@ async function checkHistory(
   const { model, consistency, timeLimitMs, memoryLimitBytes, maxLatenessMs } = settings;
   const isRequested = consistency !== undefined || model === RW_REGISTER;
   const isPossible = model === undefined || model === 'list-append';
-  if (isRequested || (isPossible && hasTransactions(history))) {
+  const isRecorded = model === undefined && isForSingleOperations(settings.findConsistency?.(file));
+  if (isRequested || isRecorded || (isPossible && hasTransactions(history))) {
     if (maxLatenessMs !== undefined) throw new ArgumentError(LATENESS_NEEDS_MODEL);
     const { analyzeTransactions } = await import('../../transactions/check-transactions.ts');
     const level = chooseConsistency(file, settings);

@@ -32,7 +32,7 @@ export interface CheckFilesOptions extends HistoryFileOptions {
    * `cas-register`, unless the history has transactions.
    */
   readonly model?: string;
-  /** The consistency that transactions must have. Default: `strict-serializable`. */
+  /** The consistency to check. Default: `strict-serializable` for transactions, or else linearizability. */
   readonly consistency?: Consistency | 'all';
   /**
    * The initial value of every object. For `bank`, the total of all accounts. Default: the model's
@@ -152,9 +152,9 @@ export function chooseConsistency(file: string, settings: CheckSettings): Consis
       `${flag} is not for transactions. Pass one --initial-value for all keys, or begin the history with a transaction that writes each key`,
     );
   }
-  if (model !== RW_REGISTER && model !== 'list-append') {
+  if (![RW_REGISTER, 'list-append', 'register', DEFAULT_MODEL].includes(model)) {
     throw new ArgumentError(
-      `--consistency is for transactions; leave it out, or leave out --model ${model}`,
+      `--consistency is for transactions and registers; leave it out, or leave out --model ${model}`,
     );
   }
   return consistency ?? settings.findConsistency?.(file) ?? DEFAULT_CONSISTENCY;

@@ -41,6 +41,8 @@ test('the page draws the cycle, and keys stay text', async () => {
   expect(html.match(/class="edge"/g)).toHaveLength(2);
   expect(html).toContain('<mark>append 2 to &lt;i></mark>');
   expect(html).not.toContain('<i>');
+  expect(html).toContain('part of the cycle');
+  expect(html).not.toContain('no order of the operations explains this');
 });
 
 test.each([
@@ -78,7 +80,9 @@ test('reads and writes that are not linearizable get the strongest level that ho
   expect(exitCode).toBe(1);
   expect(stdout).toContain('strongest that holds: sequential\n  weakest that fails: linearizable');
   expect(readFileSync(page, 'utf8')).toContain('<mark>write 1</mark>');
-  expect((await check(text, '--consistency', 'sequential')).exitCode).toBe(0);
+  expect((await check(text, '--consistency', 'sequential', '--model', 'register')).exitCode).toBe(
+    0,
+  );
 });
 
 test.each([

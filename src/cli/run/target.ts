@@ -1,4 +1,5 @@
 import type { Options } from 'yargs';
+import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import type { CommandStyle } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
@@ -62,7 +63,9 @@ export interface Target {
 export async function chooseTarget(
   given: TargetArguments & StoreArguments & Pick<RunNeeds, 'workload' | 'consistency'>,
 ): Promise<Target> {
-  const args = { ...given, workload: given.workload ?? (given.consistency && transactions.name) };
+  const { consistency } = given;
+  const implied = isForSingleOperations(consistency) ? undefined : consistency && transactions.name;
+  const args = { ...given, workload: given.workload ?? implied };
   if (args.node !== undefined) return { system: await loadNode(args.node, args), settings: {} };
   if (args.latency !== undefined) {
     throw new UsageError(

@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { ADJECTIVES } from '../../../checker/transactions/consistency.ts';
+import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
@@ -40,9 +40,10 @@ export function readClaims(file: string, system: System): readonly Claim[] {
     const name = guarantee.charAt(0).toUpperCase() + guarantee.slice(1);
     return [{ ...DEFAULT_CLAIM, name, guarantee }, PLANTED_BUG];
   }
+  const subject = isForSingleOperations(promised) ? 'Reads and writes' : 'Transactions';
   const entries =
     claims === undefined && promised !== undefined
-      ? [{ name: `Transactions are ${ADJECTIVES[promised]}` }]
+      ? [{ name: `${subject} are ${ADJECTIVES[promised]}` }]
       : parseClaims(yaml, claims);
   const read = entries.map((entry, index) => {
     const isRepeated = entries.findIndex(({ name }) => name === entry.name) < index;
@@ -57,7 +58,9 @@ export function readClaims(file: string, system: System): readonly Claim[] {
   if (read.some(({ workload }) => workload === 'bank'))
     return [...read, { ...PLANTED_BUG, workload: 'bank' }];
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
-  // Weaker promises allow old values.
+  // Old values break the order of a session. The weaker promises of transactions allow them.
+  const { consistency } = read.find((one) => isForSingleOperations(one.consistency)) ?? {};
+  if (consistency !== undefined) return [...read, { ...PLANTED_BUG, consistency }];
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
 }
 

@@ -8,7 +8,7 @@ const SHARED = {
   settings:
     'The [modes of the store](../test-your-store.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
   consistency:
-    'The [consistency](../check-transactions.md#consistencies) that its transactions promise, such as `serializable`. Clients then run transactions.',
+    'The [consistency](../check-transactions.md#consistencies) that it promises, such as `serializable`. Clients then run transactions, except with `sequential` and `causal`.',
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
 };
 
@@ -37,7 +37,7 @@ const CLAIM = {
   name: 'What you claim, in your own words.',
   set: 'Settings of the store, as in `run --set`: `{ reads: linearizable }`.',
   consistency:
-    "Makes it a claim about [transactions](../check-transactions.md), such as `serializable`. Default: the store's `consistency`, if it has one",
+    "The [consistency](../check-transactions.md#consistencies) that it claims instead of linearizability, such as `serializable` or `sequential`. Default: the store's `consistency`, if it has one",
   workload:
     "What the clients do, such as [`set-full` or `bank`](../models.md#promises-that-are-weaker-than-linearizability). The claim is then about what this workload checks. Default: the store's usual workloads",
   faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',

@@ -121,7 +121,12 @@ export function pageDataOf(
   const keys = new Names();
   const functions = new Names();
   const errors = new Names();
-  const violating = new Set(counterexamples.map((each) => each.violatingOperation));
+  const violating = new Set(
+    counterexamples.flatMap(({ violatingOperation, anomaly }) => [
+      violatingOperation,
+      ...(anomaly?.cycle.map(({ from }) => from) ?? []),
+    ]),
+  );
   const shown = new Set([...violating, ...(violation?.related ?? []).map(indexOf)]);
   const columnOf = new Map<number, number>();
   for (const [column, { index }] of operations.entries()) {
@@ -184,10 +189,14 @@ function violationData(
   const at = columnOf.get(operation.index) ?? -1;
   const columnsOf = (chosen: typeof related) =>
     chosen.flatMap((one) => columnOf.get(one.operation.index) ?? []);
-  const others = related.filter(({ relation }) => relation !== 'violating');
+  const others = related.filter((one) => one.operation !== operation);
+  const cycle = related.filter(({ relation }) => relation === 'cycle');
   return {
     operation: at,
     key: key[at] ?? -1,
+    ...(cycle.length > 0 && {
+      label: `a cycle of ${cycle.map((one) => `T${indexOf(one)}`).join(', ')}`,
+    }),
     writers: columnsOf(others.filter(({ relation }) => relation === 'writer')),
     conflicting: columnsOf(others.filter(({ isConflicting }) => isConflicting)),
   };

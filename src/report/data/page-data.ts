@@ -80,6 +80,8 @@ export interface PageData {
   readonly violation: {
     readonly operation: number;
     readonly key: number;
+    /** What the timeline calls the violation, if no single operation is to blame. */
+    readonly label?: string;
     /** The operations that wrote the value which the violating operation read. */
     readonly writers: readonly number[];
     /** The other operations of the contradiction. */

@@ -15,10 +15,12 @@ const MAX_WINDOW_NS = 5e9;
 /**
  * How an operation relates to the violating one. `writer`: it wrote the value that was read.
  * `origin`: it wrote the value that the writer, a cas, expected. `replacer`: it replaced the value
- * that was read before the violating operation was called.
+ * that was read before the violating operation was called. `cycle`: it is one of the transactions
+ * of a cycle, none of which is more to blame than the others.
  */
 export type Relation =
   | 'violating'
+  | 'cycle'
   | 'writer'
   | 'origin'
   | 'replacer'
@@ -60,7 +62,7 @@ export function readValue({ f, input, output }: ReportedOperation): Json | undef
 function isWriterFor(op: ReportedOperation, violating: ReportedOperation): boolean {
   const read = readValue(violating);
   const value = writtenValue(op);
-  if (op === violating || value === undefined) return false;
+  if (op === violating || op.key !== violating.key || value === undefined) return false;
   if (read === undefined || read === null) return false;
   return JSON.stringify(value) === JSON.stringify(read);
 }
@@ -79,7 +81,9 @@ function relationOf(
   if (writer?.f === 'cas' && isWriterFor(op, writer)) return 'origin';
   if (endOf(op) < violating.startNs) {
     const isLater = writer !== undefined && op.startNs > endOf(writer);
-    return isLater && op.outcome === 'ok' && !isRead(op.f) ? 'replacer' : 'before';
+    return isLater && op.key === violating.key && op.outcome === 'ok' && !isRead(op.f)
+      ? 'replacer'
+      : 'before';
   }
   return op.startNs > endOf(violating) ? 'after' : 'concurrent';
 }
@@ -153,8 +157,9 @@ export function violationOf(
 ): Violation | null {
   const operation = operations.find((op) => op.index === counterexample?.violatingOperation);
   if (!counterexample || !operation) return null;
-  const sameKey = operations.filter((op) => op.key === operation.key);
   const conflicting = conflictingIn(counterexample);
+  const inCycle = new Set(counterexample.anomaly?.cycle.map(({ from }) => from));
+  const sameKey = operations.filter((op) => op.key === operation.key || conflicting.has(op.index));
   const related = chooseRelated(sameKey, operation, conflicting);
   const writer = related.find((op) => isWriterFor(op, operation));
   const [fromNs, toNs] = windowOf(related, operation, conflicting);
@@ -162,7 +167,7 @@ export function violationOf(
     operation,
     related: related.map((op) => ({
       operation: op,
-      relation: relationOf(op, operation, writer),
+      relation: inCycle.has(op.index) ? 'cycle' : relationOf(op, operation, writer),
       isConflicting: conflicting.has(op.index),
     })),
     fromNs,

@@ -1,8 +1,11 @@
 import { keyText } from '../../../checker/history/text.ts';
-import type { Anomaly } from '../../../checker/index.ts';
+import type { Anomaly, CheckResult } from '../../../checker/index.ts';
+import { isOfTransactions } from '../../../checker/transactions/result.ts';
+import { promiseOf } from '../../run/findings/check-summary.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import { operationText, stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { details, section } from './parts.ts';
 
 /**
  * What an anomaly means, and its cycle: a box for each transaction, and arrows that lead back to
@@ -35,6 +38,26 @@ export function anomalyFigure(
         ]),
       ]),
   ];
+}
+
+/** After a check of all consistencies: an example of each further kind of anomaly. */
+export function otherAnomaliesSection(
+  result: CheckResult,
+  operations: readonly ReportedOperation[],
+): Html {
+  if (!isOfTransactions(result)) return null;
+  const { anomalies = [], anomaly, model } = result;
+  const examples = anomalies
+    .filter(({ name }) => name !== anomaly?.name)
+    .map((one) =>
+      details(
+        `Not ${promiseOf({ consistency: one.consistency, model })}: ${one.name}`,
+        anomalyFigure(one, operations),
+        // The figure has one sentence for each arrow.
+        one.sentences.length !== one.cycle.length && h('p', null, one.sentences.join(' ')),
+      ),
+    );
+  return examples.length > 0 && section('anomalies', 'Other anomalies', examples);
 }
 
 /** @param marked the positions of the steps that cause the arrows to and from this transaction */

@@ -48,7 +48,7 @@ function meaningOf(file: VerdictFile): string {
   switch (verdict) {
     case 'valid':
       if (check?.consistency !== undefined)
-        return 'In this run, the store kept its promise about transactions.';
+        return 'In this run, the store kept the consistency that it promises.';
       return check?.guarantee === undefined
         ? 'In this run, the store behaved like a single correct copy of the data.'
         : 'In this run, the nodes did what this workload asks for.';

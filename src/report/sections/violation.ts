@@ -29,6 +29,8 @@ function relationText(
       return claim === 'no order'
         ? `no order of the operations explains this ${violating.f}`
         : `no order was found that explains this ${violating.f}`;
+    case 'cycle':
+      return 'part of the cycle';
     case 'writer':
       return `${wrote} the value that was read`;
     case 'origin':
@@ -82,11 +84,12 @@ function lengthText(ns: number, { areEvents = false }: Names): string {
 
 function cellsOf(related: RelatedOperation, violating: ReportedOperation, names: Wording): Html[] {
   const { operation: op } = related;
+  const key = op.key === violating.key ? '' : `${op.key}: `;
   return [
     moment(op.startNs, names.areEvents),
     op.endNs === null ? 'no answer' : lengthText(op.endNs - op.startNs, names),
     op.process,
-    h('code', null, operationText(op)),
+    h('code', null, key + operationText(op)),
     h('span', { class: `outcome ${styleOf(op)}` }, outcomeText(op)),
     op.node === null ? '' : nodeName(op.node, names.nodeNames),
     relationText(related, violating, names),
@@ -94,14 +97,21 @@ function cellsOf(related: RelatedOperation, violating: ReportedOperation, names:
 }
 
 function classOf({ relation }: RelatedOperation): string | undefined {
+  if (relation === 'cycle') return 'violating';
   return relation === 'violating' || relation === 'writer' ? relation : undefined;
+}
+
+/** Names the key of some operations, if they all have the same. */
+function describeKey(related: readonly RelatedOperation[]): string {
+  const [key = null, ...others] = new Set(related.map(({ operation }) => operation.key));
+  return key === null || others.length > 0 ? '' : ` on key ${key}`;
 }
 
 /** The few operations that contradict each other; nothing if they are too many or unknown. */
 function conflictTable({ operation, related }: Violation, names: Wording): Html {
   const conflicting = related.filter(({ isConflicting }) => isConflicting);
   if (conflicting.length === 0) return null;
-  const on = operation.key === null ? '' : ` on key ${operation.key}`;
+  const on = describeKey(conflicting);
   const title =
     conflicting.length === 1
       ? `This operation${on} is impossible by itself`
@@ -141,7 +151,7 @@ function relatedTable({ operation, related }: Violation, names: Wording): Html {
       ...(hasStates ? [one.operation.state ?? ''] : []),
     ],
   }));
-  const on = operation.key === null ? '' : ` on key ${operation.key}`;
+  const on = describeKey(related);
   return [
     table(`Operations${on}, without those that failed with an error`, columns, rows),
     hasLog && h('p', { class: 'note' }, LOG_NOTE),

@@ -23,6 +23,8 @@ export interface ClientContext {
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
   readonly steering: Steering;
+  /** Whether the store promises order only within a session, which is one connection. */
+  readonly hasSessions?: boolean | undefined;
 }
 
 /** How long to wait before a failed final read is tried again. */
@@ -117,7 +119,14 @@ export class Client {
     recorder.complete(this.#process, operation, outcome);
     generator.completed(operation, outcome);
     if (outcome.type === 'info') this.#beginProcess();
+    else if (this.#context.hasSessions && this.#mayReconnect(outcome))
+      this.#process += this.#context.concurrency;
     return outcome;
+  }
+
+  /** After an error, a client reconnects or tries the next node, unless its only node refused. */
+  #mayReconnect({ type, error, isRefused }: Completion): boolean {
+    return type === 'fail' && error !== 'mismatch' && !(isRefused && this.isPinned);
   }
 
   #beginProcess(): void {

@@ -1,5 +1,9 @@
 import { TXN } from '../../../checker/history/steps.ts';
-import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
+import {
+  CONSISTENCIES,
+  DEFAULT_CONSISTENCY,
+  isForSingleOperations,
+} from '../../../checker/transactions/consistency.ts';
 import { workloadByName } from '../../../workloads/index.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -264,6 +268,10 @@ function hasTransactions(workload: string): boolean {
   return workloadByName(workload).writes.includes(TXN);
 }
 
+function hasRegisters(workload: string): boolean {
+  return workloadByName(workload).model === 'cas-register';
+}
+
 /**
  * What the clients of a run do, and what their transactions must be.
  *
@@ -276,7 +284,11 @@ function chooseWorkload(
 ): Pick<RunConfig, 'workload' | 'consistency'> {
   const { consistency: asked, nameOf } = options;
   const supported = new Set([...system.workloads, ...(system.workloadsOnRequest ?? [])]);
-  const implied = asked === undefined ? undefined : [...supported].find(hasTransactions);
+  const isSingle = isForSingleOperations(asked) && !system.workloads.every(hasTransactions);
+  const implied =
+    asked === undefined
+      ? undefined
+      : [...supported].find(isSingle ? hasRegisters : hasTransactions);
   const workload = options.workload ?? implied ?? random.fork('workload').pick(system.workloads);
   const { guarantee } = workloadByName(workload);
   if (!supported.has(workload)) {
@@ -293,12 +305,13 @@ function chooseWorkload(
       `--stop-on-violation: the workload '${workload}' is only checked at the end. Remove the option.`,
     );
   }
-  if (!hasTransactions(workload)) {
+  const name = asked ?? system.consistency ?? DEFAULT_CONSISTENCY;
+  if (!hasTransactions(workload) && !(isForSingleOperations(name) && hasRegisters(workload))) {
     if (asked === undefined) return { workload };
     const who = implied === undefined ? system.name : `the workload '${workload}'`;
-    throw new UsageError(`${nameOf('consistency')}: ${who} has no transactions. Leave it out.`);
+    const fix = 'Leave it out, or check the workload register as sequential or causal';
+    throw new UsageError(`${nameOf('consistency')}: ${who} has no transactions. ${fix}.`);
   }
-  const name = asked ?? system.consistency ?? DEFAULT_CONSISTENCY;
   const consistency = CONSISTENCIES.find((each) => each === name);
   if (consistency !== undefined) return { workload, consistency };
   throw new UsageError(

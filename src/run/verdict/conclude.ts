@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { workloadByName } from '../../../workloads/index.ts';
 import { messageOf } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -65,13 +66,14 @@ export function conclude(records: RunRecords): VerdictFile {
   );
   const unreadKeys = ofType(observations, 'final reads').at(-1)?.unreadKeys ?? 0;
   const roles = ofType(observations, 'roles').at(-1)?.roles ?? [];
-  const misordered = workload.guarantee === undefined ? logOrderProblems(history, reads) : [];
+  // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
+  const isLinearizable =
+    workload.guarantee === undefined && !isForSingleOperations(config.consistency);
+  const misordered = isLinearizable ? logOrderProblems(history, reads) : [];
   // The cycle is the story of transactions.
   const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
   const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
   const last = contradicting.at(-1);
-  // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
-  const isLinearizable = workload.guarantee === undefined;
   const alone = isLinearizable ? acknowledgedAlone(history, faults, reads, last?.time) : null;
   const staleRead =
     isLinearizable && alone === null ? findStaleRead(history, contradicting, reads) : null;

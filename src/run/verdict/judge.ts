@@ -1,4 +1,5 @@
 import { inflect, plural } from '../../../checker/plural.ts';
+import { SINGLE_OPERATIONS_MODEL } from '../../../checker/transactions/result.ts';
 import { nodeName } from '../../base/network.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
@@ -273,7 +274,10 @@ function describeValidRun({ check, faults }: RunFacts): string {
     return `${guarantee}, after ${plural(operations, 'operation')} ${under}`;
   }
   const verb = inflect(operations, 'is', 'are');
-  const noun = check?.consistency === undefined ? 'operation' : 'transaction';
+  const noun =
+    check?.consistency === undefined || check.model === SINGLE_OPERATIONS_MODEL
+      ? 'operation'
+      : 'transaction';
   const what = `${plural(operations, noun)} on ${plural(partitions, 'key')} ${verb} ${promiseOf(check)}`;
   return `${what}, ${under}`;
 }

@@ -1,4 +1,7 @@
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import {
+  type Consistency,
+  isForSingleOperations,
+} from '../../../checker/transactions/consistency.ts';
 import type { ComposeProject } from '../../containers/compose-project.ts';
 
 /**
@@ -30,4 +33,9 @@ export interface SystemDefinition extends ComposeProject {
   readonly consistency?: Consistency | undefined;
   /** The values that each setting can have; the first is the default. */
   readonly settings: Readonly<Record<string, readonly string[]>>;
+}
+
+/** Whether the store's client has `transact`, and not `read` and `write`. */
+export function usesTransactions({ consistency }: SystemDefinition): boolean {
+  return consistency !== undefined && !isForSingleOperations(consistency);
 }

@@ -14,7 +14,7 @@ import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/
 import { type LogLineReader, readLogEvents } from '../../invariants/sources/log-source.ts';
 import { waitForFirstWrite } from './client/first-write.ts';
 import { loadClient, UserClientFactory } from './client/index.ts';
-import type { OptionalMessage, SystemDefinition } from './definition.ts';
+import { type OptionalMessage, type SystemDefinition, usesTransactions } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 import { chooseSettings } from './settings.ts';
 
@@ -39,7 +39,7 @@ export async function loadComposeSystem(path: string): Promise<System> {
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
     nodeCount: definition.nodes.length,
     nodeNames: definition.nodes,
-    workloads: [definition.consistency === undefined ? 'register' : 'transactions'],
+    workloads: [usesTransactions(definition) ? 'transactions' : 'register'],
     workloadsOnRequest: [
       'register',
       'counter',

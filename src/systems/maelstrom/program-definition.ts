@@ -2,7 +2,10 @@ import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import {
+  type Consistency,
+  isForSingleOperations,
+} from '../../../checker/transactions/consistency.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
@@ -79,7 +82,8 @@ export function readProgramDefinition(
   const parsed = file.safeParse(yaml.text, { reportInput: true });
   if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
   const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = parsed.data;
-  const { workload = consistency && 'transactions', raft = {} } = parsed.data;
+  const implied = isForSingleOperations(consistency) ? undefined : consistency && 'transactions';
+  const { workload = implied, raft = {} } = parsed.data;
   return {
     ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
     folder: resolve(dirname(path)),

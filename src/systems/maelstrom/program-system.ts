@@ -87,7 +87,9 @@ export async function programSystem(
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     workloads: isKeyValue ? ['register'] : [workload],
-    ...(isKeyValue ? { workloadsOnRequest: KEY_WORKLOADS } : {}),
+    ...(isKeyValue
+      ? { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }
+      : {}),
     ...(hasTransactions(workload) && {
       consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
     }),

@@ -112,7 +112,7 @@ export function paintViolation(
   ctx.strokeStyle = color('violation');
   ctx.lineWidth = 1.6;
   const isExplained = operation === data.violation?.operation;
-  const { conflicting = [], writers = [] } = (isExplained && data.violation) || {};
+  const { conflicting = [], writers = [], label } = (isExplained && data.violation) || {};
   const others = conflicting.map((i) => locateBar(data, view, layout, i));
   for (const other of others) if (isVisible(other, layout)) paintOutline(ctx, other);
   if (!isVisible(bar, layout)) return;
@@ -120,5 +120,10 @@ export function paintViolation(
     const write = locateBar(data, view, layout, writer);
     if (bar.from - write.from > MIN_ARROW_PX) paintArrow(ctx, write, bar);
   }
-  paintLabel(ctx, layout, bar, `${data.violationName}: ${data.operations.text[operation]}`);
+  paintLabel(
+    ctx,
+    layout,
+    bar,
+    `${data.violationName}: ${label ?? data.operations.text[operation]}`,
+  );
 }

@@ -14,6 +14,7 @@ import { waitForFirstWrite } from '../client/first-write.ts';
 import { loadClient, UserClientFactory } from '../client/index.ts';
 import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
+import { usesTransactions } from '../definition.ts';
 import { readDefinition } from '../read-definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient } from './check-client.ts';
@@ -64,7 +65,7 @@ export async function checkSystem(
   onCluster(cluster);
   try {
     await cluster.start();
-    const transacts = definition.consistency !== undefined;
+    const transacts = usesTransactions(definition);
     const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
     if (problem !== null) return [{ name: 'a node accepts writes', problem }];
     const nodes = finder.addresses.map((address) => ({ ...address, settings }));
