@@ -1,4 +1,3 @@
-import { isStepLine, StepsText } from '../../history/steps-text.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { Reading } from '../reading/reading.ts';
 import { EdnRecords } from './jepsen/edn-records.ts';
@@ -9,6 +8,7 @@ import { findListedObjects, LogRecords } from './log/log-records.ts';
 import { parseHeader } from './log/table.ts';
 import { hasTypedValues } from './log/typed-values.ts';
 import type { RecordReader } from './records.ts';
+import { isStepLine, StepsText } from './steps-text.ts';
 import { END_OF_OBJECT } from './unsupported-forms.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { RecordedEvent } from './event.ts';
-import type { Step } from './steps.ts';
+import type { RecordedEvent } from '../../history/event.ts';
+import type { Step } from '../../history/steps.ts';
 
 const STEP = /^\s*([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(\d+)\s*,\s*(-1|\d+)\s*\)\s*$/;
 /** The transaction of a write that was rolled back. */
