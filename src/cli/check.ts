@@ -61,7 +61,7 @@ const OPTIONS = {
     requiresArg: true,
     choices: LEVELS,
     defaultDescription: DEFAULT_CONSISTENCY,
-    describe: `What transactions must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
+    describe: `What transactions, or single reads and writes, must be: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
     type: 'string',
