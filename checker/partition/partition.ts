@@ -216,6 +216,16 @@ export class Partition {
       searches.order !== null ||
       (searches.violation !== null && !searches.isRunning && nextSteps >= searches.dueAt);
     if (!isDecided) return searches.isRunning || Number.isFinite(nextSteps);
+    const [phase, { violation }] = [this.#phase, searches];
+    if (
+      violation?.kind === 'no order' &&
+      phase.kind === 'searching' &&
+      order === null &&
+      !this.isRefuted
+    ) {
+      phase.search.abandon();
+      this.#preferSmallerProof(phase.shortcuts.tryAt(violation.operation));
+    }
     this.abandon();
     if (searches.order !== null) {
       this.#phase = { kind: 'ordered', engine: 'search', order: searches.order };

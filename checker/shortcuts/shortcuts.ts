@@ -23,6 +23,9 @@ const MAX_STEPS = 200_000;
  */
 const MAX_OPERATIONS_TO_MINIMIZE = 100;
 
+/** Where a search is stuck. */
+type Progress = Pick<Search, 'violatingOperation' | 'status' | 'refutedAt'>;
+
 /** The result of a shortcut that decided an object. */
 export type Shortcut =
   | { readonly kind: 'values'; readonly decision: Decision }
@@ -76,7 +79,13 @@ export class Shortcuts {
     return this.#tryAll(search, MAX_STEPS);
   }
 
-  #tryAll(search: Search, maxSteps: number): Shortcut | null {
+  /** Looks for a small proof at an answer for which another search has found no order. */
+  tryAt({ id, returnAt }: Operation): Shortcut | null {
+    const progress = { violatingOperation: id, status: 'refuted', refutedAt: returnAt } as const;
+    return this.#tryAll(progress, MAX_STEPS);
+  }
+
+  #tryAll(search: Progress, maxSteps: number): Shortcut | null {
     // For lists, first look at short stretches of the history: that gives smaller counterexamples.
     return this.#model.growth === undefined
       ? (this.#tryValues(maxSteps) ?? this.#tryWindows(search, maxSteps))
@@ -88,7 +97,7 @@ export class Shortcuts {
     return decision === null ? null : { kind: 'values', decision };
   }
 
-  #tryWindows(search: Search, maxSteps: number): Shortcut | null {
+  #tryWindows(search: Progress, maxSteps: number): Shortcut | null {
     const operations = this.#operations;
     const stuckAt = operations.find(({ id }) => id === search.violatingOperation)?.returnAt;
     if (stuckAt === undefined) return null;

@@ -19,6 +19,9 @@ export function withoutEqualSigns(args: readonly string[]): readonly string[] {
 export async function valuesFor(args: readonly string[]): Promise<readonly string[] | null> {
   const [previous, current = ''] = args.slice(-2);
   if (previous === '--faults') return await faultLists(current);
+  if (previous === '--model' && args.includes('check')) {
+    return (await import('../../../checker/formats/files/options.ts')).MODEL_NAMES;
+  }
   if (previous !== '--scenario') return null;
   const { scenarioNames } = await import('../../nemesis/scenario/named-scenarios.ts');
   return [...scenarioNames()];
