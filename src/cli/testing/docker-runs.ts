@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll } from 'vitest';
-import { temporaryFolder } from './command.ts';
+import { afterAll, beforeAll } from 'vitest';
 
 /** The results folder of a test file, and what its runs left in Docker. Other tests use Docker at the same time. */
 export interface DockerRuns {
@@ -14,8 +15,10 @@ export interface DockerRuns {
 }
 
 export function dockerRuns(): DockerRuns {
-  const { path: results, remove } = temporaryFolder();
-  afterAll(remove);
+  const results = join(tmpdir(), `splitbrain-${randomUUID().slice(0, 6)}`);
+  // A hook creates the folder, because no hook would remove it if all tests are skipped.
+  beforeAll(() => mkdirSync(results));
+  afterAll(() => rmSync(results, { recursive: true, force: true }));
   const runIds = new Set<string>();
   return {
     results,
