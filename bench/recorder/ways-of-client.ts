@@ -1,7 +1,7 @@
 import { Recorder } from '../../checker/index.ts';
-import type { NodeAddress } from '../../src/containers/client-factory.ts';
-import type { UserClient } from '../../src/systems/compose/client/index.ts';
-import { ClientSession } from '../../src/systems/compose/client/session.ts';
+import type { NodeAddress } from '../../src/contract/client-factory.ts';
+import type { UserClient } from '../../src/systems/own-store/client/index.ts';
+import { ClientSession } from '../../src/systems/own-store/client/session.ts';
 import { load, loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 

@@ -6,7 +6,7 @@ import { HistoryError } from '../../checker/index.ts';
 import { forReader } from '../base/command-line.ts';
 import { HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { packageVersion } from '../base/package-folder.ts';
-import { hasLoadedClient } from '../systems/compose/client/module-client.ts';
+import { hasLoadedClient } from '../systems/own-store/client/module-client.ts';
 import { commandsFor } from './commands.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';

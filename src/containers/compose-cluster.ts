@@ -4,7 +4,9 @@ import type { Clock } from '../base/clock.ts';
 import { HarnessError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
 import { OfferedRequests } from '../base/offered-requests.ts';
+import { RealClock } from '../base/real-clock.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import type { ClientFactory } from '../contract/client-factory.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -15,7 +17,6 @@ import type {
   OrderReply,
   Skew,
 } from '../contract/system.ts';
-import type { ClientFactory } from './client-factory.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { type ContainerState, Containers } from './engine/containers.ts';
 import { controlProxyName, proxyName } from './engine/names.ts';
@@ -23,7 +24,6 @@ import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
 import { type Exit, NodeProcesses } from './node-processes.ts';
-import { RealClock } from './real-clock.ts';
 import { Restarts } from './restarts.ts';
 import { saveNodes } from './save-nodes.ts';
 import {

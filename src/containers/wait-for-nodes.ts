@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, UsageError } from '../base/errors.ts';
+import type { ClientFactory } from '../contract/client-factory.ts';
 import type { NodeId } from '../contract/system.ts';
-import type { ClientFactory } from './client-factory.ts';
 import type { Containers } from './engine/containers.ts';
 import type { PortWatch } from './network/port-watch.ts';
 import type { NodeProcesses } from './node-processes.ts';

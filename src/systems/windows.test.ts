@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../base/errors.ts';
-import { loadClient } from './compose/client/index.ts';
 import type { SystemDefinition } from './compose/definition.ts';
 import { loadProgram } from './maelstrom/index.ts';
+import { loadClient } from './own-store/client/index.ts';
 
 beforeEach(() => void vi.spyOn(process, 'platform', 'get').mockReturnValue('win32'));
 afterEach(() => void vi.restoreAllMocks());

@@ -12,13 +12,13 @@ import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../c
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
 import { type LogLineReader, readLogEvents } from '../../invariants/sources/log-source.ts';
-import { waitForFirstWrite } from './client/first-write.ts';
-import { loadClient, UserClientFactory } from './client/index.ts';
+import { waitForFirstWrite } from '../own-store/client/first-write.ts';
+import { loadClient, UserClientFactory } from '../own-store/client/index.ts';
+import { chooseSettings } from '../own-store/settings.ts';
 import { type OptionalMessage, type SystemDefinition, usesTransactions } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
-import { chooseSettings } from './settings.ts';
 
-export { type ClientFinding, checkSystem } from './check-client/check-system.ts';
+export { type ClientFinding, checkSystem } from '../own-store/check-client/check-system.ts';
 export { initSystem } from './init-system.ts';
 
 /** Short, so that clients do not wait for a node that is paused. */

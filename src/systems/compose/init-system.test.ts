@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { loadModuleClient } from './client/module-client.ts';
+import { loadModuleClient } from '../own-store/client/module-client.ts';
 import { initSystem } from './init-system.ts';
 import { readDefinition } from './read-definition.ts';
 

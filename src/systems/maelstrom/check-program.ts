@@ -6,7 +6,7 @@ import { Random } from '../../base/random.ts';
 import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Cluster, Settings } from '../../contract/system.ts';
 import type { ClientFinding } from '../compose/index.ts';
-import { chooseSettings } from '../compose/settings.ts';
+import { chooseSettings } from '../own-store/settings.ts';
 import { usesKeys, usesLists } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import type { ProgramDefinition } from './program-definition.ts';

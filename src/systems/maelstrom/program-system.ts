@@ -10,7 +10,7 @@ import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
-import { chooseSettings } from '../compose/settings.ts';
+import { chooseSettings } from '../own-store/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { listNodeNames, type ProgramDefinition, programFile } from './program-definition.ts';

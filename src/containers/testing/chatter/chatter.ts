@@ -2,7 +2,7 @@ import { get } from 'node:http';
 import { join } from 'node:path';
 import type { Json } from '../../../../checker/history/event.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
-import type { ClientFactory, NodeAddress } from '../../client-factory.ts';
+import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import type { ComposeProject } from '../../compose-project.ts';
 
 const folder: string = join(packageFolder(), 'src/containers/testing/chatter');

@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
-import { RealClock } from '../../../containers/real-clock.ts';
+import { RealClock } from '../../../base/real-clock.ts';
 import { ClientPort } from '../../../node/host/network/client-port.ts';
 import { listen } from '../../../node/host/network/listen.ts';
 import type { ClientReply, ClientRequest } from '../../../node/protocol.ts';

@@ -1,7 +1,7 @@
 import { Agent, get } from 'node:http';
 import type { Clock } from '../../../base/clock.ts';
-import type { ClientFactory, NodeAddress, NodeReport } from '../../../containers/client-factory.ts';
-import { RealClock } from '../../../containers/real-clock.ts';
+import { RealClock } from '../../../base/real-clock.ts';
+import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
 import type {
   NodeId,
   Order,

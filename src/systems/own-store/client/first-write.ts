@@ -4,8 +4,8 @@ import type { Invocation } from '../../../../workloads/workload.ts';
 import { nodeName } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
 import type { Cluster } from '../../../contract/system.ts';
+import type { SystemDefinition } from '../../compose/definition.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
-import type { SystemDefinition } from '../definition.ts';
 
 const OPERATION_TIMEOUT_MS = 2000;
 const POLL_MS = 100;

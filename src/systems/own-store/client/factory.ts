@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
-import type { ClientFactory, NodeAddress, NodeReport } from '../../../containers/client-factory.ts';
+import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
 import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import { errorText } from './client-error.ts';
 import { ClientSession } from './session.ts';

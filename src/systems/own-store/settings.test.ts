@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SystemDefinition } from './definition.ts';
+import type { SystemDefinition } from '../compose/definition.ts';
 import { chooseSettings } from './settings.ts';
 
 const DEFINITION: SystemDefinition = {

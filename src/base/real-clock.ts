@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Clock } from '../base/clock.ts';
+import type { Clock } from './clock.ts';
 
 /** The real time since this object was created. */
 export class RealClock implements Clock {

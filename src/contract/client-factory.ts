@@ -1,5 +1,5 @@
 import type { Session, SessionOptions } from '../../workloads/workload.ts';
-import type { NodeId, NodeStatus, Order, OrderReply } from '../contract/system.ts';
+import type { NodeId, NodeStatus, Order, OrderReply } from './system.ts';
 
 /** How to reach a node from this machine. */
 export interface NodeAddress {

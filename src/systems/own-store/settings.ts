@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { SystemDefinition } from './definition.ts';
+import type { SystemDefinition } from '../compose/definition.ts';
 
 /**
  * The value of every setting: the chosen one, or the first in `splitbrain.yaml`.

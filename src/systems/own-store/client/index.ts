@@ -1,5 +1,5 @@
 import { requireProcessGroups } from '../../../base/process-groups.ts';
-import type { SystemDefinition } from '../definition.ts';
+import type { SystemDefinition } from '../../compose/definition.ts';
 import { CommandClient } from './command-client.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';

@@ -1,5 +1,5 @@
 import type { Json } from '../../../../checker/history/event.ts';
-import type { NodeAddress } from '../../../containers/client-factory.ts';
+import type { NodeAddress } from '../../../contract/client-factory.ts';
 
 /** The address of one node, and the values of the system's settings. */
 export interface ConnectOptions extends NodeAddress {
