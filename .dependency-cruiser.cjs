@@ -16,6 +16,7 @@ const folders = {
   'src/simulator': ['src/base', contract],
   'src/processes': ['src/base', 'src/simulator'],
   'src/containers': ['src/base', 'workloads', 'checker', contract],
+  'src/kubernetes': ['src/base', 'workloads', contract],
   'src/invariants': ['src/base', plural, contract],
   'src/nemesis': ['src/base', plural, contract],
   'src/systems': [
@@ -27,6 +28,7 @@ const folders = {
     'src/simulator',
     'src/processes',
     'src/containers',
+    'src/kubernetes',
     'src/invariants',
     'workloads',
     'checker',

@@ -8,6 +8,18 @@ export interface NodeAddress {
   readonly port: number;
 }
 
+/** How long the suite waits for a store, in ms. */
+export interface Timeouts {
+  readonly operationMs: number;
+  readonly connectMs: number;
+  /** From the moment at which all nodes listen until one accepts a write. */
+  readonly startMs: number;
+  /** How long a fault waits for the first answer of a node that it has restarted. */
+  readonly restartMs: number;
+  /** For all attempts of the client's `setup` together. */
+  readonly setupMs: number;
+}
+
 /** What a node reports about itself. Each store reports only some of these properties. */
 export type NodeReport = Omit<Partial<NodeStatus>, 'node' | 'incarnation' | 'links' | 'clients'>;
 

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
 import type { System } from '../contract/system.ts';
-import { OPTIONAL_MESSAGES } from '../systems/compose/definition.ts';
-import { listClientCapabilities } from '../systems/compose/index.ts';
+import { CONTAINER_CAPABILITIES } from '../systems/compose/index.ts';
 import { bundledSystem } from '../systems/index.ts';
 import { listProgramCapabilities } from '../systems/maelstrom/program-system.ts';
+import { OPTIONAL_MESSAGES } from '../systems/own-store/definition.ts';
+import { listClientCapabilities } from '../systems/own-store/system.ts';
 import { possibleFaults } from './needs.ts';
 
 const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: true, hasDisk: true };
@@ -14,12 +15,18 @@ const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: tru
 const OFFERS: readonly (readonly [string, Pick<System, 'abilities' | 'evidence'>])[] = [
   ['the bundled store in the simulator', bundledSystem('sim')],
   ['the bundled store in containers', bundledSystem('docker')],
-  ['your own store', listClientCapabilities({})],
-  ['… whose client has `leads`', listClientCapabilities({ leads: true })],
-  ['… and also `lead`', listClientCapabilities({ leads: true, lead: true })],
+  ['your own store', listClientCapabilities({}, CONTAINER_CAPABILITIES)],
+  ['… whose client has `leads`', listClientCapabilities({ leads: true }, CONTAINER_CAPABILITIES)],
+  [
+    '… and also `lead`',
+    listClientCapabilities({ leads: true, lead: true }, CONTAINER_CAPABILITIES),
+  ],
   [
     '… and everything else',
-    listClientCapabilities(Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true]))),
+    listClientCapabilities(
+      Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true])),
+      CONTAINER_CAPABILITIES,
+    ),
   ],
   ['a program as processes', listProgramCapabilities(false, PROGRAM)],
   ['a program in the simulator', listProgramCapabilities(true, PROGRAM)],

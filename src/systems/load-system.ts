@@ -1,7 +1,7 @@
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
-import type { ClientFinding } from './compose/index.ts';
 import { definitionFile } from './definition-file.ts';
+import type { ClientFinding } from './own-store/check-client/check-client.ts';
 
 /**
  * The store that a `splitbrain.yaml` describes: a compose project, or a program that runs as a
@@ -40,8 +40,8 @@ export async function checkSystem(
     const { checkProgram, readProgramDefinition } = await import('./maelstrom/index.ts');
     return await checkProgram(readProgramDefinition(file), settings, onCluster);
   }
-  const { checkSystem: checkCompose } = await import('./compose/index.ts');
-  return await checkCompose(file, settings, onCluster, onDelay);
+  const { checkComposeSystem } = await import('./compose/index.ts');
+  return await checkComposeSystem(file, { settings, onCluster, onDelay });
 }
 
 function isProgram(file: string): boolean {

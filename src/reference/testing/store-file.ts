@@ -20,6 +20,8 @@ const COMPOSE = {
     'The path of the [client module](../test-your-store.md#2-write-the-client). Either `client` or `command` is required.',
   command:
     'A command that starts a [client in another language](../test-your-store.md#clients-in-other-languages): `python3 client.py`.',
+  operations: 'The path of a module with your own operations.',
+  timeouts: 'How long splitbrain waits for the store.',
   offers:
     'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember` and `removeMember`.',
 };
@@ -56,7 +58,7 @@ const EVIDENCE = {
 
 /** The page on `splitbrain.yaml`. The keys come from the zod schemas. */
 export function renderStoreFile(source: Source): string {
-  const compose = source.findSchemaKeys('compose', 'port');
+  const compose = source.findSchemaKeys('compose');
   const program = source.findSchemaKeys('node', 'nodes', 'workload');
   const select = (keys: Map<string, boolean>, isShared: boolean) =>
     new Map([...keys].filter(([key]) => key in SHARED === isShared));

@@ -1,41 +1,5 @@
-import {
-  type Consistency,
-  isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
 import type { ComposeProject } from '../../containers/compose-project.ts';
+import type { StoreDefinition } from '../own-store/definition.ts';
 
-/**
- * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
- */
-export const OPTIONAL_MESSAGES = [
-  'setup',
-  'leads',
-  'lead',
-  'status',
-  'state',
-  'addMember',
-  'removeMember',
-] as const;
-
-export type OptionalMessage = (typeof OPTIONAL_MESSAGES)[number];
-
-/** A checked `splitbrain.yaml`. */
-export interface SystemDefinition extends ComposeProject {
-  /** Absolute path of the folder that holds `splitbrain.yaml`. */
-  readonly folder: string;
-  readonly client:
-    | { readonly module: string }
-    /** `offers` lists the optional messages that the command answers. */
-    | { readonly command: string; readonly offers: readonly OptionalMessage[] };
-  /** The shortest time after which nodes replace a lost leader. */
-  readonly electionTimeoutMs: number;
-  /** If there is one, its clients run transactions. */
-  readonly consistency?: Consistency | undefined;
-  /** The values that each setting can have; the first is the default. */
-  readonly settings: Readonly<Record<string, readonly string[]>>;
-}
-
-/** Whether the store's client has `transact`, and not `read` and `write`. */
-export function usesTransactions({ consistency }: SystemDefinition): boolean {
-  return consistency !== undefined && !isForSingleOperations(consistency);
-}
+/** A checked `splitbrain.yaml` of a store in containers. */
+export type SystemDefinition = StoreDefinition & ComposeProject;

@@ -1,28 +1,22 @@
-import { join, relative } from 'node:path';
-import { workloadByName } from '../../../workloads/index.ts';
-import { forReader } from '../../base/command-line.ts';
 import { commitOf } from '../../base/commit.ts';
-import { UsageError } from '../../base/errors.ts';
 import { ComposeCluster } from '../../containers/compose-cluster.ts';
 import { findCompose } from '../../containers/engine/compose-tool.ts';
 import { docker } from '../../containers/engine/docker-cli.ts';
 import { ensurePulled } from '../../containers/engine/images.ts';
 import { checkProject } from '../../containers/project/prepare-project.ts';
-import type { Ability, ClusterConfig, Evidence, Settings, System } from '../../contract/system.ts';
-import { checkObserved } from '../../invariants/check-traces.ts';
-import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
-import { type LogLineReader, readLogEvents } from '../../invariants/sources/log-source.ts';
-import { waitForFirstWrite } from '../own-store/client/first-write.ts';
-import { loadClient, UserClientFactory } from '../own-store/client/index.ts';
-import { chooseSettings } from '../own-store/settings.ts';
-import { type OptionalMessage, type SystemDefinition, usesTransactions } from './definition.ts';
+import type { Ability, ClusterConfig, Settings, System } from '../../contract/system.ts';
+import {
+  type ClientFinding,
+  checkStore,
+  type StoreCheck,
+} from '../own-store/check-client/check-system.ts';
+import { requireFirstWrite } from '../own-store/client/first-write.ts';
+import { loadClient, makeClientFactory, type UserClient } from '../own-store/client/index.ts';
+import { type Capabilities, describeStore, saveRaftEvents } from '../own-store/system.ts';
+import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 
-export { type ClientFinding, checkSystem } from '../own-store/check-client/check-system.ts';
 export { initSystem } from './init-system.ts';
-
-/** Short, so that clients do not wait for a node that is paused. */
-const OPERATION_TIMEOUT_MS = 1000;
 
 /**
  * A user's own store, which `splitbrain.yaml` describes.
@@ -34,138 +28,78 @@ export async function loadComposeSystem(path: string): Promise<System> {
   const definition = readDefinition(path);
   const client = await loadClient(definition);
   return {
-    name: definition.name,
+    ...(await describeStore(definition, client, CONTAINER_CAPABILITIES)),
     cluster: 'docker',
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate']),
-    nodeCount: definition.nodes.length,
-    nodeNames: definition.nodes,
-    workloads: [usesTransactions(definition) ? 'transactions' : 'register'],
-    workloadsOnRequest: [
-      'register',
-      'counter',
-      'lock',
-      'set-full',
-      'unordered-queue',
-      'transactions',
-      'bank',
-    ],
-    consistency: definition.consistency,
-    electionTimeoutMs: definition.electionTimeoutMs,
-    operationTimeoutMs: OPERATION_TIMEOUT_MS,
-    chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    ...listClientCapabilities(client),
-    ...(client.raftEvent && {
-      raft: 'its client finds the events in the logs, so its rules are checked',
-      checkTraces: (nodesFolder, context) =>
-        checkObserved(readObservedEvents(nodesFolder), context),
-    }),
     checkFiles: async (settings) => {
       await checkProject(await findCompose(), definition, settings);
     },
     version: (settings) => describeVersion(definition, settings),
-    makeCluster: (config) => {
-      const settings = chooseSettings(definition, config.settings);
-      return new WritableCluster(
-        config,
-        definition,
-        new UserClientFactory(client, settings, definition.nodes),
-        client.raftEvent,
-      );
-    },
+    makeCluster: (config) => new WritableCluster(config, definition, client),
   };
+}
+
+/**
+ * Starts a user's store and checks its client.
+ *
+ * @param path the system's folder, or its `splitbrain.yaml`
+ * @throws UsageError if the definition of the system is wrong
+ * @throws HarnessError if it does not start
+ */
+export async function checkComposeSystem(
+  path: string,
+  check: StoreCheck,
+): Promise<readonly ClientFinding[]> {
+  const definition = readDefinition(path);
+  return await checkStore(definition, await loadClient(definition), check, {
+    makeCluster: (config, clients) => new ComposeCluster(config, definition, clients),
+    mayInjectFaults: true,
+  });
 }
 
 /** A cluster whose `start` also waits until the user's client can write to it. */
 class WritableCluster extends ComposeCluster {
+  readonly #config: ClusterConfig;
   readonly #definition: SystemDefinition;
-  readonly #settings: Settings;
-  readonly #transacts: boolean;
-  readonly #nodesFolder: string;
-  /** Undefined if the client has none, or if the logs were read already. */
-  #raftEvent: LogLineReader | undefined;
+  readonly #client: UserClient;
+  #hasSavedEvents = false;
 
-  constructor(
-    config: ClusterConfig,
-    definition: SystemDefinition,
-    clients: UserClientFactory,
-    raftEvent: LogLineReader | undefined,
-  ) {
-    super(config, definition, clients);
-    this.#nodesFolder = config.nodesFolder;
-    this.#raftEvent = raftEvent;
+  constructor(config: ClusterConfig, definition: SystemDefinition, client: UserClient) {
+    super(config, definition, makeClientFactory(definition, client, config.settings));
+    this.#config = config;
     this.#definition = definition;
-    this.#settings = config.settings;
-    this.#transacts = workloadByName(config.workload ?? 'register').needs === 'transact';
+    this.#client = client;
   }
 
   override async start(): Promise<void> {
     await super.start();
-    const problem = await waitForFirstWrite(this, {
-      ...this.#definition,
-      transacts: this.#transacts,
-    });
-    if (problem === null) return await this.checkClocks();
-    const settings = Object.entries(this.#settings).map(([name, value]) => `${name}=${value}`);
-    const doctor = forReader.command(
-      'doctor',
-      '--system',
-      forReader.path(relative('', this.#definition.folder) || '.'),
-      ...settings.flatMap((setting) => ['--set', setting]),
-    );
-    throw new UsageError(`${problem}. To find the reason, run: ${doctor}`);
+    await requireFirstWrite(this, this.#definition, this.#config);
+    await this.checkClocks();
   }
 
   /** Also saves the events of Raft that the client finds in the nodes' logs. */
   override async stop(): Promise<void> {
     await super.stop();
-    const readLine = this.#raftEvent;
-    if (readLine === undefined) return;
-    this.#raftEvent = undefined;
-    const logs = new Map(
-      this.nodes.map((node) => [node, readLines(join(this.#nodesFolder, `${node}.log`))]),
-    );
-    const events = new ObservedEvents(this.#nodesFolder);
-    for (const line of readLogEvents(logs, readLine, this.#definition.nodes)) events.add(line);
-    events.flush();
+    if (this.#hasSavedEvents) return;
+    this.#hasSavedEvents = true;
+    saveRaftEvents(this.#client, this.#definition.nodes, this.#config.nodesFolder);
   }
 }
 
-const ABILITIES: readonly Ability[] = [
-  'block',
-  'slow',
-  'hold',
-  'crash',
-  'pause',
-  'power-cut',
-  'skew-wall',
-  'skew-rate',
-];
-
-/** What a user's own store offers. It depends on the optional methods of its client. */
-export function listClientCapabilities(
-  client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
-): Pick<System, 'abilities' | 'evidence'> {
-  const { leads, lead, status, state, addMember, removeMember } = client;
-  const hasMembers = Boolean(status && addMember && removeMember);
-  const abilities: readonly [Ability, unknown][] = [
-    ['transfer', lead],
-    ['membership', hasMembers],
-  ];
-  const evidence: readonly [Evidence, unknown][] = [
-    ['leader', leads ?? status],
-    ['clocks', true],
-    ['members', hasMembers],
-    ['progress', status],
-    ['state', state],
-    ['raft', client.raftEvent],
-  ];
-  const offered = <T>(all: readonly [T, unknown][]) =>
-    all.flatMap(([one, has]) => (has ? one : []));
-  return {
-    abilities: new Set([...ABILITIES, ...offered(abilities)]),
-    evidence: new Set(offered(evidence)),
-  };
-}
+/** What containers offer for every store. */
+export const CONTAINER_CAPABILITIES: Capabilities = {
+  abilities: new Set([
+    'block',
+    'slow',
+    'hold',
+    'crash',
+    'pause',
+    'power-cut',
+    'skew-wall',
+    'skew-rate',
+  ]),
+  evidence: new Set(['clocks']),
+};
 
 const DIGITS = 12;
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
+import { deriveTimeouts } from '../own-store/timeouts.ts';
 import { readDefinition } from './read-definition.ts';
 
 const { path: folder, remove } = temporaryFolder();
@@ -47,6 +48,7 @@ describe('splitbrain.yaml', () => {
       port: 2379,
       client: { module: join(folder, 'client.js') },
       electionTimeoutMs: 1000,
+      timeouts: deriveTimeouts(1000),
       settings: { reads: ['safe', '1.0', 'on'] },
     });
     expect(read(GOOD, file)).toEqual(definition);

@@ -5,7 +5,7 @@ import { messageOf, UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
 import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Cluster, Settings } from '../../contract/system.ts';
-import type { ClientFinding } from '../compose/index.ts';
+import type { ClientFinding } from '../own-store/check-client/check-client.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { usesKeys, usesLists } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';

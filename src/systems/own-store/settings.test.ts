@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
-import type { SystemDefinition } from '../compose/definition.ts';
+import type { StoreDefinition } from './definition.ts';
 import { chooseSettings } from './settings.ts';
+import { deriveTimeouts } from './timeouts.ts';
 
-const DEFINITION: SystemDefinition = {
+const DEFINITION: StoreDefinition = {
   name: 'etcd',
   folder: '/',
-  composeFile: '/compose.yaml',
+  timeouts: deriveTimeouts(1000),
   nodes: ['etcd1'],
   port: 2379,
   client: { module: '/client.js' },

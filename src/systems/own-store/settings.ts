@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { SystemDefinition } from '../compose/definition.ts';
+import type { StoreDefinition } from './definition.ts';
 
 /**
  * The value of every setting: the chosen one, or the first in `splitbrain.yaml`.
@@ -9,7 +9,7 @@ import type { SystemDefinition } from '../compose/definition.ts';
  * @throws UsageError if the system has no such setting or value
  */
 export function chooseSettings(
-  { name, settings }: Pick<SystemDefinition, 'name' | 'settings'>,
+  { name, settings }: Pick<StoreDefinition, 'name' | 'settings'>,
   chosen: Readonly<Record<string, Json>>,
 ): Readonly<Record<string, string>> {
   const names = Object.keys(settings);

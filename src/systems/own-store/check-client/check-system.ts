@@ -6,16 +6,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
-import { ComposeCluster } from '../../../containers/compose-cluster.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
-import type { Cluster, Link, NodeId, Settings } from '../../../contract/system.ts';
-import { usesTransactions } from '../../compose/definition.ts';
-import { readDefinition } from '../../compose/read-definition.ts';
+import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { errorText } from '../client/client-error.ts';
+import { UserClientFactory } from '../client/factory.ts';
 import { waitForFirstWrite } from '../client/first-write.ts';
-import { loadClient, UserClientFactory } from '../client/index.ts';
 import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
+import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient } from './check-client.ts';
 
@@ -26,25 +24,34 @@ const SETTLE_TIMEOUT_MS = 10_000;
 const POLL_MS = 100;
 const CONNECT_TIMEOUT_MS = 2000;
 
+/** What the user asked `doctor` for. */
+export interface StoreCheck {
+  /** Values for some of the store's settings. */
+  readonly settings: Settings;
+  /** Called with the cluster before it starts. At the end, the cluster is always stopped. */
+  onCluster(cluster: Cluster): void;
+  /** Called with a message that says what a slow start is waiting for. */
+  onDelay(reason: string): void;
+}
+
+/** Where the store's nodes run. */
+export interface CheckedRuntime {
+  makeCluster(config: ClusterConfig, clients: ClientFactory): Cluster;
+  /** False for a cluster that others use too. Checks that need a fault are then left out. */
+  readonly mayInjectFaults: boolean;
+}
+
 /**
- * Starts a user's store and checks its client.
+ * Starts a cluster of a user's store and checks its client.
  *
- * @param path the system's folder, or its `splitbrain.yaml`
- * @param chosen values for some of its settings
- * @param onCluster called with the cluster before it starts. At the end, the cluster is always
- *   stopped
- * @param onDelay called with a message that says what a slow start is waiting for
- * @throws UsageError if the definition of the system is wrong
  * @throws HarnessError if it does not start
  */
-export async function checkSystem(
-  path: string,
-  chosen: Settings,
-  onCluster: (cluster: Cluster) => void,
-  onDelay: (reason: string) => void,
+export async function checkStore(
+  definition: StoreDefinition,
+  client: UserClient,
+  { settings: chosen, onCluster, onDelay }: StoreCheck,
+  runtime: CheckedRuntime,
 ): Promise<readonly ClientFinding[]> {
-  const definition = readDefinition(path);
-  const client = await loadClient(definition);
   const settings = chooseSettings(definition, chosen);
   const finder = new AddressFinder(client, settings, definition.nodes);
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-doctor-'));
@@ -61,7 +68,7 @@ export async function checkSystem(
     nodesFolder,
     onDelay,
   };
-  const cluster = new ComposeCluster(config, definition, finder);
+  const cluster = runtime.makeCluster(config, finder);
   onCluster(cluster);
   try {
     await cluster.start();
@@ -74,7 +81,9 @@ export async function checkSystem(
     const finishCatching = catchStrayErrors();
     try {
       const findings = await checkClient(client, nodes, undefined, transacts);
-      const connect = await checkConnect(client, nodes, (i) => isolate(cluster, i + 1));
+      const connect = runtime.mayInjectFaults
+        ? await checkConnect(client, nodes, (i) => isolate(cluster, i + 1))
+        : null;
       return [...findings, connect, finishCatching(), leads, state].filter((each) => each !== null);
     } finally {
       finishCatching();

@@ -1,6 +1,5 @@
 import { within } from '../../../base/within.ts';
 import { toEnvironment } from '../../../containers/project/environment.ts';
-import type { OptionalMessage } from '../../compose/definition.ts';
 import {
   type Body,
   isDefinite,
@@ -9,6 +8,7 @@ import {
   isMissingKey,
   nameError,
 } from '../../maelstrom/messages.ts';
+import type { OptionalMessage } from '../definition.ts';
 import { CommandProcess } from './command-process.ts';
 import {
   type Connection,

@@ -1,14 +1,40 @@
 import { randomUUID } from 'node:crypto';
+import { relative } from 'node:path';
+import { workloadByName } from '../../../../workloads/index.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
+import { forReader } from '../../../base/command-line.ts';
+import { UsageError } from '../../../base/errors.ts';
 import { nodeName } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
-import type { Cluster } from '../../../contract/system.ts';
-import type { SystemDefinition } from '../../compose/definition.ts';
+import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
+import type { StoreDefinition } from '../definition.ts';
 
 const OPERATION_TIMEOUT_MS = 2000;
 const POLL_MS = 100;
+
+/**
+ * Waits until a started cluster is ready for the workload of a run.
+ *
+ * @throws UsageError if no node accepts a write
+ */
+export async function requireFirstWrite(
+  cluster: Cluster,
+  definition: StoreDefinition,
+  config: ClusterConfig,
+): Promise<void> {
+  const transacts = workloadByName(config.workload ?? 'register').needs === 'transact';
+  const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
+  if (problem === null) return;
+  const doctor = forReader.command(
+    'doctor',
+    '--system',
+    forReader.path(relative('', definition.folder) || '.'),
+    ...Object.entries(config.settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]),
+  );
+  throw new UsageError(`${problem}. To find the reason, run: ${doctor}`);
+}
 
 /**
  * Waits until a node of a started cluster accepts a write from the user's client.
@@ -23,7 +49,7 @@ export async function waitForFirstWrite(
     port,
     transacts,
     electionTimeoutMs = 0,
-  }: Pick<SystemDefinition, 'nodes' | 'port'> & {
+  }: Pick<StoreDefinition, 'nodes' | 'port'> & {
     readonly transacts?: boolean;
     readonly electionTimeoutMs?: number;
   },

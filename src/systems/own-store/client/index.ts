@@ -1,22 +1,33 @@
 import { requireProcessGroups } from '../../../base/process-groups.ts';
-import type { SystemDefinition } from '../../compose/definition.ts';
+import type { Settings } from '../../../contract/system.ts';
+import type { StoreDefinition } from '../definition.ts';
+import { chooseSettings } from '../settings.ts';
 import { CommandClient } from './command-client.ts';
+import { UserClientFactory } from './factory.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';
 
-export { UserClientFactory } from './factory.ts';
-export type { Connection, UserClient } from './user-client.ts';
+export type { UserClient } from './user-client.ts';
 
 /**
  * Loads the client that a system's definition names.
  *
  * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
  */
-export async function loadClient({ client, folder }: SystemDefinition): Promise<UserClient> {
+export async function loadClient({ client, folder }: StoreDefinition): Promise<UserClient> {
   if ('module' in client) return await loadModuleClient(client.module);
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",
   );
   return new CommandClient({ ...client, folder });
+}
+
+/** Connects one cluster with the user's client. */
+export function makeClientFactory(
+  definition: StoreDefinition,
+  client: UserClient,
+  chosen: Settings,
+): UserClientFactory {
+  return new UserClientFactory(client, chooseSettings(definition, chosen), definition.nodes);
 }

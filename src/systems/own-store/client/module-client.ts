@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { messageOf, UsageError } from '../../../base/errors.ts';
-import { OPTIONAL_MESSAGES } from '../../compose/definition.ts';
+import { OPTIONAL_MESSAGES } from '../definition.ts';
 import type { UserClient } from './user-client.ts';
 
 let isLoaded = false;

@@ -1,0 +1,49 @@
+import {
+  type Consistency,
+  isForSingleOperations,
+} from '../../../checker/transactions/consistency.ts';
+import type { Timeouts } from '../../contract/client-factory.ts';
+
+/**
+ * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
+ */
+export const OPTIONAL_MESSAGES = [
+  'setup',
+  'leads',
+  'lead',
+  'status',
+  'state',
+  'addMember',
+  'removeMember',
+] as const;
+
+export type OptionalMessage = (typeof OPTIONAL_MESSAGES)[number];
+
+/** What a checked `splitbrain.yaml` says about a store, wherever its nodes run. */
+export interface StoreDefinition {
+  readonly name: string;
+  /** The names of nodes 1, 2, and so on. */
+  readonly nodes: readonly string[];
+  /** The port on which nodes serve clients. */
+  readonly port: number;
+  /** Absolute path of the folder that holds `splitbrain.yaml`. */
+  readonly folder: string;
+  readonly client:
+    | { readonly module: string }
+    /** `offers` lists the optional messages that the command answers. */
+    | { readonly command: string; readonly offers: readonly OptionalMessage[] };
+  /** The shortest time after which nodes replace a lost leader. */
+  readonly electionTimeoutMs: number;
+  readonly timeouts: Timeouts;
+  /** Absolute path of the module with the user's own operations. */
+  readonly operations?: string | undefined;
+  /** If there is one, its clients run transactions. */
+  readonly consistency?: Consistency | undefined;
+  /** The values that each setting can have; the first is the default. */
+  readonly settings: Readonly<Record<string, readonly string[]>>;
+}
+
+/** Whether the store's client has `transact`, and not `read` and `write`. */
+export function usesTransactions({ consistency }: StoreDefinition): boolean {
+  return consistency !== undefined && !isForSingleOperations(consistency);
+}

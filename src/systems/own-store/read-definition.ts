@@ -1,0 +1,94 @@
+import { dirname, resolve } from 'node:path';
+import { z } from 'zod';
+import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import { durationMsOf } from '../../base/duration.ts';
+import type { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { isFile, textField } from '../definition-file.ts';
+import { OPTIONAL_MESSAGES, type OptionalMessage, type StoreDefinition } from './definition.ts';
+import { type ChosenTimeouts, deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
+
+const MAX_PORT = 65_535;
+const isPort = (text: string): boolean =>
+  /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= MAX_PORT;
+
+/** Describes the value of each key, as the end of the sentence "expected …". */
+const EXPECTED = {
+  nodes: 'a list of services or pods, such as [etcd1, etcd2, etcd3]',
+  port: 'the port on which a node serves clients, such as 2379',
+  client: 'the path of a client module, such as client.js',
+  command: 'a command that starts a client, such as: python3 client.py',
+  offers: `the optional messages that the command answers, some of [${OPTIONAL_MESSAGES.join(', ')}]`,
+  operations: 'the path of a module with a generator and a model, such as operations.mjs',
+} as const;
+
+/** The keys that a store has in containers and on Kubernetes, besides `SHARED_FIELDS`. */
+export const STORE_FIELDS: {
+  readonly nodes: z.ZodArray<z.ZodString>;
+  readonly port: z.ZodString;
+  readonly client: z.ZodOptional<z.ZodString>;
+  readonly command: z.ZodOptional<z.ZodString>;
+  readonly offers: z.ZodOptional<z.ZodType<OptionalMessage[]>>;
+  readonly operations: z.ZodOptional<z.ZodString>;
+  readonly timeouts: z.ZodOptional<z.ZodType<ChosenTimeouts>>;
+} = {
+  nodes: z.array(textField(EXPECTED.nodes), EXPECTED.nodes).min(1, EXPECTED.nodes),
+  port: textField(EXPECTED.port, isPort),
+  client: textField(EXPECTED.client).optional(),
+  command: textField(EXPECTED.command).optional(),
+  offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
+  operations: textField(EXPECTED.operations).optional(),
+  timeouts: TIMEOUTS_FIELD.optional(),
+};
+
+type StoreKeys = z.infer<z.ZodObject<typeof STORE_FIELDS>> & {
+  readonly name: string;
+  readonly electionTimeout: string;
+  readonly consistency?: Consistency | undefined;
+  readonly settings?: StoreDefinition['settings'] | undefined;
+};
+
+/**
+ * Checks what the schema cannot, and adds the defaults.
+ *
+ * @throws UsageError that names the file, the line and the fix
+ */
+export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
+  const { name, nodes, consistency, settings = {} } = keys;
+  const folder = resolve(dirname(yaml.path));
+  const twice = nodes.findIndex((node, i) => nodes.indexOf(node) < i);
+  if (twice >= 0) {
+    throw yaml.error(['nodes', twice], `nodes: '${nodes[twice]}' is listed twice. Remove one.`);
+  }
+  const operations = keys.operations && resolve(folder, keys.operations);
+  if (operations !== undefined && !isFile(operations)) {
+    throw yaml.error(['operations'], `operations: ${keys.operations} does not exist.`);
+  }
+  const electionTimeoutMs = durationMsOf(keys.electionTimeout) ?? 0;
+  return {
+    ...{ name, folder, nodes, operations, electionTimeoutMs, consistency, settings },
+    port: Number(keys.port),
+    client: clientOf(yaml, folder, keys),
+    timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
+  };
+}
+
+function clientOf(
+  yaml: YamlFile,
+  folder: string,
+  { client, command, offers }: StoreKeys,
+): StoreDefinition['client'] {
+  if (client !== undefined && command !== undefined) {
+    throw yaml.error(['command'], "there is both 'client' and 'command'. Remove one.");
+  }
+  if (command !== undefined) return { command, offers: offers ?? [] };
+  if (offers !== undefined) {
+    const fix = 'A module exports functions with these names instead. Remove this line.';
+    throw yaml.error(['offers'], `'offers' is only for a command. ${fix}`);
+  }
+  if (client === undefined) {
+    throw yaml.error([], `'client' is missing. Add ${EXPECTED.client}, or 'command'.`);
+  }
+  const module = resolve(folder, client);
+  if (!isFile(module)) throw yaml.error(['client'], `client: ${client} does not exist.`);
+  return { module };
+}

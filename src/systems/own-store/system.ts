@@ -1,0 +1,78 @@
+import { join } from 'node:path';
+import type { Ability, Evidence, System } from '../../contract/system.ts';
+import { checkObserved } from '../../invariants/check-traces.ts';
+import { ObservedEvents, readLines, readObservedEvents } from '../../invariants/observed-events.ts';
+import { readLogEvents } from '../../invariants/sources/log-source.ts';
+import type { UserClient } from './client/index.ts';
+import type { OptionalMessage, StoreDefinition } from './definition.ts';
+import { loadWorkloads } from './operations.ts';
+import { chooseSettings } from './settings.ts';
+
+export type Capabilities = Pick<System, 'abilities' | 'evidence'>;
+
+/**
+ * The part of a user's store that is the same wherever its nodes run.
+ *
+ * @param runtime what can be done to its nodes and seen of them, without help from the client
+ */
+export async function describeStore(
+  definition: StoreDefinition,
+  client: UserClient,
+  runtime: Capabilities,
+): Promise<Omit<System, 'cluster' | 'version' | 'makeCluster'>> {
+  return {
+    name: definition.name,
+    nodeCount: definition.nodes.length,
+    nodeNames: definition.nodes,
+    ...(await loadWorkloads(definition)),
+    consistency: definition.consistency,
+    electionTimeoutMs: definition.electionTimeoutMs,
+    operationTimeoutMs: definition.timeouts.operationMs,
+    chooseSettings: (chosen) => chooseSettings(definition, chosen),
+    ...listClientCapabilities(client, runtime),
+    ...(client.raftEvent && {
+      raft: 'its client finds the events in the logs, so its rules are checked',
+      checkTraces: (nodesFolder, context) =>
+        checkObserved(readObservedEvents(nodesFolder), context),
+    }),
+  };
+}
+
+/** What a user's own store offers. It depends on its runtime, and on the optional methods of its client. */
+export function listClientCapabilities(
+  client: Partial<Record<OptionalMessage | 'raftEvent', unknown>>,
+  runtime: Capabilities,
+): Capabilities {
+  const { leads, lead, status, state, addMember, removeMember } = client;
+  const hasMembers = Boolean(status && addMember && removeMember);
+  const abilities: readonly [Ability, unknown][] = [
+    ['transfer', lead],
+    ['membership', hasMembers],
+  ];
+  const evidence: readonly [Evidence, unknown][] = [
+    ['leader', leads ?? status],
+    ['members', hasMembers],
+    ['progress', status],
+    ['state', state],
+    ['raft', client.raftEvent],
+  ];
+  const offered = <T>(all: readonly [T, unknown][]) =>
+    all.flatMap(([one, has]) => (has ? one : []));
+  return {
+    abilities: new Set([...runtime.abilities, ...offered(abilities)]),
+    evidence: new Set([...runtime.evidence, ...offered(evidence)]),
+  };
+}
+
+/** Saves the events of Raft that the client finds in the nodes' logs. Call it once for a run. */
+export function saveRaftEvents(
+  { raftEvent }: UserClient,
+  nodes: readonly string[],
+  nodesFolder: string,
+): void {
+  if (raftEvent === undefined) return;
+  const logs = new Map(nodes.map((_, i) => [i + 1, readLines(join(nodesFolder, `${i + 1}.log`))]));
+  const events = new ObservedEvents(nodesFolder);
+  for (const line of readLogEvents(logs, raftEvent, nodes)) events.add(line);
+  events.flush();
+}
