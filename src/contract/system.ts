@@ -5,6 +5,7 @@ import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
+import type { Roles } from '../base/roles.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { TraceCheck, TraceContext } from './trace-check.ts';
 
@@ -237,6 +238,8 @@ export interface System {
   readonly nodeCount?: number;
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[];
+  /** Groups of nodes, and how they differ. Default: all nodes have clients and a disk. */
+  readonly roles?: Roles | undefined;
   /**
    * Errors that a correct store never returns to well-behaved clients, each with the reason. If a
    * client gets one, the run is a violation.

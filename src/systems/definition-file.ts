@@ -23,6 +23,10 @@ const isElectionTimeout = (text: string): boolean => {
   return value >= ELECTION_TIMEOUT_MS.min && value <= ELECTION_TIMEOUT_MS.max;
 };
 
+const MAX_PORT = 65_535;
+export const isPort = (text: string): boolean =>
+  /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= MAX_PORT;
+
 /** Describes the value of each shared key, as the end of the sentence "expected …". */
 const EXPECTED = {
   name: 'a name of letters, digits, dots and dashes, such as etcd',

@@ -2,6 +2,7 @@ import {
   type Consistency,
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
+import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 
 /**
@@ -24,8 +25,9 @@ export interface StoreDefinition {
   readonly name: string;
   /** The names of nodes 1, 2, and so on. */
   readonly nodes: readonly string[];
-  /** The port on which nodes serve clients. */
+  /** The port on which nodes serve clients, unless a role has its own: see `getPort`. */
   readonly port: number;
+  readonly roles?: Roles | undefined;
   /** Absolute path of the folder that holds `splitbrain.yaml`. */
   readonly folder: string;
   readonly client:

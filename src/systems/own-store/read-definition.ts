@@ -3,13 +3,10 @@ import { z } from 'zod';
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { isFile, textField } from '../definition-file.ts';
+import { isFile, isPort, textField } from '../definition-file.ts';
 import { OPTIONAL_MESSAGES, type OptionalMessage, type StoreDefinition } from './definition.ts';
+import { type ChosenRoles, defineRoles, ROLES_FIELD } from './roles.ts';
 import { type ChosenTimeouts, deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
-
-const MAX_PORT = 65_535;
-const isPort = (text: string): boolean =>
-  /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= MAX_PORT;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
@@ -25,6 +22,7 @@ const EXPECTED = {
 export const STORE_FIELDS: {
   readonly nodes: z.ZodArray<z.ZodString>;
   readonly port: z.ZodString;
+  readonly roles: z.ZodOptional<z.ZodType<ChosenRoles>>;
   readonly client: z.ZodOptional<z.ZodString>;
   readonly command: z.ZodOptional<z.ZodString>;
   readonly offers: z.ZodOptional<z.ZodType<OptionalMessage[]>>;
@@ -33,6 +31,7 @@ export const STORE_FIELDS: {
 } = {
   nodes: z.array(textField(EXPECTED.nodes), EXPECTED.nodes).min(1, EXPECTED.nodes),
   port: textField(EXPECTED.port, isPort),
+  roles: ROLES_FIELD.optional(),
   client: textField(EXPECTED.client).optional(),
   command: textField(EXPECTED.command).optional(),
   offers: z.array(z.enum(OPTIONAL_MESSAGES, EXPECTED.offers), EXPECTED.offers).optional(),
@@ -67,6 +66,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   return {
     ...{ name, folder, nodes, operations, electionTimeoutMs, consistency, settings },
     port: Number(keys.port),
+    roles: keys.roles && defineRoles(yaml, nodes, keys.roles),
     client: clientOf(yaml, folder, keys),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };

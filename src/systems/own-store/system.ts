@@ -24,6 +24,7 @@ export async function describeStore(
     name: definition.name,
     nodeCount: definition.nodes.length,
     nodeNames: definition.nodes,
+    roles: definition.roles,
     ...(await loadWorkloads(definition)),
     consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,

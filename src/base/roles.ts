@@ -1,0 +1,51 @@
+import type { NodeId } from './network.ts';
+
+/** Nodes that scenarios can name together, and how they differ from the others. */
+export interface Role {
+  readonly nodes: readonly NodeId[];
+  /** Replaces the store's port. Null if these nodes listen on none. */
+  readonly port?: number | null;
+  /** False if no operation is sent to these nodes. */
+  readonly clients?: boolean;
+  /** False if these nodes keep no data, like a proxy. */
+  readonly disk?: boolean;
+}
+
+/** By name, such as `standbys`. A node can have several roles, or none. */
+export type Roles = Readonly<Record<string, Role>>;
+
+/** A system, its definition, or the configuration of a run. */
+export interface WithRoles {
+  readonly roles?: Roles | undefined;
+}
+
+/** Words that have their own meaning in scenarios, so no role can have them as its name. */
+export const RESERVED_NAME: RegExp = /^(leader|old-leader|follower|all|clients|[nc]\d+)$/;
+
+function listRoles({ roles = {} }: WithRoles, node: NodeId): readonly Role[] {
+  return Object.values(roles).filter(({ nodes }) => nodes.includes(node));
+}
+
+/** The port on which a node listens. Null if it has none; then it has no clients either. */
+export function getPort(store: WithRoles & { readonly port: number }, node: NodeId): number | null {
+  const { port = store.port } =
+    listRoles(store, node).find((role) => role.port !== undefined) ?? {};
+  return port;
+}
+
+export function hasClients(store: WithRoles, node: NodeId): boolean {
+  return listRoles(store, node).every(({ clients, port }) => clients !== false && port !== null);
+}
+
+export function hasDisk(store: WithRoles, node: NodeId): boolean {
+  return listRoles(store, node).every(({ disk }) => disk !== false);
+}
+
+/**
+ * The nodes that hold the data. Only they can lead, and only they count for a majority. If no node
+ * has a disk, the store keeps its data in the memory of all nodes.
+ */
+export function listReplicas(store: WithRoles, nodes: readonly NodeId[]): readonly NodeId[] {
+  const replicas = nodes.filter((node) => hasDisk(store, node));
+  return replicas.length > 0 ? replicas : nodes;
+}
