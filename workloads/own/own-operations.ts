@@ -1,0 +1,19 @@
+import type { Model } from '../../checker/models/model.ts';
+
+/** The name of the workload that a user's module defines. */
+export const OWN_WORKLOAD = 'own';
+
+/** What the module that `operations` names in a `splitbrain.yaml` provides. */
+export interface OwnOperations {
+  /** The path of the module, for messages. */
+  readonly file: string;
+  readonly model: Model;
+  /** The `f` of the operation that reads a key and changes nothing. */
+  readonly read: string;
+  /** The user's function. Nothing has checked what it returns. */
+  readonly generate: (context: unknown) => unknown;
+  /** The module and all that it imports, as one file. */
+  readonly source: string;
+  /** The hash of `source`. */
+  readonly digest: string;
+}
