@@ -26,6 +26,13 @@ export type NodeReport = Omit<Partial<NodeStatus>, 'node' | 'incarnation' | 'lin
 /** Creates the clients of a cluster, and talks to its nodes on paths that no fault touches. */
 export interface ClientFactory {
   /**
+   * Creates what the client needs in the store, on the first of these nodes that can do it. Call it
+   * once, when they listen.
+   *
+   * @throws UsageError with the error of each node if none can within `Timeouts.setupMs`
+   */
+  setUpStore?(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void>;
+  /**
    * Creates what the client needs in the store, if that is possible on this node.
    *
    * @returns why it failed; null if nothing is missing

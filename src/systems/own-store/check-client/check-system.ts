@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { Random } from '../../../base/random.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { errorText } from '../client/client-error.ts';
 import { UserClientFactory } from '../client/factory.ts';
-import { waitForFirstWrite } from '../client/first-write.ts';
+import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
 import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
@@ -53,7 +54,7 @@ export async function checkStore(
   runtime: CheckedRuntime,
 ): Promise<readonly ClientFinding[]> {
   const settings = chooseSettings(definition, chosen);
-  const finder = new AddressFinder(client, settings, definition.nodes);
+  const finder = new AddressFinder(client, settings, definition);
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-doctor-'));
   const nodesFolder = join(folder, 'nodes');
   mkdirSync(nodesFolder);
@@ -80,7 +81,9 @@ export async function checkStore(
     const state = await checkState(finder, nodes);
     const finishCatching = catchStrayErrors();
     try {
-      const findings = await checkClient(client, nodes, undefined, transacts);
+      const findings = (await knowsWrites(cluster, definition))
+        ? await checkClient(client, nodes, undefined, transacts)
+        : [{ name: 'the client connects (its own operations are not tried)', problem: null }];
       const connect = runtime.mayInjectFaults
         ? await checkConnect(client, nodes, (i) => isolate(cluster, i + 1))
         : null;
@@ -106,6 +109,18 @@ class AddressFinder extends UserClientFactory {
     this.addresses = addresses;
     return super.session(addresses, options, onRequest);
   }
+}
+
+/** False if the client has only the user's own operations, whose meaning `doctor` cannot know. */
+async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promise<boolean> {
+  if (definition.operations === undefined || usesTransactions(definition)) return true;
+  const timeoutMs = definition.timeouts.operationMs;
+  for (const home of cluster.nodes) {
+    const session = cluster.session(0, { home, timeoutMs, random: new Random(1) });
+    const { type, value } = await session.invoke(anyWrite(definition));
+    if (type === 'ok') return value === true;
+  }
+  return true;
 }
 
 async function isolate(cluster: Cluster, node: NodeId): Promise<void> {

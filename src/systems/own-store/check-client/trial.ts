@@ -48,7 +48,7 @@ export class Trial {
   /** The first operation. It decides whether this trial is about transactions. */
   begin(transacts: boolean): Promise<Completion> {
     this.#transacts = transacts;
-    return this.#session.invoke(anyWrite(transacts));
+    return this.#session.invoke(anyWrite({ transacts }));
   }
 
   transact(...steps: readonly Step[]): Promise<Completion> {

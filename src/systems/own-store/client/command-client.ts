@@ -80,6 +80,7 @@ export class CommandClient implements UserClient {
         return true;
       },
       transact: async (txn) => assertSuccess(await request({ type: 'txn', txn })).txn,
+      perform: async ({ f, ...rest }) => assertSuccess(await request({ ...rest, type: f })).value,
       close: () => this.#release(options, process),
     };
   }

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { Random } from '../../../base/random.ts';
+import { deriveTimeouts } from '../timeouts.ts';
 import { UserClientFactory } from './factory.ts';
 import type { UserClient } from './user-client.ts';
 
@@ -10,14 +11,14 @@ afterEach(async () => {
   for (const factory of factories.splice(0)) await factory.close();
 });
 
-function start(client: Partial<UserClient>, nodes?: readonly string[]) {
+function start(client: Partial<UserClient>, nodes: readonly string[] = []) {
   const connect = () => {
     throw new Error('not connected');
   };
   const factory = new UserClientFactory(
     { name: 'client.js', connect, close: () => {}, ...client },
     { reads: 'x' },
-    nodes,
+    { nodes, timeouts: deriveTimeouts(1000) },
   );
   factories.push(factory);
   return factory;

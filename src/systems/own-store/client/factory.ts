@@ -2,10 +2,17 @@ import { z } from 'zod';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
-import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
+import type {
+  ClientFactory,
+  NodeAddress,
+  NodeReport,
+  Timeouts,
+} from '../../../contract/client-factory.ts';
 import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
+import type { StoreDefinition } from '../definition.ts';
 import { errorText } from './client-error.ts';
 import { ClientSession } from './session.ts';
+import { setUpStore } from './set-up-store.ts';
 import { explainStrayErrors } from './stray-errors.ts';
 import {
   type ConnectOptions,
@@ -44,18 +51,19 @@ export class UserClientFactory implements ClientFactory {
   readonly state?: NonNullable<ClientFactory['state']>;
   readonly #client: UserClient;
   readonly #nodes: readonly string[];
+  readonly #timeouts: Timeouts;
   readonly #settings: ConnectOptions['settings'];
   readonly #sessions: ClientSession[] = [];
   readonly #stopExplaining: () => void;
 
-  /** @param nodes the names of nodes 1, 2, and so on */
   constructor(
     client: UserClient,
     settings: ConnectOptions['settings'],
-    nodes: readonly string[] = [],
+    { nodes, timeouts }: Pick<StoreDefinition, 'nodes' | 'timeouts'>,
   ) {
     this.#client = client;
     this.#nodes = nodes;
+    this.#timeouts = timeouts;
     const { status, state } = client;
     if (status !== undefined) {
       this.status = async (control) => {
@@ -88,6 +96,11 @@ export class UserClientFactory implements ClientFactory {
     });
     this.#sessions.push(session);
     return session;
+  }
+
+  async setUpStore(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void> {
+    const nodes = controls.map((control) => this.#optionsFor(control));
+    await setUpStore(this.#client, nodes, this.#timeouts.setupMs, signal);
   }
 
   async setUp(control: NodeAddress): Promise<string | null> {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { relative } from 'node:path';
-import { workloadByName } from '../../../../workloads/index.ts';
+import { workloads } from '../../../../workloads/index.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import { forReader } from '../../../base/command-line.ts';
@@ -10,6 +10,7 @@ import { Random } from '../../../base/random.ts';
 import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
 import type { StoreDefinition } from '../definition.ts';
+import { PROBE } from './perform.ts';
 
 const OPERATION_TIMEOUT_MS = 2000;
 const POLL_MS = 100;
@@ -24,7 +25,7 @@ export async function requireFirstWrite(
   definition: StoreDefinition,
   config: ClusterConfig,
 ): Promise<void> {
-  const transacts = workloadByName(config.workload ?? 'register').needs === 'transact';
+  const transacts = workloads.find(({ name }) => name === config.workload)?.needs === 'transact';
   const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
   if (problem === null) return;
   const doctor = forReader.command(
@@ -47,12 +48,12 @@ export async function waitForFirstWrite(
   {
     nodes,
     port,
-    transacts,
     electionTimeoutMs = 0,
-  }: Pick<StoreDefinition, 'nodes' | 'port'> & {
-    readonly transacts?: boolean;
-    readonly electionTimeoutMs?: number;
-  },
+    ...kind
+  }: Pick<StoreDefinition, 'nodes' | 'port'> &
+    ClientKind & {
+      readonly electionTimeoutMs?: number;
+    },
 ): Promise<string | null> {
   // Sessions are opened only once. If the client is a command, each session keeps a process until
   // the run ends.
@@ -67,15 +68,26 @@ export async function waitForFirstWrite(
     pollMs: POLL_MS,
     electionTimeoutMs,
     write: async ({ session }) => {
-      const { type, error = '' } = await session.invoke(anyWrite(transacts === true));
+      const { type, error = '' } = await session.invoke(anyWrite(kind));
       return type === 'ok' ? null : { reason: error };
     },
     describeTimeout: (errors) => `no node accepted a write on port ${port}. ${errors}`,
   });
 }
 
-/** Changes a key that nothing else uses. */
-export function anyWrite(transacts: boolean): Invocation {
+/** What decides which operations a client knows. */
+export interface ClientKind extends Partial<Pick<StoreDefinition, 'operations' | 'client'>> {
+  readonly transacts?: boolean;
+}
+
+/**
+ * Changes a key that nothing else uses. If the client may know only the user's own operations, this
+ * may only connect: one of those could change what the run is about to check.
+ */
+export function anyWrite({ transacts, operations, client }: ClientKind): Invocation {
   const key = randomUUID();
-  return transacts ? transactionOf(['append', key, 1]) : { f: 'write', key, value: 1 };
+  if (transacts) return transactionOf(['append', key, 1]);
+  if (operations === undefined) return { f: 'write', key, value: 1 };
+  // Nothing shows which messages a command knows.
+  return client && 'command' in client ? { f: PROBE, value: 1 } : { f: PROBE, key, value: 1 };
 }

@@ -7,6 +7,7 @@ import { UserClientFactory } from './factory.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';
 
+export { withKeyPrefix } from './key-prefix.ts';
 export type { UserClient } from './user-client.ts';
 
 /**
@@ -29,5 +30,5 @@ export function makeClientFactory(
   client: UserClient,
   chosen: Settings,
 ): UserClientFactory {
-  return new UserClientFactory(client, chooseSettings(definition, chosen), definition.nodes);
+  return new UserClientFactory(client, chooseSettings(definition, chosen), definition);
 }

@@ -59,6 +59,16 @@ describe("a session with a user's client", () => {
     expect(requests).toEqual([1, 1, 1]);
   });
 
+  test('passes operations without a method of their own to perform', async () => {
+    const perform = async ({ f, key }: Invocation) =>
+      f === 'lease' ? { key: `${key}` } : undefined;
+    const { session } = start({ perform, write: undefined as never });
+    const lease = await session.invoke({ f: 'lease', key: 'x', value: 1 });
+    expect(lease).toEqual({ type: 'ok', value: { key: 'x' }, node: 1 });
+    expect(await session.invoke(WRITE)).toMatchObject({ type: 'ok', value: 5 });
+    expect(await session.invoke(READ)).toMatchObject({ type: 'ok', value: 5 });
+  });
+
   test('treats undefined as a missing key', async () => {
     const { session } = start({ read: async () => undefined });
     expect(await session.invoke(READ)).toMatchObject({ type: 'ok', value: null });

@@ -1,21 +1,13 @@
-import { inspect } from 'node:util';
-import type { Json } from '../../../../checker/history/event.ts';
 import { onlyReads, TXN } from '../../../../checker/history/steps.ts';
-import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
-import {
-  type Completion,
-  type Invocation,
-  NOT_SUPPORTED,
-  type Session,
-} from '../../../../workloads/workload.ts';
+import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { errorText, isDefinite } from './client-error.ts';
+import { checkConnection, perform } from './perform.ts';
 import {
   type Connection,
   type ConnectOptions,
-  DefiniteError,
   NoConnectionError,
   type UserClient,
 } from './user-client.ts';
@@ -113,57 +105,6 @@ export class ClientSession implements Session {
     if (!isDefinite || !isPinned) this.close();
     if (!isPinned) this.#node = (this.#node % addresses.length) + 1;
   }
-}
-
-async function perform(
-  client: UserClient,
-  connection: Connection,
-  { f, key = '', value }: Invocation,
-): Promise<Completion> {
-  switch (f) {
-    case 'read':
-      return { type: 'ok', value: (await connection.read(key)) ?? null };
-    case 'write':
-      await connection.write(key, value);
-      return { type: 'ok', value };
-    case 'cas': {
-      const [from, to] = value as readonly [Json, Json];
-      if (connection.cas === undefined) throw new DefiniteError(NOT_SUPPORTED);
-      const isSwapped: unknown = await connection.cas(key, from, to);
-      if (isSwapped === true) return { type: 'ok', value };
-      if (isSwapped === false) return { type: 'fail', value, error: 'mismatch' };
-      throw new UsageError(
-        `${client.name}: cas returned ${String(isSwapped)}. Return true if the value was swapped, and ` +
-          'false if the key had another value.',
-      );
-    }
-    case TXN: {
-      const answer = await connection.transact?.(structuredClone(value));
-      const steps = answeredSteps(value, answer);
-      if (steps !== undefined) return { type: 'ok', value: steps };
-      throw new UsageError(
-        `${client.name}: transact returned ${inspect(answer, { breakLength: Infinity, compact: true })}. Return all ` +
-          "operations in their order, each read with its list of numbers: [['append', 'x', 3], ['r', 'y', [1, 2]]]",
-      );
-    }
-    default:
-      throw new UsageError(
-        `a client of your own has no operation '${f}', only read, write and cas`,
-      );
-  }
-}
-
-function checkConnection(client: UserClient, connection: Connection, f: string): Connection {
-  const methods = f === TXN ? (['transact'] as const) : (['read', 'write'] as const);
-  const missing = methods.find((name) => typeof connection?.[name] !== 'function');
-  if (missing === undefined) return connection;
-  const fix =
-    typeof connection?.transact === 'function'
-      ? "To test transactions instead, add 'consistency: serializable' to splitbrain.yaml"
-      : `It needs ${methods.join(' and ')}`;
-  throw new UsageError(
-    `${client.name}: connect returned no object with a method '${missing}'. ${fix}.`,
-  );
 }
 
 /** Ignores errors, because they no longer affect the outcome of any operation. */

@@ -1,4 +1,5 @@
 import type { Json } from '../../../../checker/history/event.ts';
+import type { Invocation } from '../../../../workloads/workload.ts';
 import type { NodeAddress } from '../../../contract/client-factory.ts';
 
 /** The address of one node, and the values of the system's settings. */
@@ -18,6 +19,11 @@ export interface Connection {
    * connection that has it needs none of the methods above.
    */
   transact?(steps: Json): Promise<unknown>;
+  /**
+   * Does every operation for which there is no method above, and returns its result. Undefined
+   * stands for the operation's own value. A connection that has it needs no other method.
+   */
+  perform?(operation: Invocation): Promise<Json | undefined>;
   close?(): unknown;
 }
 
