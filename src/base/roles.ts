@@ -22,6 +22,9 @@ export interface WithRoles {
 /** Words that have their own meaning in scenarios, so no role can have them as its name. */
 export const RESERVED_NAME: RegExp = /^(leader|old-leader|follower|all|clients|[nc]\d+)$/;
 
+/** The `NodeStatus.role` of a node that is not a replica. The store's client is not asked about it. */
+export const PROXY = 'proxy';
+
 function listRoles({ roles = {} }: WithRoles, node: NodeId): readonly Role[] {
   return Object.values(roles).filter(({ nodes }) => nodes.includes(node));
 }
@@ -35,6 +38,13 @@ export function getPort(store: WithRoles & { readonly port: number }, node: Node
 
 export function hasClients(store: WithRoles, node: NodeId): boolean {
   return listRoles(store, node).every(({ clients, port }) => clients !== false && port !== null);
+}
+
+export function listNodesWithClients(
+  store: WithRoles,
+  nodes: readonly NodeId[],
+): readonly NodeId[] {
+  return nodes.filter((node) => hasClients(store, node));
 }
 
 export function hasDisk(store: WithRoles, node: NodeId): boolean {

@@ -1,5 +1,6 @@
 import type { Json } from '../../checker/history/event.ts';
 import type { Consistency } from '../../checker/transactions/consistency.ts';
+import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import type { Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
@@ -100,7 +101,10 @@ export interface NodeStatus {
   readonly node: NodeId;
   /** Changes each time the node's process starts. */
   readonly incarnation: number;
-  /** `leader` if it believes that it leads, `follower` if it follows another node. */
+  /**
+   * `leader` if it believes that it leads, `follower` if it follows another node, `proxy` if it
+   * holds no data.
+   */
   readonly role?: string;
   /** Increases with each new leader. */
   readonly term?: number;
@@ -188,8 +192,8 @@ export interface ClusterConfig {
   readonly powerCuts: boolean;
   /**
    * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`.
-   * Copies of what nodes had on their disks are `<node>-<name>.tar`. The run keeps them only if it
-   * found a problem.
+   * Copies of what nodes had on their disks are `<node>-<name>.tar.gz`. The run keeps them only if
+   * it found a problem.
    */
   readonly nodesFolder: string;
   /** Called if the start is slow, with the reason, such as `pulling redis:7.0`. */
@@ -252,6 +256,8 @@ export interface System {
   readonly workloads: readonly string[];
   /** Names of workloads that a user can choose, if the client supports their operations. */
   readonly workloadsOnRequest?: readonly string[];
+  /** The user's generator and model. Required for the workload `own`. */
+  readonly ownOperations?: OwnOperations | undefined;
   /**
    * The consistency that it promises, if its usual workload has transactions. A run or a claim can
    * override it.

@@ -1,4 +1,5 @@
 import { messageOf } from '../base/errors.ts';
+import { listReplicas } from '../base/roles.ts';
 import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
@@ -222,13 +223,13 @@ function measuredRecord(
   plan: Plan,
   seen: FaultSnapshots,
   lastedNs: number,
-  { cluster, electionTimeoutMs }: FaultContext,
+  { cluster, roles, electionTimeoutMs }: FaultContext,
 ): FaultRecord {
   const changed = leaderChanged(seen.before, seen.during);
   const longestElectionNs = 2 * electionTimeoutMs * NS_PER_MS;
   const required =
     plan.unseatsLeader &&
-    canElect(seen.before, cluster.nodes, plan.nodes) &&
+    canElect(seen.before, listReplicas({ roles }, cluster.nodes), plan.nodes) &&
     lastedNs >= 3 * longestElectionNs;
   return {
     ...unmeasuredRecord(fault, plan),

@@ -1,4 +1,5 @@
 import type { NodeNames } from '../base/network.ts';
+import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
@@ -9,7 +10,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
-export interface NemesisOptions {
+export interface NemesisOptions extends WithRoles {
   readonly cluster: Cluster;
   /** For the descriptions in notes and records. */
   readonly nodeNames?: NodeNames;
@@ -62,7 +63,8 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const context: RoundContext = {
     cluster,
     nodeNames: options.nodeNames,
-    changes: new Changes(cluster, { endNs, stop }),
+    roles: options.roles,
+    changes: new Changes(cluster, { endNs, stop }, options),
     endNs,
     electionTimeoutMs: options.electionTimeoutMs,
     runStartNs: options.runStartNs ?? 0,

@@ -1,4 +1,5 @@
 import type { NodeNames } from '../base/network.ts';
+import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
@@ -9,7 +10,7 @@ import type { Scene } from './targets/target.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
 
 /** What is needed to observe a cluster around a fault. */
-export interface ObservationContext {
+export interface ObservationContext extends WithRoles {
   readonly cluster: Cluster;
   readonly nodeNames: NodeNames;
   /** When every fault must be healed, on the cluster's clock. */
@@ -41,11 +42,12 @@ export async function findTarget(
   fault: Fault,
   context: ObservationContext,
 ): Promise<Scene | string> {
-  const { cluster, nodeNames, endNs, stop, oldLeader, round } = context;
+  const { cluster, nodeNames, roles, endNs, stop, oldLeader, round } = context;
   const { clock, nodes } = cluster;
   const giveUpNs = clock.nowNs() + TARGET_WAIT_MS * NS_PER_MS;
   while (!stop.stopped && clock.nowNs() < endNs) {
-    const scene = { nodes, nodeNames, snapshot: await Snapshot.of(cluster), oldLeader, round };
+    const snapshot = await Snapshot.of(cluster);
+    const scene = { nodes, nodeNames, roles, snapshot, oldLeader, round };
     if (isPossible(fault, scene)) return scene;
     if (clock.nowNs() >= giveUpNs) return 'no node matched the target';
     await clock.sleep(POLL_MS);

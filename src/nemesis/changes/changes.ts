@@ -1,3 +1,4 @@
+import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import { LinkChanges } from './link-changes.ts';
 import { type Deadline, Operator } from './operator.ts';
@@ -19,6 +20,7 @@ export class Changes {
   readonly disks: DiskChanges;
   readonly ambushes: Ambushes;
   readonly #cluster: Cluster;
+  readonly #system: WithRoles;
   readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut'>(String);
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
   /** The latest skew of a node counts. */
@@ -27,16 +29,17 @@ export class Changes {
   readonly #queues = new Map<string, Promise<void>>();
 
   /** @param deadline how long an operator may give orders. Default: without end */
-  constructor(cluster: Cluster, deadline: Deadline = NO_DEADLINE) {
+  constructor(cluster: Cluster, deadline: Deadline = NO_DEADLINE, system: WithRoles = {}) {
     this.#cluster = cluster;
+    this.#system = system;
     this.operator = new Operator(cluster, deadline);
-    this.roster = new Roster(cluster, this.operator);
+    this.roster = new Roster({ nodes: listReplicas(system, cluster.nodes) }, this.operator);
     this.links = new LinkChanges(cluster);
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
   }
 
-  /** Takes nodes down. Nodes that are already down stay down. */
+  /** Takes nodes down. Nodes that are already down stay down, and those without a disk just crash. */
   async takeDown(
     fault: string,
     nodes: readonly NodeId[],
@@ -44,7 +47,8 @@ export class Changes {
   ): Promise<void> {
     const running = this.#down.begin(fault, nodes, how);
     await this.#each('life', nodes, async (node) => {
-      if (running.includes(node)) await this.#cluster[how](node);
+      if (running.includes(node))
+        await this.#cluster[hasDisk(this.#system, node) ? how : 'crash'](node);
     });
   }
 

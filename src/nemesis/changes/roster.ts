@@ -1,3 +1,4 @@
+import { listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { Cluster, Members, NodeId, NodeStatus, Order } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { type Attempt, type Deadline, type Goal, Operator } from './operator.ts';
@@ -95,14 +96,15 @@ export class Roster {
   }
 }
 
-/** Makes all nodes members again when the faults are over. */
+/** Makes all replicas members again when the faults are over. */
 export function restoreMembers(
   cluster: Cluster,
   patienceMs: number,
   stop: Deadline['stop'],
+  system: WithRoles = {},
 ): Promise<Attempt> {
   const operator = new Operator(cluster, { endNs: Number.POSITIVE_INFINITY, stop });
-  return new Roster(cluster, operator).settle(patienceMs);
+  return new Roster({ nodes: listReplicas(system, cluster.nodes) }, operator).settle(patienceMs);
 }
 
 /** Names the configuration that shows a change. */

@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
 import {
   type Body,
@@ -10,7 +11,14 @@ import {
 } from '../faults/list.ts';
 import { type Scenario, timedScenario } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
-import { type FaultGroup, faultSourceFor, fill, kindsIn, placeGroups } from './fault-group.ts';
+import {
+  type FaultGroup,
+  faultSourceFor,
+  fill,
+  kindsIn,
+  listDrawnNodes,
+  placeGroups,
+} from './fault-group.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
@@ -31,7 +39,7 @@ const JITTER_PERCENT = 30;
  * faults, within a shape (see `drawShape`), and if the second one waits for a moment (see
  * `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
  *
- * A majority of the nodes stays up and connected, with six exceptions that may stop all
+ * A majority of the replicas stays up and connected, with six exceptions that may stop all
  * operations: halves of an even cluster, short blackouts, a leader that sends but hears nothing, a
  * series of leader faults in a cluster of three or four nodes, the shapes, and a partition while
  * some nodes are removed.
@@ -54,8 +62,9 @@ export function drawScenario(random: Random, options: DrawOptions): Scenario {
   const aim = random.fork('aim');
   const reportsLeader = options.system?.evidence.has('leader') !== false;
   const jitter = random.fork('jitter');
+  const replicas = listReplicas(options.system ?? {}, options.nodes);
   const aimed = withBlackout(faults, options)
-    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, options.nodes)))
+    .map((fault) => (reportsLeader ? fault : aimByNumber(aim, fault, replicas)))
     .map((fault) => withJitter(jitter, fault, options));
   const fixed = outages.filter(({ item }) => item.keepsTimes);
   const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
@@ -120,15 +129,15 @@ function parallelSpan(timing: Timing, isAlone: boolean): Span {
 }
 
 /**
- * Replaces `leader` and `follower` by random nodes, for systems that do not report their leader.
+ * Replaces `leader` and `follower` by random replicas, for systems that do not report their leader.
  */
-function aimByNumber(random: Random, fault: Fault, nodes: readonly NodeId[]): Fault {
-  const other = getFaultType(fault).drawing.withoutRoles?.(fault, nodes) ?? fault;
+function aimByNumber(random: Random, fault: Fault, replicas: readonly NodeId[]): Fault {
+  const other = getFaultType(fault).drawing.withoutLeader?.(fault, replicas) ?? fault;
   const fields: Readonly<Record<string, unknown>> = { ...other };
   const aimed = TARGET_FIELDS.filter((field) =>
     ['leader', 'follower'].includes(String(fields[field])),
   );
-  const numbered = aimed.map((field) => [field, { node: random.pick(nodes) }] as const);
+  const numbered = aimed.map((field) => [field, { node: random.pick(replicas) }] as const);
   return { ...other, ...Object.fromEntries(numbered) };
 }
 
@@ -152,13 +161,15 @@ function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readon
   });
 }
 
-function checkNodeCount({ kinds, nodes }: DrawOptions): void {
-  for (const kind of kinds) {
+function checkNodeCount(options: DrawOptions): void {
+  for (const kind of options.kinds) {
     const { nodesMin = 1 } = FAULT_TYPES[kind].drawing;
-    if (nodes.length >= nodesMin) continue;
-    throw new UsageError(
-      `--faults: '${kind}' needs at least ${nodesMin} nodes. Raise --nodes, or leave it out.`,
-    );
+    if (listDrawnNodes(kind, options).length >= nodesMin) continue;
+    const problem =
+      options.nodes.length < nodesMin
+        ? 'nodes. Raise --nodes, or leave it out.'
+        : 'nodes that have a disk. Leave it out.';
+    throw new UsageError(`--faults: '${kind}' needs at least ${nodesMin} ${problem}`);
   }
 }
 

@@ -1,4 +1,6 @@
 import type { Random } from '../../base/random.ts';
+import { listReplicas } from '../../base/roles.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Aim, DrawContext, Drawing } from '../faults/fault-type.ts';
 import { type Body, FAULT_TYPES, type Fault, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
@@ -34,6 +36,14 @@ export function kindsIn(
   );
 }
 
+/** The nodes for which faults of a kind are drawn. */
+export function listDrawnNodes(
+  kind: FaultKind,
+  { nodes, system }: Pick<DrawContext, 'nodes' | 'system'>,
+): readonly NodeId[] {
+  return FAULT_TYPES[kind].drawing.needsReplicas ? listReplicas(system ?? {}, nodes) : nodes;
+}
+
 /** @param chooseSpan how long a fault lasts if its kind does not define that */
 export function faultSourceFor(
   kind: FaultKind,
@@ -43,7 +53,7 @@ export function faultSourceFor(
   chooseSpan: (body: Body, aim: Aim, random: Random) => Span,
 ): FaultSource {
   const { drawing } = FAULT_TYPES[kind];
-  const draw = drawing.begin(random, context);
+  const draw = drawing.begin(random, { ...context, nodes: listDrawnNodes(kind, context) });
   return {
     kind,
     draw: (each, aim) => {

@@ -1,4 +1,5 @@
 import type { Random } from '../../base/random.ts';
+import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
 import { type Body, getFaultType } from '../faults/list.ts';
@@ -62,7 +63,7 @@ export function drawOutages(
     if (shape !== null) return shape;
     if (random.chance(SERIES_PERCENT)) return drawLeaderSeries(random, sources, timing);
     const pair = random.chance(PAIR_PERCENT)
-      ? drawPair(random, sources, options.nodes, timing)
+      ? drawPair(random, sources, listReplicas(options.system ?? {}, options.nodes), timing)
       : null;
     return pair ?? random.pick(sources).draw(random, 'any');
   });

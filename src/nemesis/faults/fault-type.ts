@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
+import type { Roles } from '../../base/roles.ts';
 import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
@@ -47,7 +48,12 @@ export interface FaultType<F extends AnyFault> {
   /** The nodes and client hosts that it names, apart from its `target`. */
   endpoints?(fault: BodyOf<F>): readonly Endpoint[];
   /** Why the fault is invalid, and how to fix it. Null if it is valid. */
-  problem?(fault: BodyOf<F>, nodes: readonly NodeId[], names: NodeNames): string | null;
+  problem?(
+    fault: BodyOf<F>,
+    nodes: readonly NodeId[],
+    names: NodeNames,
+    roles?: Roles,
+  ): string | null;
   /**
    * Resolves the target to nodes. The plan must change the cluster only through `changes`, because
    * faults can overlap.
@@ -129,6 +135,7 @@ export type SystemTraits = Pick<
   System,
   | 'name'
   | 'nodeNames'
+  | 'roles'
   | 'cluster'
   | 'abilities'
   | 'evidence'
@@ -160,6 +167,8 @@ export interface Drawing<F> {
   readonly schedule: 'outages' | 'orders' | 'parallel';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
+  /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */
+  readonly needsReplicas?: boolean;
   /** The number of nodes that a cluster must have for this kind. Default: 1. */
   readonly nodesMin?: number;
   /** Called once for each schedule, so that its faults can have something in common. */
@@ -170,7 +179,7 @@ export interface Drawing<F> {
    * The same fault for a system that does not report its leader. Default: its `target` becomes a
    * random node.
    */
-  withoutRoles?(fault: F, nodes: readonly NodeId[]): F;
+  withoutLeader?(fault: F, replicas: readonly NodeId[]): F;
 }
 
 /** Draws the leader, or half of the time a random node if the aim allows it. */

@@ -31,6 +31,7 @@ export const membership: FaultType<MembershipFault> = {
   plan,
   drawing: {
     schedule: 'orders',
+    needsReplicas: true,
     nodesMin: 3,
     begin:
       (_, { nodes }) =>

@@ -21,6 +21,7 @@ export const powerCut: FaultType<PowerCutFault> = {
     planOutage(fault, scene, changes, { how: 'powerCut', verb: 'cut the power to' }),
   drawing: {
     schedule: 'outages',
+    needsReplicas: true,
     /**
      * Hits all nodes more often than a crash does. If only one node loses data, the others
      * replicate it back.

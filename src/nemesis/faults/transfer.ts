@@ -38,6 +38,7 @@ export const transfer: FaultType<TransferFault> = {
   plan,
   drawing: {
     schedule: 'orders',
+    needsReplicas: true,
     nodesMin: 2,
     begin:
       (_, { nodes }) =>

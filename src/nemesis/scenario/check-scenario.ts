@@ -1,5 +1,6 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { isNode, nodeName } from '../../base/network.ts';
+import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
@@ -83,7 +84,8 @@ function healProblem(what: string, names: ReadonlySet<string>): string | null {
   return `heal: there is no fault '${what}' in this scenario.${suggest(what, [...names])} Choose from ${[...names].join(', ')}.`;
 }
 
-function clientsProblem(action: ClientsAction, { system }: Environment): string | null {
+function clientsProblem(action: ClientsAction, environment: Environment): string | null {
+  const { system } = environment;
   const { writers = 0, readers = 0 } = action;
   if (writers + readers > 100) {
     return `clients: ${writers}% writers and ${readers}% readers are more than all clients`;
@@ -91,8 +93,17 @@ function clientsProblem(action: ClientsAction, { system }: Environment): string 
   const isByRole = ['avoid', 'only'].some((key) =>
     ['leader', 'old-leader', 'follower'].includes(String(action[key as keyof typeof action])),
   );
-  if (!isByRole || system.evidence.has('leader')) return null;
+  if (!isByRole || system.evidence.has('leader')) return onlyProblem(action, environment);
   return `clients: ${system.name} cannot tell which node leads. Name a node, such as ${nodeName(1, system.nodeNames)}.`;
+}
+
+/** Refuses to send clients only to nodes that have none. */
+function onlyProblem({ only }: ClientsAction, { nodes, system }: Environment): string | null {
+  if (only === undefined || only === 'all') return null;
+  const meant = mayHit(only, listReplicas(system, nodes));
+  if (listNodesWithClients(system, meant).length > 0) return null;
+  const served = endpointNames(listNodesWithClients(system, nodes), system.nodeNames);
+  return `clients: they cannot use ${endpointNames(meant, system.nodeNames)}, only ${served}. See 'roles' in splitbrain.yaml.`;
 }
 
 function faultProblem(fault: Body, environment: Environment): string | null {
@@ -108,7 +119,14 @@ function faultProblem(fault: Body, environment: Environment): string | null {
       : `the client hosts are ${clientHosts?.join(', ')}`;
     return `'${fault.kind}' names ${endpointName(unknown, system.nodeNames)}, but ${known}`;
   }
-  const problem = getFaultType(fault).problem?.(fault, nodes, system.nodeNames) ?? null;
+  const type = getFaultType(fault);
+  // Orders are about leaders and members, which only replicas can be.
+  const members = type.drawing.schedule === 'orders' ? listReplicas(system, nodes) : nodes;
+  const proxy = listEndpoints(fault).find((each) => isNode(each) && !members.includes(each));
+  if (proxy !== undefined) {
+    return `'${fault.kind}' names ${endpointName(proxy, system.nodeNames)}, which holds no data. Choose from ${endpointNames(members, system.nodeNames)}.`;
+  }
+  const problem = type.problem?.(fault, members, system.nodeNames, system.roles) ?? null;
   return problem === null ? null : `${fault.kind}: ${problem}`;
 }
 

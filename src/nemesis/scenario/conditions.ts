@@ -1,4 +1,5 @@
 import { type NodeNames, nodeName } from '../../base/network.ts';
+import { PROXY } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
@@ -69,7 +70,8 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
   'all nodes have the same state': {
     evidence: ['state'],
-    holds: ({ statuses, size }) => statuses.length === size && haveSameState(statuses),
+    holds: ({ statuses, size }) =>
+      statuses.length === size && haveSameState(statuses.filter(({ role }) => role !== PROXY)),
   },
 };
 

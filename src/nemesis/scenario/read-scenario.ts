@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { UsageError } from '../../base/errors.ts';
 import { nodeName } from '../../base/network.ts';
+import type { Roles } from '../../base/roles.ts';
 import { suggest } from '../../base/suggest.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
@@ -8,6 +9,7 @@ import { linkEnd } from '../faults/fields.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
 import { generalConditions } from './conditions.ts';
+import { expandRoles, isRecord } from './expand-roles.ts';
 import { ACTION_KEYS, keysAt, parseFile } from './file-schema.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -24,11 +26,16 @@ const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: '
  * it.
  *
  * @param nodeNames what users call nodes 1, 2, and so on. The file can also call them n1, n2, …
+ * @param roles the file can name one wherever it can name nodes
  * @throws UsageError that names the file, the line and the fix
  */
-export function readScenario(path: string, nodeNames: readonly string[] = []): ScenarioSource {
+export function readScenario(
+  path: string,
+  nodeNames: readonly string[] = [],
+  roles: Roles = {},
+): ScenarioSource {
   const yaml = new YamlFile(path);
-  const file = withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames);
+  const file = expandRoles(withNodeNumbers(asWritten(yaml, TEXT_KEYS), nodeNames), roles);
   const error = (keys: readonly PropertyKey[], message: string) => yaml.error(keys, message);
   try {
     const scenario = parseFile(withLongForms(file));
@@ -36,7 +43,7 @@ export function readScenario(path: string, nodeNames: readonly string[] = []): S
     return { scenario, error };
   } catch (cause) {
     if (!(cause instanceof z.ZodError)) throw cause;
-    throw explain(error, cause, nodeNames);
+    throw explain(error, cause, nodeNames, Object.keys(roles));
   }
 }
 
@@ -137,6 +144,7 @@ function explain(
   error: ScenarioSource['error'],
   { issues }: z.ZodError,
   nodeNames: readonly string[],
+  roleNames: readonly string[],
 ): UsageError {
   const unknown = issues.find((issue) => issue.code === 'unrecognized_keys');
   if (unknown !== undefined) {
@@ -157,7 +165,12 @@ function explain(
     nodeName(Number(node), nodeNames),
   );
   const got = quoteValue(issue.input, nodeNames);
-  return error(issue.path, `${name}: ${expected}, got ${got}${suggestion(issue)}`);
+  const hint = suggestion(issue);
+  const isAboutNodes = roleNames.length > 0 && expected !== issue.message;
+  const roles = isAboutNodes
+    ? `${hint === '' ? '.' : ''} The roles are ${roleNames.join(', ')}.`
+    : '';
+  return error(issue.path, `${name}: ${expected}, got ${got}${hint}${roles}`);
 }
 
 /**
@@ -185,8 +198,4 @@ function suggestion(issue: z.core.$ZodIssue): string {
   const issues = issue.code === 'invalid_union' ? issue.errors.flat() : [issue];
   const allowed = issues.flatMap((each) => (each.code === 'invalid_value' ? each.values : []));
   return allowed.length === 0 ? '' : `.${suggest(issue.input, allowed.map(String))}`;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

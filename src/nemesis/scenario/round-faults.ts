@@ -79,9 +79,9 @@ export class RoundFaults {
 
   /** The state of the cluster, from which the targets of steps are resolved. */
   async scene(): Promise<Scene> {
-    const { cluster, nodeNames, round } = this.#context;
+    const { cluster, nodeNames, roles, round } = this.#context;
     const snapshot = await Snapshot.of(cluster);
-    return { nodes: cluster.nodes, nodeNames, snapshot, oldLeader: this.oldLeader, round };
+    return { nodes: cluster.nodes, nodeNames, roles, snapshot, oldLeader: this.oldLeader, round };
   }
 
   #makeFault(action: FaultAction): Fault {

@@ -1,3 +1,4 @@
+import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
@@ -17,7 +18,7 @@ import {
 
 /** How clients must behave from now on. */
 export interface ClientOrders {
-  /** The nodes that they send requests to. Default: all. */
+  /** The nodes that they send requests to. Default: all that have clients. */
   readonly nodes?: readonly NodeId[];
   /** Operations per second, of all clients together. */
   readonly rate?: number;
@@ -229,7 +230,7 @@ export class Round {
     const avoided = avoid === undefined ? [] : resolve(avoid, scene);
     const asked = only === undefined ? nodes : resolve(only, scene);
     steerClients({
-      nodes: asked.filter((node) => !avoided.includes(node)),
+      nodes: listNodesWithClients(scene, asked).filter((node) => !avoided.includes(node)),
       ...work,
     });
   }

@@ -1,4 +1,5 @@
 import type { NodeNames } from '../../base/network.ts';
+import type { WithRoles } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Snapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from './links.ts';
@@ -17,7 +18,7 @@ export type Target =
   | (typeof TARGET_NAMES)[number];
 
 /** The state of the cluster when a fault begins, from which its targets are resolved. */
-export interface Scene {
+export interface Scene extends WithRoles {
   readonly nodes: readonly NodeId[];
   readonly nodeNames: NodeNames;
   readonly snapshot: Snapshot;

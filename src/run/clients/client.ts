@@ -8,6 +8,7 @@ import type {
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { listNodesWithClients, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
@@ -15,7 +16,7 @@ import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
 
 /** What all clients of a run share. */
-export interface ClientContext {
+export interface ClientContext extends WithRoles {
   readonly cluster: Cluster;
   readonly workload: Workload;
   readonly generator: Generator;
@@ -48,7 +49,7 @@ export class Client {
   #session: Session;
 
   constructor(context: ClientContext, index: number, random: Random) {
-    const { nodes } = context.cluster;
+    const nodes = listNodesWithClients(context, context.cluster.nodes);
     this.#context = context;
     this.#index = index;
     this.#random = random;

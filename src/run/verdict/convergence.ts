@@ -15,16 +15,18 @@ export interface Convergence {
   readonly detail: string;
 }
 
-/** Waits until all nodes vote, have applied the same entries and have the same state. */
+/** Waits until all replicas vote, have applied the same entries and have the same state. */
 export async function awaitConvergence(
   cluster: Cluster,
   untilNs: number,
   stop: StopSignal,
   names?: NodeNames,
+  replicas: readonly NodeId[] = cluster.nodes,
 ): Promise<Convergence> {
   const { clock } = cluster;
   for (;;) {
-    const statuses = (await cluster.observe(false, true)).map(({ status }) => status);
+    const seen = await cluster.observe(false, true);
+    const statuses = seen.filter(({ node }) => replicas.includes(node)).map(({ status }) => status);
     const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
     if (stop.stopped || clock.nowNs() >= untilNs) return result;

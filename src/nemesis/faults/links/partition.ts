@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { plural } from '../../../../checker/plural.ts';
 import { isNode, type NodeNames } from '../../../base/network.ts';
 import type { Random } from '../../../base/random.ts';
+import { listReplicas, type Roles, type WithRoles } from '../../../base/roles.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
 import { minoritySize } from '../../changes/roster.ts';
 import { between, endpointName, listStreams } from '../../targets/links.ts';
@@ -19,6 +20,7 @@ export interface PartitionFault extends Timed, PartitionShape, Return {
 export interface PartitionShape extends LinkChoice {
   /**
    * `leader-minority`: the leader and as many others as still make a minority, against the rest.
+   * Proxies are on neither side, and reach both.
    */
   readonly split?: 'halves' | 'leader-minority' | undefined;
   /**
@@ -56,12 +58,13 @@ export const partition: FaultType<PartitionFault> = {
     const { what, nodes, links } = resolveCut(fault, scene);
     const streams = listStreams(links);
     const quietFromNs = changes.links.quietFromNs(streams);
-    const voters = scene.snapshot.leader?.configuration?.voters ?? scene.nodes;
+    const replicas = listReplicas(scene, scene.nodes);
+    const voters = scene.snapshot.leader?.configuration?.voters ?? replicas;
     return {
       what,
       nodes,
       links,
-      withoutMajority: withoutMajority(links, scene.nodes, voters),
+      withoutMajority: withoutMajority(links, scene.nodes, voters, replicas),
       // A leader that hears nothing may well continue to lead, because its heartbeats arrive.
       unseatsLeader: fault.split === 'leader-minority' || silencesLeader(fault),
       apply: () =>
@@ -74,16 +77,19 @@ export const partition: FaultType<PartitionFault> = {
     schedule: 'outages',
     nodesMin: 2,
     begin:
-      (_, { nodes, electionTimeoutMs }) =>
-      (random, aim) => ({
-        kind: 'partition',
-        ...(random.chance(30) ? { lag: random.between(1, electionTimeoutMs / 4) } : {}),
-        ...(aim === 'leader' ? drawLeaderShape(random, nodes) : drawShape(random, nodes)),
-      }),
-    withoutRoles: (fault, nodes) => {
-      const { split, order = nodes, ...rest } = fault;
+      (_, { nodes, electionTimeoutMs, system = {} }) =>
+      (random, aim) => {
+        const split = listSplitNodes(system, nodes);
+        return {
+          kind: 'partition',
+          ...(random.chance(30) ? { lag: random.between(1, electionTimeoutMs / 4) } : {}),
+          ...(aim === 'leader' ? drawLeaderShape(random, split) : drawShape(random, nodes, split)),
+        };
+      },
+    withoutLeader: (fault, replicas) => {
+      const { split, order = replicas, ...rest } = fault;
       if (split !== 'leader-minority') return fault;
-      const size = minoritySize(nodes.length);
+      const size = minoritySize(order.length);
       return { ...rest, groups: [order.slice(0, size), order.slice(size)] };
     },
   },
@@ -95,9 +101,15 @@ interface Cut {
   readonly links: readonly Link[];
 }
 
+/** The nodes that a `split` divides: the replicas, or all nodes if there is only one replica. */
+function listSplitNodes(system: WithRoles, nodes: readonly NodeId[]): readonly NodeId[] {
+  const replicas = listReplicas(system, nodes);
+  return replicas.length > 1 ? replicas : nodes;
+}
+
 /** Resolves a partition to the links that it cuts. */
 function resolveCut(shape: PartitionShape, scene: Scene): Cut {
-  const { target, split, order = scene.nodes, groups, links } = shape;
+  const { target, split, order = listSplitNodes(scene, scene.nodes), groups, links } = shape;
   if (split === 'halves') return splitAt(order, Math.floor(order.length / 2), scene);
   if (split === 'leader-minority') {
     const leader = resolve('leader', scene);
@@ -134,20 +146,23 @@ function splitAt(order: readonly NodeId[], size: number, { snapshot, nodeNames }
 
 /**
  * The nodes that can exchange messages only with less than a majority of the voters while these
- * links are cut, even if other nodes pass them on. A node that reaches only the leader can still
- * have a write acknowledged.
+ * links are cut, even if other replicas pass them on. A node that reaches only the leader can
+ * still have a write acknowledged.
  */
 export function withoutMajority(
   links: readonly Link[],
   nodes: readonly NodeId[],
   voters: readonly NodeId[] = nodes,
+  replicas: readonly NodeId[] = nodes,
 ): readonly NodeId[] {
   const cut = new Set(links.map(({ from, to }) => `${from} ${to}`));
   const reachedFrom = (node: NodeId) => {
     const reached = new Set([node]);
     // The loop also visits the nodes that are added meanwhile.
-    for (const from of reached)
+    for (const from of reached) {
+      if (from !== node && !replicas.includes(from)) continue;
       for (const to of nodes) if (!cut.has(`${from} ${to}`)) reached.add(to);
+    }
     return reached;
   };
   return nodes.filter((node) => {
@@ -163,6 +178,7 @@ export function partitionProblem(
   shape: PartitionShape,
   nodes: readonly NodeId[],
   names?: NodeNames,
+  roles?: Roles,
 ): string | null {
   const name = (endpoint: Endpoint) => endpointName(endpoint, names);
   const { target, from, to, split, order, groups, links } = shape;
@@ -170,8 +186,9 @@ export function partitionProblem(
   if (ways.length > 1) {
     return "it says in two ways what to cut. Keep one: a target, 'from' and 'to', 'split', 'groups' or 'links'.";
   }
-  if (order !== undefined && !isPermutation(order, nodes)) {
-    return `'order' must list each of the nodes ${nodes.map(name).join(', ')} once`;
+  const divided = listSplitNodes({ roles }, nodes);
+  if (order !== undefined && !isPermutation(order, divided)) {
+    return `'order' must list each of the nodes ${divided.map(name).join(', ')} once`;
   }
   if (split !== undefined) return null;
   if (groups !== undefined) {
@@ -199,11 +216,16 @@ function drawLeaderShape(random: Random, nodes: readonly NodeId[]): PartitionSha
     : { split: 'leader-minority', order: random.shuffle(nodes) };
 }
 
-function drawShape(random: Random, nodes: readonly NodeId[]): PartitionShape {
+/** @param split the nodes that a `split` divides */
+function drawShape(
+  random: Random,
+  nodes: readonly NodeId[],
+  split: readonly NodeId[],
+): PartitionShape {
   const draw = random.int(12);
   if (draw < 1) return { target: { node: random.pick(nodes) } };
-  if (draw < 3) return { split: 'halves', order: random.shuffle(nodes) };
-  if (draw < 4) return drawLeaderShape(random, nodes);
+  if (draw < 3) return { split: 'halves', order: random.shuffle(split) };
+  if (draw < 4) return drawLeaderShape(random, split);
   if (draw < 8 && nodes.length > 2) return drawBridge(random, nodes);
   // This follower starts elections, although all others hear from the leader.
   if (draw < 9) return { from: 'leader', to: 'follower' };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { listReplicas } from '../../../base/roles.ts';
 import { minoritySize } from '../../changes/roster.ts';
 import { listStreams } from '../../targets/links.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
@@ -42,9 +43,10 @@ export const slow: FaultType<SlowFault> = {
      * Slows down the leader or a minority of the nodes, but so little that elections still succeed.
      */
     begin:
-      (_, { nodes, electionTimeoutMs }) =>
+      (_, { nodes, electionTimeoutMs, system = {} }) =>
       (random, aim) => {
-        const some = random.shuffle(nodes).slice(0, random.between(1, minoritySize(nodes.length)));
+        const most = minoritySize(listReplicas(system, nodes).length);
+        const some = random.shuffle(nodes).slice(0, random.between(1, most));
         const isLeader = aim === 'leader' || random.chance(25);
         const target = isLeader ? 'leader' : { nodes: some.sort((a, b) => a - b) };
         const latency = random.between(Math.ceil(electionTimeoutMs / 20), electionTimeoutMs / 4);
