@@ -237,12 +237,18 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
       /^20\S+Z a started 1 times\n20\S+Z a started 2 times\n$/,
     );
     const files = [1, 2, 3].flatMap((node) => [
-      `${node}-data.tar`,
-      `${node}-name.tar`,
+      `${node}-data.tar.gz`,
+      `${node}-name.tar.gz`,
       `${node}.log`,
     ]);
     expect(readdirSync(nodesFolder).sort()).toEqual([...files, 'dashboard.log']);
-    const tar = ['--extract', '--to-stdout', '--file', join(nodesFolder, '1-data.tar')];
+    const tar = [
+      '--extract',
+      '--gzip',
+      '--to-stdout',
+      '--file',
+      join(nodesFolder, '1-data.tar.gz'),
+    ];
     expect((await execa('tar', tar)).stdout).toBe('2');
     expect(await findRuns(RUN_ID)).toEqual([]);
     expect(await askNode(REAL_NODE)).toMatchObject({ me: 'a', starts: 1, heard: {} });

@@ -252,13 +252,14 @@ export class ComposeCluster implements Cluster {
   }
 
   #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {
-    const { layout, processes, containers } = this.#parts;
+    const { definition, layout, processes, containers } = this.#parts;
     const { restarting, portWatch, observer, links } = running;
     return new Restarts({
       clock: this.clock,
       services: layout.services,
       restarting,
       firstStartMs,
+      restartMs: definition.timeouts?.restartMs,
       processes: {
         start: (node) => this.#inTurn(node, () => processes.start(node)),
         state: (node) => processes.state(node),

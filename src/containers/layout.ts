@@ -1,3 +1,4 @@
+import { getPort } from '../base/roles.ts';
 import type { ClientHost, ClusterConfig, NodeId } from '../contract/system.ts';
 import type { ComposeProject, NodeTrace } from './compose-project.ts';
 import { controlProxyName, type Layout, planLayout, proxyName } from './engine/names.ts';
@@ -42,15 +43,20 @@ export interface ClusterLayout extends Layout {
 }
 
 export function planCluster(
-  { nodes: services, port, adminPort = port, trace }: Omit<ComposeProject, 'name' | 'composeFile'>,
+  project: Omit<ComposeProject, 'name' | 'composeFile'>,
   config: Pick<ClusterConfig, 'runId' | 'nodes' | 'clients' | 'clockProfiles' | 'powerCuts'>,
 ): ClusterLayout {
+  const { nodes: services, adminPort, trace } = project;
   const { runId, nodes, clients, clockProfiles, powerCuts } = config;
   const layout = planLayout(runId, nodes, clients);
-  const routes = nodes.flatMap((to) => [
-    ...layout.clientHosts.map((from) => ({ name: proxyName(from, to), from, to, port })),
-    { name: controlProxyName(to), from: 'control' as const, to, port: adminPort },
-  ]);
+  const routes = nodes.flatMap((to) => {
+    // Nobody connects to a node without a port, but faults of its links still need their routes.
+    const port = getPort(project, to) ?? project.port;
+    return [
+      ...layout.clientHosts.map((from) => ({ name: proxyName(from, to), from, to, port })),
+      { name: controlProxyName(to), from: 'control' as const, to, port: adminPort ?? port },
+    ];
+  });
   return {
     ...layout,
     services: new Map(nodes.map((node) => [node, services[node - 1] ?? ''])),

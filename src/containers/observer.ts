@@ -1,10 +1,12 @@
 import type { Clock } from '../base/clock.ts';
 import { LeaderTerms } from '../base/leader-terms.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
+import { getPort, listReplicas, PROXY } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from '../contract/client-factory.ts';
 import type { NodeId, NodeStatus, Observation } from '../contract/system.ts';
 import type { Clocks, NodeClocks } from './clocks.ts';
+import type { ComposeProject } from './compose-project.ts';
 import type { Holders } from './network/holders.ts';
 import type { PortWatch } from './network/port-watch.ts';
 import type { Traffic } from './network/rules.ts';
@@ -12,8 +14,7 @@ import type { NodeProcesses } from './node-processes.ts';
 
 export interface ObserverOptions {
   readonly clock: Clock;
-  /** The port on which nodes serve clients. */
-  readonly port: number;
+  readonly definition: Pick<ComposeProject, 'port' | 'roles'>;
   readonly processes: NodeProcesses;
   readonly holders: Holders;
   readonly portWatch: PortWatch;
@@ -77,15 +78,21 @@ export class Observer {
    * still not answer (`isAnswering`).
    */
   async ask(node: NodeId, hasState = false): Promise<Answer & { readonly isAnswering: boolean }> {
-    const { processes, portWatch, port, clients, control } = this.#options;
+    const { processes, portWatch, definition, clients, control } = this.#options;
     const state = processes.state(node);
     if (state === 'down') return { isServing: false, isAnswering: false, leads: false };
     const address = control.get(node);
+    const port = getPort(definition, node);
+    const isOpen = port === null || portWatch.getPorts(node).open.has(port);
     // The kernel of a paused node would queue the questions, and the node would answer all of them
     // when it resumes.
-    if (state === 'paused' || address === undefined || !portWatch.getPorts(node).open.has(port)) {
+    if (state === 'paused' || address === undefined || !isOpen) {
       return { isServing: false, isAnswering: false, leads: null };
     }
+    if (!listReplicas(definition, [...control.keys()]).includes(node)) {
+      return { isServing: true, isAnswering: true, leads: undefined, report: { role: PROXY } };
+    }
+    if (port === null) return { isServing: true, isAnswering: true, leads: undefined };
     const askedMs = Date.now();
     const [report, data] = await Promise.all([
       clients.status?.(address),

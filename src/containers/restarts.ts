@@ -5,11 +5,11 @@ import { NS_PER_MS } from '../base/time.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
-/** How long a fault waits for the first answer of a restarted node. */
+/** The default of `RestartsOptions.restartMs`. */
 const RESTART_TIMEOUT_MS = 10_000;
 /**
- * How long a node may need to open its port after all faults have healed: this, or a multiple of
- * the cluster's first start.
+ * How long a node may need to open its port after all faults have healed: this, `restartMs`, or a
+ * multiple of the cluster's first start.
  */
 const MIN_RECOVERY_MS = 60_000;
 const RECOVERY_STARTS = 3;
@@ -27,6 +27,8 @@ export interface RestartsOptions {
   readonly restarting: ReadonlySet<string>;
   /** How long the whole cluster needed to start. */
   readonly firstStartMs: number;
+  /** How long a fault waits for the first answer of a restarted node, if the user can set it. */
+  readonly restartMs?: number | undefined;
   readonly processes: Pick<NodeProcesses, 'start' | 'state'>;
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
   hasLinkFaults(): boolean;
@@ -51,16 +53,18 @@ interface Restart {
  */
 export class Restarts {
   readonly #options: RestartsOptions;
+  readonly #restartMs: number;
   readonly #restarts = new Map<NodeId, Restart>();
 
   constructor(options: RestartsOptions) {
     this.#options = options;
+    this.#restartMs = options.restartMs ?? RESTART_TIMEOUT_MS;
   }
 
   /** Resolves when the node answers, has exited, or is slow. */
   async restart(node: NodeId, isHealed: boolean): Promise<void> {
     await this.#start(node, isHealed);
-    await this.#follow(node, 'isAnswering', RESTART_TIMEOUT_MS, { stopped: false });
+    await this.#follow(node, 'isAnswering', this.#restartMs, { stopped: false });
   }
 
   /**
@@ -68,8 +72,8 @@ export class Restarts {
    * that never serve.
    */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { firstStartMs, services, describeLog, fail } = this.#options;
-    const limitMs = Math.max(MIN_RECOVERY_MS, RECOVERY_STARTS * firstStartMs);
+    const { firstStartMs, restartMs, services, describeLog, fail } = this.#options;
+    const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
     const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
       if (!isHealed) await this.#start(node, true);
       if ((await this.#follow(node, 'isServing', limitMs, stop)) !== 'late') return;
@@ -77,9 +81,12 @@ export class Restarts {
       const what =
         exitCode === null ? 'did not open its port' : `kept exiting with code ${exitCode}`;
       const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
-      fail(
-        new RestartError(node, `${services.get(node)} ${what} ${when}. ${await describeLog(node)}`),
-      );
+      const maySucceed = exitCode === null && restartMs !== undefined;
+      const fix = maySucceed
+        ? ' If it needs longer, raise timeouts.restart in splitbrain.yaml.'
+        : '';
+      const log = await describeLog(node);
+      fail(new RestartError(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };
     await Promise.all([...this.#restarts].filter(([node]) => this.#isStarting(node)).map(wait));
   }
@@ -90,7 +97,7 @@ export class Restarts {
     const nowNs = this.#options.clock.nowNs();
     // Until then, `restart` asks the node itself, and others may know only the ports of its earlier
     // process.
-    if (restart === undefined || nowNs - restart.startNs < RESTART_TIMEOUT_MS * NS_PER_MS) return;
+    if (restart === undefined || nowNs - restart.startNs < this.#restartMs * NS_PER_MS) return;
     restart.servingNs ??= nowNs;
   }
 

@@ -3,6 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { constants, createGzip } from 'node:zlib';
 import type { NodeId } from '../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
@@ -11,14 +12,14 @@ import type { ClusterLayout } from './layout.ts';
 import { copyTrace, saveLog } from './leftovers/collect.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 
-/** The limit for one volume or folder. */
+/** The limit for one volume or folder, before it is compressed. */
 const MAX_SIZE = 100 * 1024 * 1024;
 
 /**
  * Kills all services and saves their logs, and the files of nodes. For node 1, these are
  * `<folder>/1.log`, its trace in `<folder>/1.jsonl` if it writes one, and, for example,
- * `<folder>/1-var-lib-redis.tar` for `/var/lib/redis`. The logs of other services have their names.
- * If a folder is too large, a text file says so instead.
+ * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. The logs of other services have their
+ * names. If a folder is too large, a text file says so instead.
  *
  * @throws HarnessError if the engine fails
  */
@@ -77,8 +78,8 @@ async function saveData(
 ): Promise<void> {
   for (const path of paths) {
     const name = join(folder, `${node}${path.replaceAll('/', '-')}`);
-    if (await copy(`${container}:${path}`, `${name}.tar`)) continue;
-    await rm(`${name}.tar`, { force: true });
+    if (await copy(`${container}:${path}`, `${name}.tar.gz`)) continue;
+    await rm(`${name}.tar.gz`, { force: true });
     const size = `larger than ${MAX_SIZE / 1024 / 1024} MB`;
     await writeFile(
       `${name}.txt`,
@@ -113,7 +114,9 @@ async function copy(from: string, file: string): Promise<boolean> {
       yield chunk;
     }
   };
-  await pipeline(tar.stdout, count, createWriteStream(file));
+  // Most of what stores reserve on a disk is zeros, and any level removes them.
+  const gzip = createGzip({ level: constants.Z_BEST_SPEED });
+  await pipeline(tar.stdout, count, gzip, createWriteStream(file));
   tar.kill();
   return size <= MAX_SIZE;
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../base/clock.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
+import { hasClients } from '../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../contract/client-factory.ts';
 import type { NodeId } from '../contract/system.ts';
 import { Clocks } from './clocks.ts';
@@ -79,14 +80,16 @@ export async function startCluster(
   portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
   await startServices(project, [], signal);
   const control = controlAddresses(layout, network);
-  const { port } = definition;
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
-  const observer = new Observer({ ...parts, ...network, portWatch, control, port, clocks });
+  const observer = new Observer({ ...parts, ...network, portWatch, control, clocks });
   const { services } = layout;
   const { restarting } = project;
-  const starting = { ...parts, services, port, restarting, portWatch, observer };
+  const starting = { ...parts, services, restarting, portWatch, observer };
   await waitForNodes(starting, 'isServing', hooks);
-  await setUpStore(clients, [...control.values()], port, signal);
+  const served = [...control].flatMap(([node, address]) =>
+    hasClients(definition, node) ? address : [],
+  );
+  await setUpStore(clients, served, definition.port, signal);
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));

@@ -1,17 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, UsageError } from '../base/errors.ts';
+import { getPort } from '../base/roles.ts';
 import type { ClientFactory } from '../contract/client-factory.ts';
 import type { NodeId } from '../contract/system.ts';
+import type { ComposeProject } from './compose-project.ts';
 import type { Containers } from './engine/containers.ts';
 import type { PortWatch } from './network/port-watch.ts';
 import type { NodeProcesses } from './node-processes.ts';
 import type { Observer } from './observer.ts';
 
-/** Some stores need a minute to start, and even longer on a busy machine. */
-const START_TIMEOUT_MS = 180_000;
+/**
+ * Some stores need a minute to start, and even longer on a busy machine. `timeouts.start` can raise
+ * it.
+ */
+const MIN_START_TIMEOUT_MS = 180_000;
 /**
  * How long a node may listen only on 127.0.0.1, or only on other ports, before this counts as a
- * mistake. Some stores do so for a while before they serve clients.
+ * mistake. Some stores do so for a while before they serve clients. Both times grow with
+ * `timeouts.start`.
  */
 const LOCAL_PORT_TIMEOUT_MS = 20_000;
 const OTHER_PORT_TIMEOUT_MS = 60_000;
@@ -22,8 +28,7 @@ const DELAY_MS = 5000;
 export interface StartingNodes {
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
-  /** The port on which nodes serve clients. */
-  readonly port: number;
+  readonly definition: Pick<ComposeProject, 'port' | 'roles' | 'timeouts'>;
   /** Services that Docker restarts when they exit. Some exit until their peers are reachable. */
   readonly restarting: ReadonlySet<string>;
   readonly processes: NodeProcesses;
@@ -45,7 +50,7 @@ export async function waitForNodes(
   need: 'isServing' | 'isAnswering',
   { signal, onDelay }: { signal: AbortSignal; onDelay: (reason: string) => void },
 ): Promise<void> {
-  const { services, port, observer } = starting;
+  const { services, definition, observer } = starting;
   const beganMs = performance.now();
   let isReported = false;
   for (;;) {
@@ -55,8 +60,10 @@ export async function waitForNodes(
     const [first] = silent;
     if (first === undefined) return;
     if (!isReported && performance.now() - beganMs > DELAY_MS) {
-      const names = silent.map((node) => services.get(node)).join(', ');
-      onDelay(`waiting for ${names} to answer on port ${port}${explainSilence(starting, first)}`);
+      const port = getPort(definition, first);
+      const alike = silent.filter((node) => getPort(definition, node) === port);
+      const names = alike.map((node) => services.get(node)).join(', ');
+      onDelay(`waiting for ${names} to ${describeGoal(port)}${explainSilence(starting, first)}`);
       isReported = true;
     }
     for (const node of silent) await checkNode(starting, node, performance.now() - beganMs);
@@ -66,37 +73,47 @@ export async function waitForNodes(
 
 /** Throws an error if the node will never answer. */
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
-  const { services, port, restarting, processes, containers, portWatch } = starting;
+  const { services, definition, restarting, processes, containers, portWatch } = starting;
   const name = services.get(node) ?? '';
   if (processes.state(node) === 'down' && !restarting.has(name)) {
     throw new HarnessError(
       `${name} exited while it was starting. ${await containers.describeLog(node)}`,
     );
   }
+  const port = getPort(definition, node);
+  const hasWaited = (leastMs: number) =>
+    waitedMs > Math.max(leastMs, definition.timeouts?.startMs ?? 0);
   const { open, local } = portWatch.getPorts(node);
-  if (waitedMs > LOCAL_PORT_TIMEOUT_MS && local.has(port)) {
+  if (port !== null && hasWaited(LOCAL_PORT_TIMEOUT_MS) && local.has(port)) {
     throw new UsageError(
       `${name} listens on port ${port} only at 127.0.0.1, where nobody else can reach it. ` +
         'Configure it to listen on 0.0.0.0.',
     );
   }
-  if (waitedMs > OTHER_PORT_TIMEOUT_MS && open.size > 0 && !open.has(port)) {
+  if (port !== null && hasWaited(OTHER_PORT_TIMEOUT_MS) && open.size > 0 && !open.has(port)) {
     throw new UsageError(
       `${name} does not listen on port ${port}, but on ${[...open].join(', ')}. ` +
-        "Correct 'port' in splitbrain.yaml.",
+        "Correct 'port' in splitbrain.yaml, or give the node a role with its own port.",
     );
   }
-  if (waitedMs > START_TIMEOUT_MS) {
-    const what = `${name} did not answer on port ${port} within ${START_TIMEOUT_MS / 1000} s`;
+  if (hasWaited(MIN_START_TIMEOUT_MS)) {
+    const what = `${name} did not ${describeGoal(port)} within ${Math.floor(waitedMs / 1000)} s`;
+    const fix = 'If it needs longer, raise timeouts.start in splitbrain.yaml';
     const log = await containers.describeLog(node);
-    throw new HarnessError(`${what}${explainSilence(starting, node)}. ${log}`);
+    throw new HarnessError(`${what}${explainSilence(starting, node)}. ${fix}. ${log}`);
   }
 }
 
+function describeGoal(port: number | null): string {
+  return port === null ? 'start' : `answer on port ${port}`;
+}
+
 function explainSilence(
-  { services, port, portWatch, clients }: StartingNodes,
+  { services, definition, portWatch, clients }: StartingNodes,
   node: NodeId,
 ): string {
+  const port = getPort(definition, node);
+  if (port === null) return '';
   const { open } = portWatch.getPorts(node);
   return whySilent(services.get(node) ?? '', port, open, clients.leadsError ?? null);
 }

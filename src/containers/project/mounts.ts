@@ -70,7 +70,7 @@ export function findNodeVolumes(
     const written = mounted.filter(({ service, isReadOnly }) => service === name && !isReadOnly);
     const own = [...new Set(written.map(({ source }) => source))];
     if (own.length === 0) {
-      const fix = `Mount a named volume where ${name} keeps its data, such as ${name}-data:/data.`;
+      const fix = `Mount a named volume where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;
       throw file.error(['services', name], `a power cut needs to know the data of ${name}. ${fix}`);
     }
     return own.map((volume) => {

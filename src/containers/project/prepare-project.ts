@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { thisProcess } from '../../base/process-identity.ts';
+import { hasDisk } from '../../base/roles.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
@@ -77,8 +78,9 @@ export async function prepareProject(
   const environment = toEnvironment(settings);
   const project = await checkProject(tool, definition, settings);
   const { runId, project: name, hasClocks, hasPowerCuts } = layout;
+  const withDisks = new Map([...layout.services].filter(([node]) => hasDisk(definition, node)));
   const volumes = hasPowerCuts
-    ? findNodeVolumes(project, layout.services, new YamlFile(definition.composeFile, 'other'))
+    ? findNodeVolumes(project, withDisks, new YamlFile(definition.composeFile, 'other'))
     : [];
   const needs = { hasClocks, hasPowerCuts, signal, onDelay };
   const { diskImage, ...images } = await ensureClusterImages(project, needs);

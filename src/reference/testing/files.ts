@@ -22,7 +22,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
   'nodes/raft.jsonl':
     'The [events of Raft](../check-raft-rules.md#the-events) that were observed in your own store.',
-  'nodes/<n>-….tar': 'A volume of a node in a container, if the run found a problem.',
+  'nodes/<n>-….tar.gz': 'A volume of a node in a container, if the run found a problem.',
   'nodes/<n>-data/': 'The data folder of a node, if the run found a problem.',
   'docker/': 'The compose file that the run started.',
   'shrunk/':

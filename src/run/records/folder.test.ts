@@ -25,7 +25,8 @@ describe('the results folder', () => {
   });
 
   it('loses the copies of the nodes’ disks, but not their logs', () => {
-    for (const name of ['1.log', '1-data.tar', '1.jsonl']) writeFileSync(join(folder, name), '');
+    for (const name of ['1.log', '1-data.tar', '2-data.tar.gz', '1.jsonl'])
+      writeFileSync(join(folder, name), '');
     dropNodeData(folder);
     expect(readdirSync(folder).sort()).toEqual(['1.jsonl', '1.log']);
   });

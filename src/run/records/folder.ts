@@ -110,7 +110,7 @@ export function unwritable(file: string, error: unknown): HarnessError {
 
 /** Removes copies of what the nodes had on their disks. */
 export function dropNodeData(nodesFolder: string): void {
-  const copies = readdirSync(nodesFolder).filter((name) => /(\.tar|-data)$/.test(name));
+  const copies = readdirSync(nodesFolder).filter((name) => /(\.tar(\.gz)?|-data)$/.test(name));
   for (const name of copies) rmSync(join(nodesFolder, name), { recursive: true });
 }
 
