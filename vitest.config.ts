@@ -19,12 +19,13 @@ const config: ViteUserConfig = defineConfig({
     globalSetup: '.ci/no-leftovers.js',
     projects: [
       defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, [
-        '**/*.{random,slow,docker}.test.ts',
+        '**/*.{random,slow,docker,kubernetes}.test.ts',
       ]),
       defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS),
       defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS),
       defineProject('main-job', MAIN_JOB, 15 * MINUTE_MS),
       defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, [MAIN_JOB]),
+      defineProject('kubernetes', filesEndingIn('kubernetes.test.ts'), 15 * MINUTE_MS),
     ],
   },
 });
