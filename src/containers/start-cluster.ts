@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../base/clock.ts';
-import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
+import { HarnessError, messageOf } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
 import { hasClients } from '../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../contract/client-factory.ts';
@@ -89,7 +88,7 @@ export async function startCluster(
   const served = [...control].flatMap(([node, address]) =>
     hasClients(definition, node) ? address : [],
   );
-  await setUpStore(clients, served, definition.port, signal);
+  await clients.setUpStore?.(served, signal);
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
@@ -118,42 +117,4 @@ function controlAddresses(
   return new Map(
     layout.nodes.map((node) => [node, findAddress(layout, network, node, controlProxyName(node))]),
   );
-}
-
-/**
- * Long, because nodes may answer long before they have elected a leader, and a setup often needs
- * one.
- */
-const SETUP_TIMEOUT_MS = 30_000;
-const POLL_MS = 200;
-
-/**
- * Lets the user's client create what it needs, on the first node that can do it.
- *
- * @param port the nodes' own port, for the error message
- * @throws UsageError with the error of each node if none can
- */
-export async function setUpStore(
-  clients: Pick<ClientFactory, 'setUp'>,
-  nodes: readonly NodeAddress[],
-  port: number,
-  signal: AbortSignal,
-  timeoutMs: number = SETUP_TIMEOUT_MS,
-): Promise<void> {
-  const untilMs = performance.now() + timeoutMs;
-  for (;;) {
-    const errors: string[] = [];
-    for (const node of nodes) {
-      signal.throwIfAborted();
-      const error = (await clients.setUp?.(node)) ?? null;
-      if (error === null) return;
-      errors.push(`${node.name}: ${error}`);
-    }
-    if (performance.now() > untilMs) {
-      throw new UsageError(
-        `the client's setup failed on port ${port} of every node. ${errors.join('; ')}`,
-      );
-    }
-    await sleep(POLL_MS);
-  }
 }
