@@ -1,4 +1,5 @@
 import type { Json } from '../checker/history/event.ts';
+import { isList } from '../checker/history/json.ts';
 import type { Random } from '../src/base/random.ts';
 import {
   type Completion,
@@ -45,7 +46,7 @@ export interface Mix {
    * @param count the number of this operation, counted over all keys. A value that contains it is
    *   unique, so a read identifies the write that it saw, even if that wrote to another key
    */
-  change(key: KeyInUse, count: number, random: Random): Invocation;
+  change(key: KeyInUse, count: number, random: Random, process: number): Invocation;
 }
 
 export interface KeyInUse {
@@ -86,12 +87,12 @@ export class KeyedGenerator implements Generator {
     for (let i = 0; i < keys; i++) this.#live.push(this.#freshKey());
   }
 
-  next(_process: number, only?: 'reads' | 'writes'): Invocation {
+  next(process: number, only?: 'reads' | 'writes'): Invocation {
     // Lower slots are drawn more often, so their keys are hot.
     const slot = Math.min(this.#random.int(this.#live.length), this.#random.int(this.#live.length));
     if (only === 'writes' && !mayChange(this.#live[slot] as LiveKey)) this.#replace(slot);
     const key = this.#live[slot] as LiveKey;
-    const operation = this.#operationOn(key, only);
+    const operation = this.#operationOn(key, process, only);
     key.operations += 1;
     if (operation.f !== this.#mix.read) key.openWrites += 1;
     if (key.operations >= OPERATIONS_PER_KEY - 1) this.#replace(slot);
@@ -121,7 +122,7 @@ export class KeyedGenerator implements Generator {
   }
 
   /** Returns a read if too many writes to this key could have unknown outcomes. */
-  #operationOn(key: LiveKey, only?: 'reads' | 'writes'): Invocation {
+  #operationOn(key: LiveKey, process: number, only?: 'reads' | 'writes'): Invocation {
     this.#operations += 1;
     const isResting = this.#operations % CYCLE.operations > CYCLE.operations - this.#rest;
     const isRead =
@@ -129,7 +130,7 @@ export class KeyedGenerator implements Generator {
     if (isRead || !mayChange(key)) return this.#readOf(key.name);
     for (let attempt = 0; attempt < (only === 'writes' ? MAX_ATTEMPTS : 1); attempt++) {
       this.#changes += 1;
-      const change = this.#mix.change(key, this.#changes, this.#random);
+      const change = this.#mix.change(key, this.#changes, this.#random, process);
       if (!this.#unsupported.has(change.f)) return change;
     }
     return this.#readOf(key.name);
@@ -157,7 +158,7 @@ function mayChange({ infoWrites, openWrites }: LiveKey): boolean {
 }
 
 function knownValue({ f, value }: Invocation, outcome: Completion, before: Json): Json {
-  if (f === 'cas') return (value as readonly [Json, Json])[1];
+  if (f === 'cas' && isList(value)) return value[1] ?? null;
   if (f === 'delete') return null;
   if (f === 'append') return Array.isArray(before) ? [...before, value] : [value];
   return outcome.value;

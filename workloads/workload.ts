@@ -109,7 +109,7 @@ export interface Workload {
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
   /** What a store must support besides reads and writes. */
-  readonly needs?: 'cas' | 'append' | 'transact';
+  readonly needs?: 'cas' | 'append' | 'transact' | 'perform';
   /**
    * The operations (`f`) that count as reads. Each phase needs a minimum of successful reads,
    * unless this list is empty.

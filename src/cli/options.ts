@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { Argv, Options } from 'yargs';
 import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
 import { workloads } from '../../workloads/index.ts';
+import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
 import type { CommandStyle } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { UsageError } from '../base/errors.ts';
@@ -72,9 +73,9 @@ const COMMON: Readonly<Record<Exclude<keyof CommonArguments, keyof StoreArgument
   workload: {
     type: 'string',
     requiresArg: true,
-    choices: workloads.map(({ name }) => name),
+    choices: [...workloads.map(({ name }) => name), OWN_WORKLOAD],
     defaultDescription: DRAWN,
-    describe: `Workload of the clients: ${workloads.map(({ name }) => name).join(', ')}`,
+    describe: `Workload of the clients: ${workloads.map(({ name }) => name).join(', ')}; or ${OWN_WORKLOAD}, for the operations that splitbrain.yaml names`,
   },
   consistency: {
     type: 'string',

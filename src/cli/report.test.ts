@@ -60,7 +60,8 @@ it('report checks the folder of a Jepsen test, and shows its faults', async () =
     '{:type :ok, :f :read, :value nil, :process 1, :time 4000000, :index 4}',
   ];
   writeFileSync(join(folder, 'history.edn'), lines.join('\n'));
-  const page = await reportHistory(folder);
+  const { page, lines: printed } = await reportHistory(folder);
+  expect(printed[0]).toMatch(/violation/);
   expect(page).toBe(join(folder, 'report.html'));
   const html = readFileSync(page, 'utf8');
   expect(html).toContain('Process 1 read null');

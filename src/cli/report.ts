@@ -1,31 +1,43 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { isFolder } from '../../checker/formats/files/find-history.ts';
+import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { writeReport } from '../report/write.ts';
-import { RUN_FILES } from '../run/records/folder.ts';
+import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
+import { requireSameOperations } from '../run/records/own-records.ts';
 import { ensureVerdict } from '../run/records/run-records.ts';
 import { findBundledStore } from '../systems/index.ts';
 import { checkFiles } from './check/check-files.ts';
 import { watchHeap } from './check/heap.ts';
+import { formatResult } from './check/show.ts';
 import { writePage } from './check/write-page.ts';
-import { printLine } from './terminal/print.ts';
+import { printLine, tell } from './terminal/print.ts';
+import { verdictLines } from './terminal/verdict-lines.ts';
 import { describeOptions, introduce, RESULTS_OPTION } from './usage/help.ts';
 
 interface ReportArguments {
   readonly run: string | undefined;
+  readonly model: string | undefined;
   readonly results: string;
 }
+
+const MODEL_OPTION = {
+  type: 'string',
+  requiresArg: true,
+  describe:
+    'For a killed run of your own operations: their module, or its copy in the folder of the run',
+} as const;
 
 export const reportCommand: CommandModule<object, ReportArguments> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'report [run] [options]',
       about:
-        'Write the report of a run from its records, and print where it is. If the run was killed, its records are checked first. A history of another tool is checked, too: check has options for that.',
+        'Write the report of a run from its records, and print its verdict and where it is. If the run was killed, its records are checked first. A history of another tool is checked, too: check has options for that.',
       example: ['report', '5'],
     })
       .positional('run', {
@@ -33,17 +45,48 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
         describe:
           'Folder of the run, or its seed; if several runs had this seed, the latest (default: the latest run). Or a history, or the folder of a Jepsen test',
       })
-      .options(describeOptions({ results: RESULTS_OPTION })),
-  handler: async ({ run, results }) => {
-    if (run !== undefined && existsSync(run) && !existsSync(join(run, RUN_FILES.run))) {
-      printLine(forReader.path(await reportHistory(run)));
-      return;
+      .options(describeOptions({ model: MODEL_OPTION, results: RESULTS_OPTION })),
+  handler: async ({ run, model, results }) => {
+    const isHistory = run !== undefined && existsSync(run) && !existsSync(join(run, RUN_FILES.run));
+    if (isHistory && model !== undefined) {
+      const check = forReader.command('check', run, '--model', model, '--report', 'report.html');
+      throw new UsageError(`--model is for the folder of a run. For a history, run: ${check}`);
     }
-    const folder = findRun(run, results);
-    await ensureVerdict(folder, findBundledStore);
-    printLine(forReader.path(await writeReport(folder)));
+    const { page, lines } = isHistory
+      ? await reportHistory(run)
+      : await reportRun(findRun(run, results), model);
+    // Scripts take the path from standard output.
+    for (const line of lines) tell(line);
+    printLine(forReader.path(page));
   },
 };
+
+interface WrittenReport {
+  readonly page: string;
+  /** The verdict, for the terminal. */
+  readonly lines: readonly string[];
+}
+
+/** @throws UsageError if the run is not over, or `model` is not the module that it had */
+async function reportRun(folder: string, model: string | undefined): Promise<WrittenReport> {
+  const own = model === undefined ? undefined : await loadModule(folder, model);
+  await ensureVerdict(folder, findBundledStore, own);
+  const page = await writeReport(folder);
+  const verdict = readVerdictFile(folder);
+  return { page, lines: verdict === null ? [] : verdictLines(verdict) };
+}
+
+async function loadModule(folder: string, model: string): Promise<OwnOperations> {
+  const run = readRunFile(folder);
+  if (run.operations === undefined) {
+    throw new UsageError(`--model: ${folder} has no operations of your own. Leave it out.`);
+  }
+  if (!existsSync(model)) throw new UsageError(`--model: there is no file ${model}`);
+  const { loadOperations } = await import('../systems/own-store/operations/load-operations.ts');
+  const own = await loadOperations(resolve(model));
+  requireSameOperations(folder, run, own);
+  return own;
+}
 
 /**
  * Checks a history and writes its page beside it.
@@ -51,7 +94,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
  * @throws FileFormatError if it is malformed
  * @throws UsageError if it is more than one history
  */
-export async function reportHistory(path: string): Promise<string> {
+export async function reportHistory(path: string): Promise<WrittenReport> {
   const limits = { timeLimitMs: 60_000, memoryLimitBytes: 1024 ** 3 };
   const options = { ...limits, allowTruncated: true, stream: false, beforeParse: watchHeap() };
   const [first, ...more] = await checkFiles([path], options);
@@ -63,5 +106,5 @@ export async function reportHistory(path: string): Promise<string> {
   const file = isFolder(path) ? join(path, 'report.html') : `${path}.html`;
   const page = await writePage(result, file, forFile.command('check', path));
   if (page === null) throw new Error('internal error: a history without a page');
-  return page;
+  return { page, lines: formatResult(result) };
 }

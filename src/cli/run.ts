@@ -9,7 +9,7 @@ import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
 import { type PlannedRun, planRun } from '../run/plan/plan.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
-import { executeRun, type RunOutcome } from '../run/run.ts';
+import { describeLogs, executeRun, type RunOutcome } from '../run/run.ts';
 import {
   type CommonArguments,
   commandOf,
@@ -199,6 +199,8 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
   const { planned, outcome, report } = done;
   const { run, verdict } = outcome;
   for (const line of verdictLines(verdict)) print(line);
+  const logs = verdict.phases.length === 0 ? describeLogs(outcome.folder) : null;
+  if (logs !== null) printLine(`  start       ${logs}`);
   if (isQuiet && (verdict.invariants?.findings.length ?? 0) > 0) printRecognition(planned);
   const expected = expectedIn(run, verdict);
   if (expected !== undefined) print(`  expected    because the run used ${expected.option}`);

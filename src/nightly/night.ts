@@ -21,6 +21,7 @@ import {
 import { pageOf, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import type { Job, NightRecord, RunResult } from './records.ts';
+import { Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { Runner, type RunnerRequest } from './runs/runner.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
@@ -94,6 +95,7 @@ class Night {
   readonly #journal: Journal;
   readonly #budget: Budget;
   readonly #runner: Runner;
+  readonly #obstacles: Obstacles;
   /** The failures for which a simplest run was looked for, tonight or before. */
   readonly #shrunk: Set<string>;
   /** Runs that were in progress when the night was interrupted. */
@@ -115,6 +117,7 @@ class Night {
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
     this.#budget = new Budget(current.night, Math.max(request.durationMs, ...lengths));
     this.#runner = new Runner(request, current.folder);
+    this.#obstacles = new Obstacles(current.folder);
   }
 
   async run(): Promise<NightOutcome> {
@@ -186,6 +189,8 @@ class Night {
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null) return null;
     this.#note(job, claim, result);
+    const obstacle = this.#isMain(job.cluster) ? this.#obstacles.note(claim.name, result) : null;
+    if (obstacle !== null) this.#fail(obstacle);
     await this.#budget.work(share, () => this.#shrink(job, claim, result));
     if (performance.now() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
     return result;

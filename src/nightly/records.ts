@@ -113,6 +113,11 @@ export interface RunResult {
   readonly timeMs: number;
   readonly faults: Tally['faults'];
   readonly withoutServiceMs: number;
+  /**
+   * An error that does not depend on the seed: a mistake in the user's files, or a cluster that did
+   * not start.
+   */
+  readonly obstacle?: 'mistake' | 'failed start';
   /** The name of the run's folder in that of the night; null if it was not kept. */
   readonly run: string | null;
 }

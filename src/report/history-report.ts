@@ -5,6 +5,7 @@ import type { Note } from '../../checker/history/paired.ts';
 import { valueText } from '../../checker/history/text.ts';
 import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
+import { collectModelWords } from '../../checker/models/model-words.ts';
 import { adviceFor } from '../run/findings/advice.ts';
 import {
   type CheckSummary,
@@ -74,7 +75,8 @@ export function renderReport(
   const areEvents = all.clock === 'index';
   const orders = all.table.length > MAX_ORDERED ? [] : listOrders(result);
   const plain = reportedOperations(all);
-  const operations = model === undefined ? plain : addModelWords(plain, all, orders, model);
+  const operations =
+    model === undefined ? plain : addModelWords(plain, collectModelWords(all, orders, model));
   const answeredAt = answerTimes(operations, result);
   const check = isOfGuarantee(result)
     ? summarizeGuarantee(result, answeredAt)

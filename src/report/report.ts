@@ -1,8 +1,10 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
+import type { ModelWords } from '../../checker/models/model-words.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { pageDataOf } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
+import { addModelWords } from './data/model-words.ts';
 import type { LogLine, MessageLine } from './data/node-logs.ts';
 import { operationsOf } from './data/operations.ts';
 import { violationOf } from './data/violation.ts';
@@ -26,6 +28,8 @@ export interface ReportInput {
   readonly events: readonly HistoryEvent[];
   /** The contents of `scenario.json`, shown without changes. */
   readonly scenario: unknown;
+  /** What the user's own model says about operations, by their index in the history. */
+  readonly words?: ReadonlyMap<number, ModelWords>;
   /** What nodes printed around the violation, if there is one. */
   readonly nodeLogs?: readonly LogLine[];
   /** What nodes sent each other around it, if the system recorded it. */
@@ -42,7 +46,9 @@ export function renderRun(input: ReportInput): string {
   const { run, events, scenario, nodeLogs = [], messages = [] } = input;
   const { nodeNames } = run.config.system;
   const verdict = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
-  const operations = operationsOf(events);
+  const plain = operationsOf(events);
+  const operations =
+    run.operations === undefined ? plain : addModelWords(plain, input.words ?? new Map());
   const violation = violationOf(operations, verdict.check?.counterexamples[0] ?? null);
   const { nodes, concurrency } = run.config;
   const data = pageDataOf({ nodes, nodeNames, concurrency }, verdict, operations, violation);

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
+import type { ModelWords } from '../../checker/models/model-words.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrink-run.ts';
@@ -26,7 +27,8 @@ export async function writeReport(folder: string): Promise<string> {
     violatedNs === undefined ? [] : await readNodeLogs(folder, run.config.nodes, violatedNs);
   const messages = violatedNs === undefined ? [] : await readMessages(folder, violatedNs);
   const simplest = readSimplest(folder);
-  const page = renderRun({ run, verdict, events, scenario, nodeLogs, messages, simplest });
+  const words = readWords(folder);
+  const page = renderRun({ run, verdict, events, scenario, words, nodeLogs, messages, simplest });
   const file = join(folder, 'report.html');
   try {
     writeFileSync(`${file}.tmp`, page);
@@ -36,6 +38,12 @@ export async function writeReport(folder: string): Promise<string> {
     throw new HarnessError(`cannot write ${file}: ${messageOf(error)}; ${fix}`);
   }
   return file;
+}
+
+/** The run has saved them, because a report runs no code from a folder. */
+function readWords(folder: string): ReadonlyMap<number, ModelWords> {
+  const file = join(folder, 'words.json');
+  return new Map(existsSync(file) ? (readJson(file) as [number, ModelWords][]) : []);
 }
 
 /** The simplest run is in `shrunk/` in the folder of the original one. */

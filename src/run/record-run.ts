@@ -1,9 +1,11 @@
-import { workloadByName } from '../../workloads/index.ts';
+import type { Workload } from '../../workloads/index.ts';
+import { findWorkload } from '../../workloads/own/own.ts';
+import { OWN_WORKLOAD, type OwnOperations } from '../../workloads/own/own-operations.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
-import type { Cluster, ClusterConfig } from '../contract/system.ts';
+import type { Cluster, ClusterConfig, System } from '../contract/system.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
@@ -17,6 +19,7 @@ import { TransactionWatch } from './verdict/transaction-watch.ts';
 
 /** A run to record, with its callbacks. */
 export interface RunOrders {
+  readonly system: System;
   readonly config: RunConfig;
   readonly scenario: Scenario;
   /** Ends the run early. What was recorded is still checked. */
@@ -24,6 +27,20 @@ export interface RunOrders {
   readonly onProgress: (progress: Progress) => void;
   /** Called when a violation ends the run early, with the time since its start. */
   readonly onViolation?: (foundNs: number) => void;
+}
+
+/** The user's own operations, if they are the workload of this run. */
+export function findOwnOperations({
+  system,
+  config,
+}: Pick<RunOrders, 'system' | 'config'>): OwnOperations | undefined {
+  return config.workload === OWN_WORKLOAD ? system.ownOperations : undefined;
+}
+
+/** What a run recorded. */
+export interface Recording extends Pick<Recorder, 'events' | 'observations'> {
+  /** Why the system cannot be tested as it is, if that kept it from starting. */
+  readonly refusal: UsageError | null;
 }
 
 /** @throws UsageError if the scenario skews the clock of one node in two ways */
@@ -47,21 +64,21 @@ export function clusterOptionsOf(
  * say so.
  *
  * @param files null to keep the records only in memory
- * @throws UsageError if the system cannot be tested as it is, so that nothing was recorded
  */
 export async function recordRun(
   orders: RunOrders,
   cluster: Cluster,
   files: RecorderFiles | null,
-): Promise<Recorder> {
+): Promise<Recording> {
   const { config, scenario, onProgress } = orders;
   const beganMs = performance.now();
   const stop = new Stop(orders.stop);
-  const streamCheck = streamCheckFor(orders, stop);
+  const workload = findWorkload(config.workload, orders.system.ownOperations);
+  const streamCheck = streamCheckFor(orders, workload, stop);
   let startNs = 0;
   let phases: PhaseRunner | null = null;
   let failure: string | null = null;
-  let refusal: UsageError | null = null;
+  let mistake: UsageError | null = null;
   const nowNs = () => cluster.clock.nowNs() - startNs;
   const recorder = new Recorder(files, nowNs, (event) => streamCheck?.push(event));
   try {
@@ -71,13 +88,13 @@ export async function recordRun(
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
     recorder.observe({ type: 'start', traceNs });
-    phases = new PhaseRunner(config, scenario, cluster, recorder, startNs, onProgress);
+    phases = new PhaseRunner(config, scenario, cluster, recorder, startNs, onProgress, workload);
     await phases.run(stop);
   } catch (error) {
     if (error instanceof RestartError) {
       recorder.observe({ type: 'failed restart', node: error.node, message: error.message });
     } else failure = messageOf(error);
-    if (phases === null && error instanceof UsageError) refusal = error;
+    if (error instanceof UsageError) mistake = error;
   }
   const atNs = nowNs();
   try {
@@ -90,12 +107,13 @@ export async function recordRun(
     atNs,
     isComplete: phases?.isComplete ?? false,
     failure,
+    ...(mistake !== null && { isMistake: true }),
     stream: streamCheck?.end() ?? null,
     wallDurationMs: Math.round(performance.now() - beganMs),
   });
   recorder.close();
-  if (refusal !== null) throw refusal;
-  return recorder;
+  const { events, observations } = recorder;
+  return { events, observations, refusal: phases === null ? mistake : null };
 }
 
 /**
@@ -103,17 +121,22 @@ export async function recordRun(
  * model.
  */
 function streamCheckFor(
-  { config, onViolation }: RunOrders,
+  orders: RunOrders,
+  { model, guarantee }: Workload,
   stop: Stop,
 ): StreamCheck | TransactionWatch | null {
-  const { durationMs, workload, consistency } = config;
-  const { model, guarantee } = workloadByName(workload);
+  const { config, onViolation } = orders;
+  const { durationMs, consistency } = config;
   if (config.stopOnViolation !== true || guarantee !== undefined) return null;
   const end = (foundNs: number) => {
     stop.set();
     onViolation?.(foundNs);
   };
   return consistency === undefined
-    ? new StreamCheck({ model, durationMs, onViolation: end })
+    ? new StreamCheck({
+        model: findOwnOperations(orders)?.model ?? model,
+        durationMs,
+        onViolation: end,
+      })
     : new TransactionWatch(consistency, end);
 }

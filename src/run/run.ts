@@ -1,19 +1,21 @@
-import { rmSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { workloadByName } from '../../workloads/index.ts';
-import { UsageError } from '../base/errors.ts';
+import { describeWorkload, findWorkload } from '../../workloads/own/own.ts';
+import type { OwnOperations } from '../../workloads/own/own-operations.ts';
+import { forReader } from '../base/command-line.ts';
+import type { UsageError } from '../base/errors.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
-import type { Cluster, System } from '../contract/system.ts';
+import type { Cluster } from '../contract/system.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
-import { clusterOptionsOf, type RunOrders, recordRun } from './record-run.ts';
+import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
+import { saveModule } from './records/own-records.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
 import { writeVerdict } from './records/run-records.ts';
 
 /** Everything that `executeRun` needs. */
 export interface RunRequest extends RunOrders {
-  readonly system: System;
   /** The folder in which the run creates its own folder. */
   readonly results: string;
   /** The command that repeats the run, for the report. */
@@ -42,16 +44,40 @@ export interface RunOutcome {
  * all records, and the cluster has been removed.
  *
  * @throws UsageError if the scenario cannot run, or the system cannot be tested as it is. The run
- *   then leaves no folder
+ *   then leaves a folder only if its nodes logged something, and the message names it
  * @throws HarnessError if the results folder cannot be written
  */
 export async function executeRun(request: RunRequest): Promise<RunOutcome> {
+  const { refusal, ...outcome } = await attemptRun(request);
+  if (refusal === null) return outcome;
+  const logs = describeLogs(outcome.folder);
+  if (logs === null) rmSync(outcome.folder, { recursive: true, force: true });
+  // Not at its end, where a command to copy or a node's log may be.
+  else refusal.message = `the run did not start (${logs}): ${refusal.message}`;
+  throw refusal;
+}
+
+/** Says where the logs of a run's nodes are. Null if they logged nothing. */
+export function describeLogs(folder: string): string | null {
+  const nodes = join(folder, RUN_FILES.nodes);
+  const isLog = (name: string) => name.endsWith('.log') && statSync(join(nodes, name)).size > 0;
+  return readdirSync(nodes).some(isLog) ? `the nodes' logs are in ${forReader.path(nodes)}` : null;
+}
+
+/** Like `executeRun`, but a system that cannot be tested as it is gets the verdict `error`. */
+export async function attemptRun(
+  request: RunRequest,
+): Promise<RunOutcome & { readonly refusal: UsageError | null }> {
   const { system, config, scenario, results, command, target, startedAt, onDelay } = request;
   const clusterOptions = clusterOptionsOf(config, scenario);
+  // A run that is repeated may name a workload that the system no longer has.
+  findWorkload(config.workload, system.ownOperations);
   await system.checkFiles?.(config.settings);
   const { runId, folder } = makeRunFolder(results, config, startedAt);
+  const ownOperations = findOwnOperations(request);
+  if (ownOperations !== undefined) saveModule(folder, ownOperations);
   const run = {
-    ...runFileOf({ runId, config, command, startedAt: startedAt.toISOString() }),
+    ...runFileOf({ runId, config, command, startedAt: startedAt.toISOString() }, ownOperations),
     ...(target === undefined ? {} : { target }),
     harness: thisProcess(),
   };
@@ -69,30 +95,29 @@ export async function executeRun(request: RunRequest): Promise<RunOutcome> {
     history: join(folder, RUN_FILES.history),
     observations: join(folder, RUN_FILES.observations),
   };
-  const recording = recordRun(request, cluster, files).catch((error: unknown) => {
-    if (error instanceof UsageError) rmSync(folder, { recursive: true, force: true });
-    throw error;
-  });
-  const { events: history, observations } = await recording;
+  const { events: history, observations, refusal } = await recordRun(request, cluster, files);
   const verdict = writeVerdict(folder, {
     run,
     history,
     observations,
+    ownOperations,
     checkTraces: (context) => system.checkTraces?.(nodesFolder, context) ?? null,
   });
   // Copies of the nodes' disks are large, and needed only to explain a problem.
   if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);
-  return { folder, run, verdict };
+  return { folder, run, verdict, refusal };
 }
 
 /** Adds what does not depend on the run's options. */
 export function runFileOf(
   chosen: Pick<RunFile, 'runId' | 'config' | 'command' | 'startedAt'>,
+  own?: OwnOperations,
 ): RunFile {
   return {
     format: RUN_FORMAT,
     ...chosen,
-    model: workloadByName(chosen.config.workload).model,
+    model: describeWorkload(chosen.config.workload).model,
+    ...(own && { operations: { digest: own.digest, read: own.read } }),
     versions: { splitbrain: packageVersion(), node: process.versions.node },
   };
 }

@@ -17,6 +17,7 @@ import { ModelError } from '../../../checker/models/custom-model.ts';
 import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
 import { UsageError } from '../../base/errors.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
+import { formatModelCommand } from '../../run/records/own-records.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { notOneOf } from '../usage/one-of.ts';
 
@@ -82,6 +83,11 @@ function findModel(file: string): string | undefined {
   if (typeof model !== 'string')
     throw new ArgumentError(`${path} names no model. Choose one with --model.`);
   if (MODEL_NAMES.includes(model)) return model;
+  if (run.operations !== undefined) {
+    throw new ArgumentError(
+      `only your own model can judge this history. If you trust the run's copy of the module, run: ${formatModelCommand('check', dirname(file))}`,
+    );
+  }
   throw new ArgumentError(notOneOf(`the model in ${path}`, model, MODEL_NAMES));
 }
 
@@ -94,6 +100,7 @@ function findConsistency(file: string): Consistency | undefined {
 function readAdjacentRun(file: string): {
   readonly path: string;
   readonly model?: unknown;
+  readonly operations?: unknown;
   readonly config?: { readonly consistency?: unknown };
 } | null {
   const path = join(dirname(file), RUN_FILES.run);

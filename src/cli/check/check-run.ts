@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
-import { readVerdictFile } from '../../run/records/folder.ts';
+import { readRunFile, readVerdictFile } from '../../run/records/folder.ts';
+import { formatModelCommand, hashHistory } from '../../run/records/own-records.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { readRecords } from '../../run/records/run-records.ts';
 import { conclude } from '../../run/verdict/conclude.ts';
@@ -9,8 +10,31 @@ type Conclusion = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons'>;
 
 /** Judges the folder of a splitbrain run by all of its records, as the run itself did. */
 export async function checkRun(folder: string): Promise<VerdictFile> {
+  if (readRunFile(folder).operations !== undefined) return recallVerdict(folder);
   const run = conclude(await readRecords(folder, findBundledStore));
   return { ...run, sentence: mentionStoredViolation(run, readStoredVerdict(folder)) };
+}
+
+/**
+ * A run of the user's own operations has its model only as code, which must not run unasked. What
+ * that model found counts as long as the history is the same.
+ *
+ * @throws UsageError if the model has not judged this history
+ */
+function recallVerdict(folder: string): VerdictFile {
+  const stored = readStoredVerdict(folder);
+  const check = formatModelCommand('check', folder);
+  if (stored?.historyDigest === hashHistory(folder)) {
+    const origin = `This is what the run's own model found. To check the history again, run: ${check}`;
+    return { ...stored, sentence: `${stored.sentence.replace(/\.$/, '')}. ${origin}` };
+  }
+  const [problem, command] =
+    stored === null
+      ? ['the run has no verdict yet', formatModelCommand('report', folder)]
+      : ['the history has changed since its verdict', check];
+  throw new UsageError(
+    `${problem}, and only your own model can judge it. If you trust the run's copy of the module, run: ${command}`,
+  );
 }
 
 /** Returns null if `verdict.json` is missing or corrupted. The records are enough for a verdict. */

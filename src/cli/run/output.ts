@@ -1,5 +1,5 @@
 import { plural } from '../../../checker/plural.ts';
-import { workloadByName } from '../../../workloads/index.ts';
+import { describeWorkload } from '../../../workloads/own/own.ts';
 import { forReader } from '../../base/command-line.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
@@ -20,7 +20,7 @@ export function describePlan(config: RunConfig, store: string): readonly string[
     workload,
     faults,
   } = config;
-  const on = workloadByName(workload).guarantee === undefined ? ` on ${plural(keys, 'key')}` : '';
+  const on = describeWorkload(workload).guarantee === undefined ? ` on ${plural(keys, 'key')}` : '';
   const load = `${plural(concurrency, 'client')}, up to ${plural(peakRate, 'operation')} per second${on}`;
   return [
     `seed ${seed}: ${store} on ${plural(nodes.length, 'node')} ${RUNTIME_PHRASES[cluster]}`,

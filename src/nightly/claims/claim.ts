@@ -13,6 +13,8 @@ export interface Claim {
   readonly consistency?: Consistency;
   /** What the clients of its runs do. Default: the store's usual workloads. */
   readonly workload?: string;
+  /** The hash of the user's module, if the workload is their own. */
+  readonly operations?: string;
   /** What its workload checks instead of linearizability. */
   readonly guarantee?: string;
   /** Kinds of fault in each run. Default: drawn from the seed. */
@@ -76,12 +78,20 @@ export function nameOnOneLine(name: string): string {
  * What the runs of a claim have in common. Evidence from other settings or faults does not count,
  * so a claim that was edited starts again.
  */
-export function conditionsOf({ settings, faults, scenario, consistency, workload }: Claim): string {
+export function conditionsOf({
+  settings,
+  faults,
+  scenario,
+  consistency,
+  workload,
+  operations,
+}: Claim): string {
   return JSON.stringify({
     settings,
     faults,
     scenario: scenario?.split(/[/\\]/).at(-1),
     consistency,
     workload,
+    operations,
   });
 }

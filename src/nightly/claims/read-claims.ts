@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
+import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
@@ -31,6 +32,15 @@ const TEXT_KEYS = { names: ['name', 'scenario'], settings: 'set' };
  * @throws UsageError that names the file, the line and the fix
  */
 export function readClaims(file: string, system: System): readonly Claim[] {
+  const operations = system.ownOperations?.digest;
+  const isOwn = ({ workload = system.workloads[0], consistency }: Claim) =>
+    workload === OWN_WORKLOAD && consistency === undefined;
+  return listClaims(file, system).map((claim) =>
+    operations !== undefined && isOwn(claim) ? { ...claim, operations } : claim,
+  );
+}
+
+function listClaims(file: string, system: System): readonly Claim[] {
   const yaml = new YamlFile(file);
   const { claims } = (asWritten(yaml, TEXT_KEYS) ?? {}) as { readonly claims?: unknown };
   const promised = system.consistency;

@@ -26,16 +26,23 @@ export function withPlantedBug(system: System): System {
     makeCluster: (config) => {
       const cluster = system.makeCluster(config);
       const open = cluster.session.bind(cluster);
+      const reads = ['read', 'get', system.ownOperations?.read];
       const firstRead = new Map<string, Json>();
       const random = new Random(config.seed).fork('planted bug');
       return Object.assign(cluster, {
-        session: (...args: Parameters<typeof open>) => readingOld(open(...args), firstRead, random),
+        session: (...args: Parameters<typeof open>) =>
+          readingOld(open(...args), reads, firstRead, random),
       });
     },
   };
 }
 
-function readingOld(session: Session, firstRead: Map<string, Json>, random: Random): Session {
+function readingOld(
+  session: Session,
+  reads: readonly (string | undefined)[],
+  firstRead: Map<string, Json>,
+  random: Random,
+): Session {
   const spoil = (key: Json | undefined, value: Json): Json => {
     const old = firstRead.get(String(key));
     if (old === undefined) firstRead.set(String(key), value);
@@ -62,7 +69,7 @@ function readingOld(session: Session, firstRead: Map<string, Json>, random: Rand
       if (type !== 'ok') return completion;
       if (f === 'poll') return { ...completion, value: spoilPoll(value) };
       if (f === TXN) return { ...completion, value: (value as readonly Step[]).map(spoilStep) };
-      return f === 'read' || f === 'get' ? { ...completion, value: spoil(key, value) } : completion;
+      return reads.includes(f) ? { ...completion, value: spoil(key, value) } : completion;
     },
   };
 }

@@ -10,7 +10,7 @@ import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
-import { executeRun, type RunRequest } from '../../run/run.ts';
+import { attemptRun, type RunRequest } from '../../run/run.ts';
 import type { RunResult } from '../records.ts';
 
 export interface FolderRequest
@@ -40,7 +40,7 @@ export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): bo
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
-  const { folder, verdict } = await executeRun({ ...run, results: night, startedAt: new Date() });
+  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt: new Date() });
   const isKept = isWanted(wanted, verdict);
   // The night has one such file for all its runs, in which an expected violation is no failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });
@@ -66,6 +66,8 @@ export function summarizeRun(file: VerdictFile, durationMs: number, run: string 
   return {
     ...{ verdict, sentence, summary, run, withoutServiceMs },
     what: readFirstKey(file),
+    ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
+    ...(file.isMistake && { obstacle: 'mistake' }),
     operations: check?.operations ?? 0,
     timeMs: durationMs,
     faults: Object.fromEntries(faults),
@@ -96,6 +98,8 @@ export async function recoverRuns(
     }
     await cleanKilledRun(run.runId, join(killed, RUN_FILES.nodes));
     const system = systems.find(({ cluster }) => cluster === run.config.cluster) ?? null;
+    // Its model has changed since. The folder stays, for `report --model`.
+    if (run.operations && run.operations.digest !== system?.ownOperations?.digest) continue;
     const recorded = await concludeFolder(killed, () => system);
     await writeReport(killed);
     if (recorded.verdict !== 'violation') continue;

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
-import { HarnessError, messageOf } from '../../base/errors.ts';
+import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
@@ -72,7 +72,7 @@ export class Runner {
       const result = await this.#start(job, claim, wanted);
       return stop.stopped && result.verdict !== 'violation' ? null : result;
     } catch (error) {
-      return stop.stopped ? null : failedRun(messageOf(error));
+      return stop.stopped ? null : failedRun(error);
     }
   }
 
@@ -133,7 +133,13 @@ export class Runner {
 }
 
 /** The result of a run that did not get to a verdict. */
-function failedRun(message: string): RunResult {
+function failedRun(error: unknown): RunResult {
   const nothing = { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0, run: null };
-  return { ...wordVerdict('error', message), what: 'the run failed', ...nothing };
+  const cause = error instanceof UsageError && ({ obstacle: 'mistake' } as const);
+  return {
+    ...wordVerdict('error', messageOf(error)),
+    what: 'the run failed',
+    ...nothing,
+    ...cause,
+  };
 }

@@ -25,6 +25,8 @@ export interface ReportedOperation {
   readonly node: number | null;
   readonly logIndex: number | null;
   readonly term: number | null;
+  /** If so, its name and its values do not show what it reads or writes. */
+  readonly hasCustomModel?: boolean;
   /** How a custom model words the operation, and the state after it in the order that was found. */
   readonly text?: string | undefined;
   readonly state?: string | undefined;

@@ -49,6 +49,7 @@ export interface Violation {
 
 /** The value that an operation wrote, if it may have written one. */
 export function writtenValue(op: ReportedOperation): Json | undefined {
+  if (op.hasCustomModel === true) return undefined;
   if (isRead(op.f) || isTransaction(op.f) || op.outcome === 'fail') return undefined;
   return op.f === 'cas' && Array.isArray(op.input) ? op.input[1] : op.input;
 }

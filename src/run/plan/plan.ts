@@ -4,7 +4,7 @@ import {
   DEFAULT_CONSISTENCY,
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
-import { workloadByName } from '../../../workloads/index.ts';
+import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -261,15 +261,15 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
 
 /** What a workload checks instead of linearizability: `all ids are unique`. */
 export function describeGuarantee(workload: string): string | undefined {
-  return workloadByName(workload).guarantee?.describe;
+  return describeWorkload(workload).guarantee?.describe;
 }
 
 function hasTransactions(workload: string): boolean {
-  return workloadByName(workload).writes.includes(TXN);
+  return describeWorkload(workload).writes.includes(TXN);
 }
 
 function hasRegisters(workload: string): boolean {
-  return workloadByName(workload).model === 'cas-register';
+  return describeWorkload(workload).model === 'cas-register';
 }
 
 /**
@@ -290,7 +290,7 @@ function chooseWorkload(
       ? undefined
       : [...supported].find(isSingle ? hasRegisters : hasTransactions);
   const workload = options.workload ?? implied ?? random.fork('workload').pick(system.workloads);
-  const { guarantee } = workloadByName(workload);
+  const { guarantee } = findWorkload(workload, system.ownOperations);
   if (!supported.has(workload)) {
     throw new UsageError(
       `${nameOf('workload')}: ${system.name} does not support '${workload}'. It supports ${[...supported].join(', ')}.`,

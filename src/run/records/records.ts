@@ -1,4 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -15,6 +16,8 @@ export interface RunRecords {
   readonly run: RunFile;
   readonly history: readonly HistoryEvent[];
   readonly observations: readonly RunObservation[];
+  /** Required if the workload is the user's own. */
+  readonly ownOperations?: OwnOperations | undefined;
   /** Checks the nodes' traces. Null if the system has no traces. */
   readonly checkTraces: (context: TraceContext) => TraceCheck | null;
 }
@@ -55,6 +58,8 @@ export interface RunEnd {
   readonly isComplete: boolean;
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
+  /** Whether that error is a mistake in the user's files. */
+  readonly isMistake?: true;
   /** Null if the history was not checked during the run. */
   readonly stream: StreamRecord | null;
   readonly wallDurationMs: number;

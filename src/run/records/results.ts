@@ -20,6 +20,8 @@ export interface RunFile {
   readonly runId: string;
   readonly config: RunConfig;
   readonly model: string;
+  /** Only if the workload is the user's own. `digest` is the hash of the copy in the folder. */
+  readonly operations?: { readonly digest: string; readonly read: string };
   readonly versions: { readonly splitbrain: string; readonly node: string };
   /** ISO 8601. */
   readonly startedAt: string;
@@ -136,6 +138,10 @@ export interface VerdictFile {
   readonly findings?: readonly FindingLabel[];
   /** Whether the run finished, or why and when it ended early. */
   readonly ending: Ending;
+  /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */
+  readonly isMistake?: true;
+  /** The hash of the history that the user's own model has judged. */
+  readonly historyDigest?: string;
   /** The number of operations, by outcome. */
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   /**

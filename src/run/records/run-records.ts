@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/history-file.ts';
+import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
 import { saveTraces } from '../../containers/leftovers/collect.ts';
@@ -9,10 +10,12 @@ import type { System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { RunConfig } from '../plan/config.ts';
+import { wordOperations } from '../verdict/check-history.ts';
 import { conclude } from '../verdict/conclude.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
 import { formatRunJunit } from './junit.ts';
+import { hashHistory, requireSameOperations, saveWords } from './own-records.ts';
 import type { RunObservation, RunRecords } from './records.ts';
 import type { VerdictFile } from './results.ts';
 
@@ -23,11 +26,18 @@ type SystemFinder = (config: RunConfig) => System | null;
  * Reads the records of a run, even if it was killed. Its own system checks the traces. If that is
  * not at hand, what the system found at the end of the run counts.
  *
- * @throws UsageError if the folder is not that of a run
+ * @param given the user's own operations. Default: those of the system
+ * @throws UsageError if the folder is not that of a run, or the run had other operations
  */
-export async function readRecords(folder: string, findSystem: SystemFinder): Promise<RunRecords> {
+export async function readRecords(
+  folder: string,
+  findSystem: SystemFinder,
+  given?: OwnOperations,
+): Promise<RunRecords> {
   const run = readRunFile(folder);
   const system = findSystem(run.config);
+  const ownOperations = run.operations && (given ?? system?.ownOperations);
+  requireSameOperations(folder, run, ownOperations);
   const hasTraces = run.config.system.evidence.includes('traces');
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const [history, observations] = [RUN_FILES.history, RUN_FILES.observations].map((name) =>
@@ -35,6 +45,7 @@ export async function readRecords(folder: string, findSystem: SystemFinder): Pro
   ) as [string, string];
   return {
     run,
+    ownOperations,
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
     observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
@@ -54,34 +65,45 @@ function isEmpty(file: string): boolean {
 /**
  * Gives a run a verdict if it has none, because it was killed.
  *
- * @throws UsageError if it is still running
+ * @throws UsageError if it is still running, or needs other operations than `own`
  */
-export async function ensureVerdict(folder: string, findSystem: SystemFinder): Promise<void> {
+export async function ensureVerdict(
+  folder: string,
+  findSystem: SystemFinder,
+  own?: OwnOperations,
+): Promise<void> {
   const verdict = readVerdictFile(folder);
   // If no Docker engine was running, the first verdict had to do without the nodes' traces.
   const lacksTraces = verdict?.ending.how === 'killed' && verdict.invariants === null;
   if (verdict !== null && !lacksTraces) return;
-  const { harness } = readRunFile(folder);
+  const { harness, operations } = readRunFile(folder);
+  if (verdict !== null && operations !== undefined && own === undefined) return;
   if (harness !== undefined && isRunning(harness) === true) {
     throw new UsageError(
       `${folder} has no verdict yet: process ${harness.pid} is still working on it. Wait for it, or stop it with Ctrl-C.`,
     );
   }
-  await concludeFolder(folder, findSystem);
+  await concludeFolder(folder, findSystem, own);
 }
 
 /** Finds the verdict of a run that was killed before it had one. */
 export async function concludeFolder(
   folder: string,
   findSystem: SystemFinder,
+  own?: OwnOperations,
 ): Promise<VerdictFile> {
   const { runId, config } = readRunFile(folder);
   if (getTraits(config).usesContainers) await saveTraces(runId, join(folder, RUN_FILES.nodes));
-  return writeVerdict(folder, await readRecords(folder, findSystem));
+  return writeVerdict(folder, await readRecords(folder, findSystem, own));
 }
 
 export function writeVerdict(folder: string, records: RunRecords): VerdictFile {
-  const verdict = conclude(records);
+  let verdict = conclude(records);
+  const { history, ownOperations } = records;
+  if (ownOperations !== undefined) {
+    saveWords(folder, wordOperations(history, verdict.check, ownOperations));
+    verdict = { ...verdict, historyDigest: hashHistory(folder) };
+  }
   writeJson(join(folder, RUN_FILES.verdict), verdict);
   writeWhole(join(folder, RUN_FILES.junit), formatRunJunit(verdict));
   return verdict;

@@ -2,7 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Progress } from '../phase-runner.ts';
 import type { PlannedRun } from '../plan/plan.ts';
-import { clusterOptionsOf, recordRun } from '../record-run.ts';
+import { clusterOptionsOf, findOwnOperations, recordRun } from '../record-run.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { runFileOf } from '../run.ts';
 import { Stop } from '../stop.ts';
@@ -30,8 +30,10 @@ export async function simulate(
   const onProgress = ({ elapsedMs }: Progress) => {
     if (elapsedMs >= untilMs) end.set();
   };
-  const orders = { config, scenario, stop: end, onProgress };
-  const { events: history, observations } = await recordRun(orders, cluster, null);
-  const run = runFileOf({ runId, config, command: '', startedAt: '' });
-  return conclude({ run, history, observations, checkTraces });
+  const orders = { system, config, scenario, stop: end, onProgress };
+  const { events: history, observations, refusal } = await recordRun(orders, cluster, null);
+  if (refusal !== null) throw refusal;
+  const ownOperations = findOwnOperations(orders);
+  const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);
+  return conclude({ run, history, observations, ownOperations, checkTraces });
 }

@@ -1,12 +1,17 @@
 import { GUARANTEE_ENGINE } from '../../../checker/guarantees/result.ts';
+import { paired } from '../../../checker/history/operations.ts';
 import {
   type Consistency,
   check,
   checkTransactions,
   type HistoryEvent,
+  type Model,
 } from '../../../checker/index.ts';
-import type { Workload } from '../../../workloads/index.ts';
+import { collectModelWords, type ModelWords } from '../../../checker/models/model-words.ts';
+import type { WorkloadTraits } from '../../../workloads/own/own.ts';
+import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
+import { messageOf, UsageError } from '../../base/errors.ts';
 import { nodeName } from '../../base/network.ts';
 import { type CheckSummary, summaryOf } from '../findings/check-summary.ts';
 import { summarizeWrongAnswer } from '../findings/guarantee-summary.ts';
@@ -17,7 +22,7 @@ import { summarizeWrongAnswer } from '../findings/guarantee-summary.ts';
  */
 export function checkEvents(
   events: readonly HistoryEvent[],
-  model: string,
+  model: string | Model,
   consistency?: Consistency,
 ): CheckSummary {
   const result =
@@ -25,6 +30,32 @@ export function checkEvents(
       ? check(events, model, { stopAtViolation: false })
       : checkTransactions(events, { consistency });
   return summaryOf(result, (operation) => answeredAtNs(events, operation));
+}
+
+/** @throws UsageError that names the user's file, if its model fails */
+export function checkOwnEvents(
+  events: readonly HistoryEvent[],
+  { file, model }: OwnOperations,
+): CheckSummary {
+  try {
+    return checkEvents(events, model);
+  } catch (error) {
+    const problem = messageOf(error).replace(/\.$/, '');
+    throw new UsageError(
+      `${file}: ${problem}. Fix the model. An operation with the outcome 'info' has no output.`,
+    );
+  }
+}
+
+/** What the user's own model says about each operation, by its invoke index. */
+export function wordOperations(
+  events: readonly HistoryEvent[],
+  check: CheckSummary | null,
+  { model }: OwnOperations,
+): ReadonlyMap<number, ModelWords> {
+  if (check === null) return new Map();
+  const orders = check.counterexamples.map(({ partialLinearization }) => partialLinearization);
+  return collectModelWords(paired(events), orders, model);
 }
 
 /** When the violating operation was answered: from then on the history was not linearizable. */
@@ -38,7 +69,7 @@ function answeredAtNs(events: readonly HistoryEvent[], invokeIndex: number): num
  */
 export function checkGuarantee(
   events: readonly HistoryEvent[],
-  { guarantee, model }: Workload,
+  { guarantee, model }: WorkloadTraits,
   nodeNames: readonly string[] | undefined,
 ): CheckSummary | null {
   if (guarantee === undefined) return null;

@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
-import { workloadByName } from '../../../workloads/index.ts';
-import { messageOf } from '../../base/errors.ts';
+import { describeWorkload } from '../../../workloads/own/own.ts';
+import { messageOf, UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
@@ -21,7 +21,7 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
-import { checkEvents, checkGuarantee } from './check-history.ts';
+import { checkEvents, checkGuarantee, checkOwnEvents, wordOperations } from './check-history.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
@@ -43,7 +43,7 @@ import { wrongAnswers } from './wrong-answers.ts';
  * for one that was killed, and for a later `report` of either.
  */
 export function conclude(records: RunRecords): VerdictFile {
-  const { run, history, observations } = records;
+  const { run, history, observations, ownOperations: own } = records;
   const { config } = run;
   const ending = endingOf(records);
   const measured = latestRecords(ofType(observations, 'fault').map(({ fault }) => fault));
@@ -52,41 +52,43 @@ export function conclude(records: RunRecords): VerdictFile {
     measured,
   );
   const rounds = countRounds(ofType(observations, 'round'));
-  const workload = workloadByName(config.workload);
+  const workload = describeWorkload(config.workload, run.operations?.read);
   const { reads, impossibleErrors } = workload;
   const phases = phasesOf(history, reads, ending.atNs);
   const leaders = ofType(observations, 'leader').map(({ type, ...leader }) => leader);
   const convergence = ofType(observations, 'convergence').at(-1) ?? null;
   const end = ofType(observations, 'end').at(-1);
-  const { check, refusal } = checkHistory(
+  const { check, refusal, isMistake } = checkHistory(
     history,
     () =>
       checkGuarantee(history, workload, config.system.nodeNames) ??
-      checkEvents(history, run.model, config.consistency),
+      (own ? checkOwnEvents(history, own) : checkEvents(history, run.model, config.consistency)),
   );
   const unreadKeys = ofType(observations, 'final reads').at(-1)?.unreadKeys ?? 0;
   const roles = ofType(observations, 'roles').at(-1)?.roles ?? [];
   // Nodes that exchange their data later may acknowledge alone, and answer from an old copy.
   const isLinearizable =
     workload.guarantee === undefined && !isForSingleOperations(config.consistency);
-  const misordered = isLinearizable ? logOrderProblems(history, reads) : [];
+  // Only the user's model knows what their operations read and write.
+  const knowsWrites = isLinearizable && own === undefined;
+  const misordered = knowsWrites ? logOrderProblems(history, reads) : [];
   // The cycle is the story of transactions.
   const contradicting = config.consistency ? [] : wrongAnswersOf(history, check, misordered);
   const violatedNs = check?.counterexamples[0]?.atNs ?? contradicting.at(-1)?.time;
   const last = contradicting.at(-1);
-  const alone = isLinearizable ? acknowledgedAlone(history, faults, reads, last?.time) : null;
+  const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, last?.time) : null;
   const staleRead =
-    isLinearizable && alone === null ? findStaleRead(history, contradicting, reads) : null;
+    knowsWrites && alone === null ? findStaleRead(history, contradicting, reads) : null;
   const traces = readTraces(records, faults, ending, violatedNs, staleRead);
   const clues = withRead(traces.clues, contradicting, staleRead);
   const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
-  const story = withAnswers(background, contradicting, alone);
+  const story = withAnswers(background, contradicting, alone, makeAnswerWording(records, check));
   const isOrder = last !== undefined && check?.verdict !== 'violation';
   const ofClients = isOrder
     ? adviceOnOrder(contradicting, reads, config.system.nodeNames)
     : adviceFor(history, contradicting, reads, { nodeNames: config.system.nodeNames });
   const clientAdvice = alone === null ? ofClients : ACKNOWLEDGED_ALONE;
-  const advice = traces.advice ?? (isLinearizable ? clientAdvice : null);
+  const advice = traces.advice ?? (knowsWrites ? clientAdvice : null);
   const facts = {
     wrongAnswers: [
       ...wrongAnswers(history, { ...config.system.impossibleErrors, ...impossibleErrors }),
@@ -126,10 +128,12 @@ export function conclude(records: RunRecords): VerdictFile {
   const faultPhase = phases.find(({ name }) => name === 'faults');
   const isDuringFaults = (atNs: number) =>
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
+  const judgement = judge(facts);
   return {
     format: run.format,
     runId: run.runId,
-    ...judge(facts),
+    ...judgement,
+    ...(judgement.verdict === 'error' && (end?.isMistake || isMistake) && { isMistake: true }),
     ending,
     operations: countsOf(history),
     rateShortfall: rateShortfall(phases, config),
@@ -160,6 +164,19 @@ export function conclude(records: RunRecords): VerdictFile {
       workload.guarantee && phases.find(({ name }) => name === 'final')?.startNs,
     ),
     wallDurationMs: end?.wallDurationMs ?? null,
+  };
+}
+
+/** Words an answer as the user's own model does. */
+function makeAnswerWording(
+  { history, ownOperations }: RunRecords,
+  check: CheckSummary | null,
+): ((answer: HistoryEvent) => string | undefined) | undefined {
+  if (ownOperations === undefined || check?.verdict !== 'violation') return undefined;
+  const words = wordOperations(history, check, ownOperations);
+  return ({ process, index }) => {
+    const call = history.findLast((event) => event.process === process && event.index < index);
+    return call && words.get(call.index)?.text;
   };
 }
 
@@ -203,16 +220,23 @@ function countsOf(history: readonly HistoryEvent[]): VerdictFile['operations'] {
   return counts;
 }
 
-/** If the checker refuses the history, the harness is at fault. An empty history is not checked. */
+/**
+ * If the checker refuses the history, the harness or the user's model is at fault. An empty history
+ * is not checked.
+ */
 function checkHistory(
   history: readonly HistoryEvent[],
   check: () => CheckSummary,
-): { readonly check: CheckSummary | null; readonly refusal: string | null } {
+): {
+  readonly check: CheckSummary | null;
+  readonly refusal: string | null;
+  readonly isMistake?: boolean;
+} {
   const isEmpty = history.every(({ process }) => process === 'nemesis');
   try {
     return { check: isEmpty ? null : check(), refusal: null };
   } catch (error) {
-    return { check: null, refusal: messageOf(error) };
+    return { check: null, refusal: messageOf(error), isMistake: error instanceof UsageError };
   }
 }
 

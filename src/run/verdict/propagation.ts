@@ -1,5 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
-import type { Workload } from '../../../workloads/index.ts';
+import type { WorkloadTraits } from '../../../workloads/own/own.ts';
 import type { Observation } from '../../contract/system.ts';
 import type { Propagation } from '../records/results.ts';
 
@@ -21,7 +21,7 @@ export function countMessages(observations: readonly Observation[]): number | nu
  */
 export function measurePropagation(
   history: readonly HistoryEvent[],
-  { guarantee }: Workload,
+  { guarantee }: WorkloadTraits,
   messages: number | undefined,
 ): Propagation | null {
   const operations = history.filter(({ type }) => type === 'invoke').length;

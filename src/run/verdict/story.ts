@@ -68,6 +68,7 @@ export function withAnswers(
   traced: readonly StoryLine[],
   answers: readonly HistoryEvent[],
   alone: HistoryEvent | null = null,
+  wordAnswer: (answer: HistoryEvent) => string | undefined = () => undefined,
 ): readonly StoryLine[] {
   // If a node did something wrong before any client could see it, that is the story.
   if (traced.some(({ isWrong }) => isWrong === true)) return traced;
@@ -76,7 +77,7 @@ export function withAnswers(
     const { type, node, time: atNs = 0 } = answer;
     if (type !== 'ok' || node === undefined) return [];
     const isWrong = answer === alone || answer === answers.at(-1);
-    const text = `${answerText(answer)}${answer === alone ? ', although it is cut off from a majority' : ''}`;
+    const text = `${answerText(answer, wordAnswer(answer))}${answer === alone ? ', although it is cut off from a majority' : ''}`;
     return [{ node, atNs, text, ...(isWrong ? { isWrong } : { isPremise: true }) }];
   });
   return [...traced, ...told].sort((a, b) => a.atNs - b.atNs);
@@ -122,10 +123,11 @@ export function withRead(
   return [...traced, call, ...told].sort((a, b) => a.atNs - b.atNs);
 }
 
-function answerText({ process, f, key, value, logIndex }: HistoryEvent): string {
+function answerText({ process, f, key, value, logIndex }: HistoryEvent, words?: string): string {
   const on = key === undefined ? '' : ` on ${key}`;
   const entry = logIndex === undefined ? '' : ` (log entry ${logIndex})`;
-  return `answers process ${process}: ${f}${value === undefined ? '' : ` ${valueText(value)}`}${on}${entry}`;
+  const what = words ?? `${f}${value === undefined ? '' : ` ${valueText(value)}`}`;
+  return `answers process ${process}: ${what}${on}${entry}`;
 }
 
 /** How many changes of the leader are told. */

@@ -1,6 +1,7 @@
 import {
   Checker,
   type HistoryEvent,
+  type Model,
   type StreamResult,
   type StreamStatus,
 } from '../../../checker/index.ts';
@@ -14,8 +15,8 @@ const CONFIGURATIONS_PER_EVENT = 32;
 const MEMORY_LIMIT_BYTES: number = 256 * 2 ** 20;
 
 export interface StreamCheckOptions {
-  /** The name of the checker's model. */
-  readonly model: string;
+  /** The checker's model, or its name. */
+  readonly model: string | Model;
   /** The planned duration of the run; only for messages. */
   readonly durationMs: number;
   /** Called once, at the first violation, with the time on the run's clock. */

@@ -1,0 +1,33 @@
+import { join } from 'node:path';
+import { forReader } from '../../base/command-line.ts';
+import { RUN_FILES } from '../../run/records/folder.ts';
+import type { RunResult } from '../records.ts';
+
+/**
+ * Decides when more runs of a night would only repeat an error. A mistake in the user's files needs
+ * no second run, unless the same claim has worked before: then the machine may have been slow.
+ */
+export class Obstacles {
+  readonly #night: string;
+  /** By claim: whether its last run met an obstacle. */
+  readonly #wasBlocked = new Map<string, boolean>();
+
+  /** @param night the folder of the night */
+  constructor(night: string) {
+    this.#night = night;
+  }
+
+  /** Returns why the night must stop; null if it can go on. */
+  note(claim: string, { obstacle, summary, sentence, run }: RunResult): string | null {
+    const wasBlocked = this.#wasBlocked.get(claim);
+    this.#wasBlocked.set(claim, obstacle !== undefined);
+    if (obstacle === undefined || !(wasBlocked ?? obstacle === 'mistake')) return null;
+    const [reason = ''] = (summary ?? sentence).split('\n');
+    const logs = run === null ? null : forReader.path(join(this.#night, run, RUN_FILES.nodes));
+    return [
+      `the night stopped, because more runs of '${claim}' would end alike: ${reason.replace(/[.:]$/, '')}.`,
+      ...(logs === null ? [] : [`The nodes' logs are in ${logs}.`]),
+      'Fix this, and repeat the command to continue',
+    ].join(' ');
+  }
+}

@@ -1,0 +1,53 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { MODULE_COPY } from '../../../workloads/own/own.ts';
+import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
+import { forReader } from '../../base/command-line.ts';
+import { UsageError } from '../../base/errors.ts';
+import { RUN_FILES, writeWhole } from './folder.ts';
+import type { RunFile } from './results.ts';
+
+/**
+ * What a run of the user's own operations keeps: a copy of their module, and the model's words. A
+ * folder may come from somebody else, so the copy runs only if the user names it.
+ */
+
+const WORDS = 'words.json';
+
+export function saveModule(folder: string, { source }: OwnOperations): void {
+  writeWhole(join(folder, MODULE_COPY), source);
+}
+
+export function saveWords(folder: string, words: ReadonlyMap<number, unknown>): void {
+  if (words.size > 0) writeWhole(join(folder, WORDS), JSON.stringify([...words]));
+}
+
+export function hashHistory(folder: string): string {
+  const file = join(folder, RUN_FILES.history);
+  return createHash('sha256')
+    .update(existsSync(file) ? readFileSync(file) : '')
+    .digest('hex');
+}
+
+/** The command that runs the copy of the module in the folder of a run. */
+export function formatModelCommand(command: 'report' | 'check', folder: string): string {
+  const paths = [folder, join(folder, MODULE_COPY)].map((path) => forReader.path(path));
+  return forReader.command(command, paths[0] ?? '', '--model', paths[1] ?? '');
+}
+
+/** @throws UsageError unless these are the operations that the run had, or it had none */
+export function requireSameOperations(
+  folder: string,
+  { operations }: RunFile,
+  own: OwnOperations | undefined,
+): void {
+  if (operations === undefined || operations.digest === own?.digest) return;
+  const problem =
+    own === undefined
+      ? 'only your own model can judge this run, and splitbrain runs no code from a results folder unless you name it'
+      : `${own.file} is not the module that this run had`;
+  throw new UsageError(
+    `${forReader.path(folder)}: ${problem}. If you trust the run's copy of the module, run: ${formatModelCommand('report', folder)}`,
+  );
+}
