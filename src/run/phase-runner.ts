@@ -85,7 +85,14 @@ export class PhaseRunner {
     const ordersEndNs = startNs + (this.#plan.warmUpMs + this.#plan.faultsMs) * NS_PER_MS;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });
     this.#steering = steering;
-    const shared = { cluster, workload, generator, recorder, concurrency };
+    const shared = {
+      cluster,
+      workload,
+      generator,
+      recorder,
+      concurrency,
+      roles: config.system.roles,
+    };
     const hasSessions = isForSingleOperations(config.consistency);
     this.#context = { ...shared, operationTimeoutMs, steering, hasSessions };
     this.#clients = Array.from(
@@ -169,13 +176,14 @@ export class PhaseRunner {
   async #restore(stop: StopSignal): Promise<void> {
     if (this.#cluster.waitForRestarts !== undefined) await this.#cluster.waitForRestarts(stop);
     if (!listFaultKinds(this.#scenario).includes('membership')) return;
-    await restoreMembers(this.#cluster, RESTORE_MS, stop);
+    await restoreMembers(this.#cluster, RESTORE_MS, stop, this.#config.system);
   }
 
   #faults(startNs: number, endNs: number, stop: StopSignal): Promise<void> {
     return runNemesis({
       cluster: this.#cluster,
       nodeNames: this.#config.system.nodeNames,
+      roles: this.#config.system.roles,
       scenario: this.#scenario,
       startNs,
       endNs,

@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { Roles } from '../../base/roles.ts';
 import type {
   Ability,
   Evidence,
@@ -57,6 +58,7 @@ export interface SystemRecord {
   readonly evidence: readonly Evidence[];
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[];
+  readonly roles?: Roles;
   /** Errors that a correct store never returns, with the reason. */
   readonly impossibleErrors?: Readonly<Record<string, string>>;
   /** Missing if the system does not explain its settings. */
@@ -66,12 +68,13 @@ export interface SystemRecord {
 /** @param clockDriftPpm the largest clock drift in the run */
 export function recordOf(system: System, settings: Settings, clockDriftPpm: number): SystemRecord {
   const settingsNotes = system.explainSettings?.(settings, clockDriftPpm);
-  const { impossibleErrors, nodeNames } = system;
+  const { impossibleErrors, nodeNames, roles } = system;
   return {
     name: system.name,
     abilities: [...system.abilities],
     evidence: [...system.evidence],
     ...(nodeNames === undefined ? {} : { nodeNames }),
+    ...(roles === undefined ? {} : { roles }),
     ...(impossibleErrors === undefined ? {} : { impossibleErrors }),
     ...(settingsNotes === undefined ? {} : { settingsNotes }),
   };

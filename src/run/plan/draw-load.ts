@@ -2,7 +2,7 @@ import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import type { Random } from '../../base/random.ts';
 import type { RuntimeTraits } from '../../contract/runtime.ts';
 import { shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
-import { kindsIn } from '../../nemesis/draw/fault-group.ts';
+import { kindsIn, listDrawnNodes } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
 import type { Pace } from '../../nemesis/draw/timing.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
@@ -115,11 +115,11 @@ export function drawLoad(
  * @param options with all kinds that the system supports
  */
 export function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
-  const { nodes, system } = options;
+  const { system } = options;
   const percent = (kind: FaultKind) =>
     system?.evidence.has('raft') === true && RAFT_KINDS.includes(kind) ? RAFT_KIND_PERCENT : 50;
   const possible = options.kinds.filter(
-    (kind) => nodes.length >= (FAULT_TYPES[kind].drawing.nodesMin ?? 1),
+    (kind) => listDrawnNodes(kind, options).length >= (FAULT_TYPES[kind].drawing.nodesMin ?? 1),
   );
   const needsOthers = (kind: FaultKind) => FAULT_TYPES[kind].drawing.needsOthers === true;
   const [first, ...others] = random.shuffle(possible.filter((kind) => !needsOthers(kind)));

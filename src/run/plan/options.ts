@@ -48,7 +48,7 @@ export function withScenario(options: RunOptions): MergedOptions {
   if (options.faults !== undefined) {
     throw new UsageError('--scenario replaces --faults. Remove one of them.');
   }
-  const source = sourceOf(options.scenario, options.system?.nodeNames);
+  const source = sourceOf(options.scenario, options.system);
   const needs = source.scenario.run ?? {};
   return {
     ...needs,
@@ -72,7 +72,8 @@ function wordOf(option: keyof RunNeeds): string {
   return option === 'durationMs' ? 'duration' : option;
 }
 
-function sourceOf(scenario: string | Scenario, nodeNames?: readonly string[]): ScenarioSource {
-  if (typeof scenario === 'string') return readScenario(scenarioPath(scenario), nodeNames);
+function sourceOf(scenario: string | Scenario, system: RunOptions['system']): ScenarioSource {
+  if (typeof scenario === 'string')
+    return readScenario(scenarioPath(scenario), system?.nodeNames, system?.roles);
   return { scenario, error: (_, message) => new UsageError(message) };
 }
