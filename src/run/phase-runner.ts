@@ -1,5 +1,5 @@
 import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
-import { workloadByName } from '../../workloads/index.ts';
+import type { Workload } from '../../workloads/index.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
@@ -70,6 +70,7 @@ export class PhaseRunner {
     recorder: Recorder,
     startNs: number,
     onProgress: (progress: Progress) => void,
+    workload: Workload,
   ) {
     this.#config = config;
     this.#scenario = scenario;
@@ -80,7 +81,6 @@ export class PhaseRunner {
     this.#plan = planPhases(config.durationMs);
     const { concurrency, operationTimeoutMs, rate, keys } = config;
     const random = new Random(config.seed).fork('workload');
-    const workload = workloadByName(config.workload);
     const generator = workload.generator(random.fork('generator'), { keys, rate });
     const ordersEndNs = startNs + (this.#plan.warmUpMs + this.#plan.faultsMs) * NS_PER_MS;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });

@@ -1,0 +1,15 @@
+name: etcd-conditional-put
+compose: ../compose.yaml
+nodes: [etcd1, etcd2, etcd3]
+port: 2379
+client: client.js
+operations: operations.mjs
+settings:
+  reads: [linearizable, serializable]
+
+claims:
+  - name: Conditional puts and reads are linearizable
+  - name: They are with serializable reads too
+    set: { reads: serializable }
+    faults: [partition]
+    expect: violation
