@@ -15,8 +15,9 @@ const folders = {
   'src/node': ['src/base', 'src/raft', 'src/kv'],
   'src/simulator': ['src/base', contract],
   'src/processes': ['src/base', 'src/simulator'],
-  'src/containers': ['src/base', 'workloads', 'checker', contract],
-  'src/kubernetes': ['src/base', 'workloads', contract],
+  'src/remote': ['src/base', contract],
+  'src/containers': ['src/base', 'workloads', 'checker', contract, 'src/remote'],
+  'src/kubernetes': ['src/base', 'workloads', contract, 'src/remote'],
   'src/invariants': ['src/base', plural, contract],
   'src/nemesis': ['src/base', plural, contract],
   'src/systems': [

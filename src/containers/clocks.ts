@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../base/errors.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { ClockProfile, NodeId, Skew } from '../contract/system.ts';
+import type { NodeClocks } from '../remote/observer.ts';
 import type { Holders } from './network/holders.ts';
 
 /**
@@ -16,14 +17,6 @@ const POLL_MS = 20;
 const SKEW_TIMEOUT_MS = 1000;
 /** Long enough, because even idle servers ask for the time several times a second. */
 const FIRST_ANSWER_TIMEOUT_MS = 5000;
-
-/** The time that a node last read from its clocks. */
-export interface NodeClocks {
-  /** How far its wall clock was ahead of the true time. */
-  readonly wallOffsetMs: number;
-  /** The same for its monotonic clock. It changes only by the clock's rate. */
-  readonly monotonicOffsetMs: number;
-}
 
 interface ClockFile extends NodeClocks {
   readonly hasAsked: boolean;

@@ -5,13 +5,13 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
 import type { ClusterConfig, Link, NodeId, Observation } from '../contract/system.ts';
+import { LIST_TRAFFIC, parseTraffic } from '../remote/traffic.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { type ComposeTool, compose, findCompose } from './engine/compose-tool.ts';
 import { docker } from './engine/docker-cli.ts';
 import { baseImage } from './engine/images.ts';
 import { skipsDocker } from './engine/testing/engine.ts';
 import { findRuns } from './leftovers/engine-runs.ts';
-import { LIST_TRAFFIC, parseTraffic } from './network/rules.ts';
 import { askNode, CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('clusters from compose files');

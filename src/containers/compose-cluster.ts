@@ -19,7 +19,7 @@ import type {
 } from '../contract/system.ts';
 import type { ComposeProject } from './compose-project.ts';
 import { type ContainerState, Containers } from './engine/containers.ts';
-import { controlProxyName, proxyName } from './engine/names.ts';
+import { proxyName } from './engine/names.ts';
 import { planCluster } from './layout.ts';
 import { cleanRun } from './leftovers/clean.ts';
 import { ToxiproxyWatch } from './network/toxiproxy-watch.ts';
@@ -226,23 +226,7 @@ export class ComposeCluster implements Cluster {
   }
 
   async order(node: NodeId, order: Order): Promise<OrderReply | null> {
-    const running = this.#requireRunning();
-    const { layout, processes, clients } = this.#parts;
-    if (clients.order !== undefined) {
-      // The kernel of a paused node would queue the order, and the node would execute it when it
-      // resumes.
-      if (processes.state(node) !== 'running') return null;
-      const address = findAddress(layout, running, node, controlProxyName(node));
-      const reply = await clients.order(address, order);
-      if (reply !== undefined) return reply;
-    }
-    if (order.type !== 'transfer' || order.to === null) {
-      return { ok: false, error: 'this store does not know this order' };
-    }
-    if (processes.state(order.to) !== 'running') return null;
-    const address = findAddress(layout, running, order.to, controlProxyName(order.to));
-    const isAccepted = await clients.lead?.(address);
-    return isAccepted ? { ok: true } : { ok: false, error: 'the node did not take over' };
+    return await this.#requireRunning().observer.order(node, order);
   }
 
   async observe(hasTraffic = false, hasState = false): Promise<readonly Observation[]> {

@@ -2,9 +2,10 @@ import { posix } from 'node:path';
 import { shellWord } from '../base/command-line.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { NodeId } from '../contract/system.ts';
+import type { RemoteShell } from '../remote/shell.ts';
 import { docker } from './engine/docker-cli.ts';
 import type { ClusterLayout } from './layout.ts';
-import { HolderShell } from './network/holder-shell.ts';
+import { openShell } from './network/holders.ts';
 
 /** Only what a store writes takes space on this machine. */
 const SIZE = '8G';
@@ -41,10 +42,10 @@ interface Disk extends NodeVolume {
  * killed. When the container is gone, and no node uses the devices any more, Linux removes them.
  */
 export class Disks {
-  readonly #shell: HolderShell;
+  readonly #shell: RemoteShell;
   readonly #disks: readonly Disk[];
 
-  private constructor(shell: HolderShell, disks: readonly Disk[]) {
+  private constructor(shell: RemoteShell, disks: readonly Disk[]) {
     this.#shell = shell;
     this.#disks = disks;
   }
@@ -82,7 +83,7 @@ export class Disks {
       ...['--security-opt', 'apparmor=unconfined', '--device', '/dev/loop-control'],
       ...['--device-cgroup-rule', 'b 7:* rmw', image, 'sleep', 'infinity'],
     ]);
-    const shell = new HolderShell(name);
+    const shell = openShell(name);
     const disks: Disk[] = [];
     for (const [number, volume] of volumes.entries()) {
       const device = (await shell.run(newDisk(number))).trim();

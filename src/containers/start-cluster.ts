@@ -1,9 +1,10 @@
 import type { Clock } from '../base/clock.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
-import { hasClients } from '../base/roles.ts';
+import { getPort, hasClients } from '../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../contract/client-factory.ts';
 import type { NodeId } from '../contract/system.ts';
+import { type NodeProbe, Observer } from '../remote/observer.ts';
 import { Clocks } from './clocks.ts';
 import type { Disks } from './disks.ts';
 import type { Containers } from './engine/containers.ts';
@@ -13,7 +14,6 @@ import type { ClusterLayout } from './layout.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, startNetwork } from './network/start-network.ts';
 import { type NodeProcesses, watchContainers } from './node-processes.ts';
-import { Observer } from './observer.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
 import { waitForNodes } from './wait-for-nodes.ts';
@@ -80,7 +80,8 @@ export async function startCluster(
   await startServices(project, [], signal);
   const control = controlAddresses(layout, network);
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
-  const observer = new Observer({ ...parts, ...network, portWatch, control, clocks });
+  const probe = makeProbe(parts, network, portWatch, clocks);
+  const observer = new Observer({ ...parts, probe, control });
   const { services } = layout;
   const { restarting } = project;
   const starting = { ...parts, services, restarting, portWatch, observer };
@@ -98,6 +99,28 @@ export async function startCluster(
   await disks?.sync();
   portWatch.onStarted();
   return { ...network, observer, portWatch, restarting, clocks, disks };
+}
+
+function makeProbe(
+  { definition, processes }: ClusterParts,
+  { holders }: Network,
+  portWatch: PortWatch,
+  clocks: Clocks | null,
+): NodeProbe {
+  return {
+    getState: (node) => {
+      const [state, port] = [processes.state(node), getPort(definition, node)];
+      if (state === 'down') return state;
+      const isOpen = port === null || portWatch.getPorts(node).open.has(port);
+      return state === 'running' && isOpen ? 'listening' : 'silent';
+    },
+    countStarts: (node) => processes.starts(node),
+    countTraffic: async (node) => {
+      const { links, clients } = await holders.traffic(node);
+      return { links, clients };
+    },
+    readClocks: async (node) => (await clocks?.read(node)) ?? null,
+  };
 }
 
 /** The address of a node on a route from this machine. */

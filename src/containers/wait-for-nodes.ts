@@ -3,11 +3,11 @@ import { HarnessError, UsageError } from '../base/errors.ts';
 import { getPort } from '../base/roles.ts';
 import type { ClientFactory } from '../contract/client-factory.ts';
 import type { NodeId } from '../contract/system.ts';
+import type { Observer } from '../remote/observer.ts';
 import type { ComposeProject } from './compose-project.ts';
 import type { Containers } from './engine/containers.ts';
 import type { PortWatch } from './network/port-watch.ts';
 import type { NodeProcesses } from './node-processes.ts';
-import type { Observer } from './observer.ts';
 
 /**
  * Some stores need a minute to start, and even longer on a busy machine. `timeouts.start` can raise

@@ -1,19 +1,25 @@
 import { HarnessError } from '../../base/errors.ts';
 import type { NodeId } from '../../contract/system.ts';
+import {
+  LIST_LISTENING,
+  type ListeningPorts,
+  parseListening,
+} from '../../remote/listening-ports.ts';
+import { RemoteShell } from '../../remote/shell.ts';
+import { LIST_TRAFFIC, parseTraffic, type Traffic } from '../../remote/traffic.ts';
 import { networkContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
-import { HolderShell } from './holder-shell.ts';
-import { LIST_TRAFFIC, type NetworkNode, parseTraffic, type Traffic } from './rules.ts';
+import type { NetworkNode } from './rules.ts';
 
 /** The containers that hold the nodes' networks. They keep running when nodes die. */
 export class Holders {
   readonly nodes: readonly NetworkNode[];
-  readonly #shells: ReadonlyMap<NodeId, HolderShell>;
+  readonly #shells: ReadonlyMap<NodeId, RemoteShell>;
 
   constructor(layout: ClusterLayout, nodes: readonly NetworkNode[]) {
     this.nodes = nodes;
     this.#shells = new Map(
-      nodes.map(({ node }) => [node, new HolderShell(networkContainer(layout, node))]),
+      nodes.map(({ node }) => [node, openShell(networkContainer(layout, node))]),
     );
   }
 
@@ -58,36 +64,6 @@ export class Holders {
   }
 }
 
-/**
- * Prints the address of every listening TCP socket. Linux lists these first. This uses only shell
- * builtins, because starting a program several times a second would cost more than everything else.
- */
-const LIST_LISTENING = `for file in /proc/net/tcp /proc/net/tcp6; do
-  [ -e $file ] && while read -r _ address _ state _; do
-    case $state in 0A) echo $address ;; st) ;; *) break ;; esac
-  done < $file
-done; true`;
-
-/** The ports on which a node listens. */
-export interface ListeningPorts {
-  /** Others can reach these. */
-  readonly open: ReadonlySet<number>;
-  /** Only the node itself can reach these. */
-  readonly local: ReadonlySet<number>;
-}
-
-/** 127.x.x.x, its IPv6 form, or ::1. Linux prints each group of four bytes in reverse. */
-const LOOPBACK = /^(?:0{16}FFFF0000)?.{6}7F$|^0{24}01000000$/;
-
-/** Reads what `LIST_LISTENING` printed. */
-export function parseListening(output: string): ListeningPorts {
-  const open = new Set<number>();
-  const local = new Set<number>();
-  for (const line of output.split('\n')) {
-    const [address = '', port = ''] = line.trim().split(':');
-    if (port === '') continue;
-    (LOOPBACK.test(address) ? local : open).add(Number.parseInt(port, 16));
-  }
-  for (const port of open) local.delete(port);
-  return { open, local };
+export function openShell(container: string): RemoteShell {
+  return new RemoteShell(container, ['docker', 'exec', '--interactive', container, 'sh']);
 }

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../contract/system.ts';
-import type { Holders, ListeningPorts } from './holders.ts';
+import type { ListeningPorts } from '../../remote/listening-ports.ts';
+import type { Holders } from './holders.ts';
 import type { Links } from './links.ts';
 
 /**

@@ -1,5 +1,6 @@
 import { hashOf } from '../../base/random.ts';
-import type { NodeId, TrafficCounters } from '../../contract/system.ts';
+import type { NodeId } from '../../contract/system.ts';
+import { TABLE } from '../../remote/traffic.ts';
 import type { Route } from '../layout.ts';
 
 /**
@@ -9,8 +10,6 @@ import type { Route } from '../layout.ts';
  * nodes send each other datagrams from the port on which they listen, requests cannot be
  * distinguished from replies.
  */
-
-const TABLE = 'inet splitbrain';
 
 /** A node, and its address in the run's network. */
 export interface NetworkNode {
@@ -188,47 +187,4 @@ export function cutRules(cuts: readonly Cut[]): string {
  */
 function closes(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
   return ports.map((port) => `cut_closes tcp ${field} ${port} tcp flags & (fin | rst) != 0 drop`);
-}
-
-/** The counters of a node's rules, since they were created. */
-export interface Traffic {
-  /** By the number of the other node. */
-  readonly links: Readonly<Record<string, TrafficCounters>>;
-  /** Requests received, by client host. */
-  readonly clients: Readonly<Record<string, number>>;
-  /** Connections to peers that had no route through Toxiproxy, and were refused. */
-  readonly strays: number;
-}
-
-export const LIST_TRAFFIC: string = `nft --json list counters table ${TABLE}`;
-
-interface Listed {
-  readonly nftables: readonly {
-    readonly counter?: { readonly name: string; readonly packets: number };
-  }[];
-}
-
-/** Reads what `LIST_TRAFFIC` printed. */
-export function parseTraffic(output: string): Traffic {
-  const { nftables } = JSON.parse(output) as Listed;
-  const packets = new Map(nftables.map(({ counter }) => [counter?.name, counter?.packets ?? 0]));
-  const names = [...packets.keys()].filter((name) => name !== undefined);
-  const endings = (prefix: string): readonly string[] =>
-    names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
-  const count = (name: string): number => packets.get(name) ?? 0;
-  return {
-    links: Object.fromEntries(
-      endings('requests_offered_').map((peer) => [
-        peer,
-        {
-          requestsOffered: count(`requests_offered_${peer}`),
-          requestsReceived: count(`requests_received_${peer}`),
-          repliesOffered: count(`replies_offered_${peer}`),
-          repliesReceived: count(`replies_received_${peer}`),
-        },
-      ]),
-    ),
-    clients: Object.fromEntries(endings('client_').map((host) => [host, count(`client_${host}`)])),
-    strays: endings('strays_').reduce((sum, peer) => sum + count(`strays_${peer}`), 0),
-  };
 }

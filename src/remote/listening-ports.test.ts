@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseListening } from './holders.ts';
+import { parseListening } from './listening-ports.ts';
 
 test('distinguishes ports that others can reach from ports that only the node itself can reach', () => {
   const { open, local } = parseListening(

@@ -1,29 +1,42 @@
 import type { Clock } from '../base/clock.ts';
 import { LeaderTerms } from '../base/leader-terms.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
-import { getPort, listReplicas, PROXY } from '../base/roles.ts';
+import { getPort, listReplicas, PROXY, type WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { ClientFactory, NodeAddress, NodeReport } from '../contract/client-factory.ts';
-import type { NodeId, NodeStatus, Observation } from '../contract/system.ts';
-import type { Clocks, NodeClocks } from './clocks.ts';
-import type { ComposeProject } from './compose-project.ts';
-import type { Holders } from './network/holders.ts';
-import type { PortWatch } from './network/port-watch.ts';
-import type { Traffic } from './network/rules.ts';
-import type { NodeProcesses } from './node-processes.ts';
+import type { NodeId, NodeStatus, Observation, Order, OrderReply } from '../contract/system.ts';
+
+/** A node is silent if its process exists, but is paused or has not opened its port. */
+export type NodeState = 'down' | 'silent' | 'listening';
+
+/** The time that a node last read from its clocks. */
+export interface NodeClocks {
+  /** How far its wall clock was ahead of the true time. */
+  readonly wallOffsetMs: number;
+  /** The same for its monotonic clock. It changes only by the clock's rate. */
+  readonly monotonicOffsetMs: number;
+}
+
+type Counters = Pick<NodeStatus, 'links' | 'clients'>;
+
+/** What a runtime knows about its nodes without asking the store. */
+export interface NodeProbe {
+  getState(node: NodeId): NodeState;
+  /** How often the node's process has started. */
+  countStarts(node: NodeId): number;
+  countTraffic(node: NodeId): Promise<Counters>;
+  /** Null if its clocks are not skewed, or if it has never asked for the time. */
+  readClocks?(node: NodeId): Promise<NodeClocks | null>;
+}
 
 export interface ObserverOptions {
   readonly clock: Clock;
-  readonly definition: Pick<ComposeProject, 'port' | 'roles'>;
-  readonly processes: NodeProcesses;
-  readonly holders: Holders;
-  readonly portWatch: PortWatch;
+  readonly definition: WithRoles & { readonly port: number };
+  readonly probe: NodeProbe;
   readonly clients: ClientFactory;
   /** The nodes' addresses on routes that no fault touches. */
   readonly control: ReadonlyMap<NodeId, NodeAddress>;
   readonly offered: OfferedRequests;
-  /** Null if no clock will be skewed. */
-  readonly clocks: Clocks | null;
 }
 
 /** What a node answered. */
@@ -44,12 +57,11 @@ interface RawObservation extends Answer {
   readonly atNs: number;
   readonly incarnation: number;
   /** Null if nobody asked. */
-  readonly traffic: Traffic | null;
-  /** Null if no clock will be skewed, or if it has never asked for the time. */
+  readonly traffic: Counters | null;
   readonly clocks: NodeClocks | null;
 }
 
-/** Finds out what nodes do, as far as this is visible from outside. */
+/** Finds out what nodes do, as far as this is visible from outside, and gives them orders. */
 export class Observer {
   readonly #options: ObserverOptions;
   readonly #terms = new LeaderTerms();
@@ -59,9 +71,9 @@ export class Observer {
   }
 
   async observe(hasTraffic: boolean, hasState: boolean): Promise<readonly Observation[]> {
-    const { holders, offered } = this.#options;
+    const { control, offered } = this.#options;
     const all = await Promise.all(
-      holders.nodes.map(({ node }) => this.#observeNode(node, hasTraffic, hasState)),
+      [...control.keys()].map((node) => this.#observeNode(node, hasTraffic, hasState)),
     );
     const terms = this.#terms.update(new Map(all.map(({ node, leads }) => [node, leads ?? null])));
     return all.map((raw) => ({
@@ -78,15 +90,14 @@ export class Observer {
    * still not answer (`isAnswering`).
    */
   async ask(node: NodeId, hasState = false): Promise<Answer & { readonly isAnswering: boolean }> {
-    const { processes, portWatch, definition, clients, control } = this.#options;
-    const state = processes.state(node);
+    const { probe, definition, clients, control } = this.#options;
+    const state = probe.getState(node);
     if (state === 'down') return { isServing: false, isAnswering: false, leads: false };
     const address = control.get(node);
     const port = getPort(definition, node);
-    const isOpen = port === null || portWatch.getPorts(node).open.has(port);
     // The kernel of a paused node would queue the questions, and the node would answer all of them
     // when it resumes.
-    if (state === 'paused' || address === undefined || !isOpen) {
+    if (state === 'silent' || address === undefined) {
       return { isServing: false, isAnswering: false, leads: null };
     }
     if (!listReplicas(definition, [...control.keys()]).includes(node)) {
@@ -110,18 +121,37 @@ export class Observer {
     return { isServing: true, isAnswering: true, ...answer };
   }
 
+  /** As `Cluster.order`. A paused node gets none, because it would execute it when it resumes. */
+  async order(node: NodeId, order: Order): Promise<OrderReply | null> {
+    const { probe, clients, control } = this.#options;
+    const find = (each: NodeId) =>
+      probe.getState(each) === 'listening' ? control.get(each) : undefined;
+    if (clients.order !== undefined) {
+      const address = find(node);
+      const reply = address === undefined ? null : await clients.order(address, order);
+      if (reply !== undefined) return reply;
+    }
+    if (order.type !== 'transfer' || order.to === null) {
+      return { ok: false, error: 'this store does not know this order' };
+    }
+    const successor = find(order.to);
+    if (successor === undefined) return null;
+    const isAccepted = await clients.lead?.(successor);
+    return isAccepted ? { ok: true } : { ok: false, error: 'the node did not take over' };
+  }
+
   async #observeNode(
     node: NodeId,
     hasTraffic: boolean,
     hasState: boolean,
   ): Promise<RawObservation> {
-    const { clock, processes, holders, clocks } = this.#options;
-    const incarnation = processes.starts(node);
+    const { clock, probe } = this.#options;
+    const incarnation = probe.countStarts(node);
     const beforeNs = clock.nowNs();
     const [answer, traffic, read] = await Promise.all([
       this.ask(node, hasState),
-      hasTraffic ? holders.traffic(node) : null,
-      clocks?.read(node) ?? null,
+      hasTraffic ? probe.countTraffic(node) : null,
+      probe.readClocks?.(node) ?? null,
     ]);
     const atNs = Math.round((beforeNs + clock.nowNs()) / 2);
     return { node, atNs, incarnation, traffic, clocks: read, ...answer };
@@ -131,14 +161,13 @@ export class Observer {
     { node, atNs, incarnation, leads, traffic, clocks, report }: RawObservation,
     term: number | undefined,
   ): NodeStatus {
-    const counters = traffic && { links: traffic.links, clients: traffic.clients };
     const clock = clocks && {
       clock: {
         monotonicMs: atNs / NS_PER_MS + clocks.monotonicOffsetMs,
         wallMs: Date.now() + clocks.wallOffsetMs,
       },
     };
-    const status = { node, incarnation, ...counters, ...clock };
+    const status = { node, incarnation, ...traffic, ...clock };
     if (leads === undefined) return { ...status, ...report };
     if (leads === null) return { ...status, role: 'unknown' };
     return leads

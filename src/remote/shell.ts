@@ -1,5 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import { HarnessError } from '../../base/errors.ts';
+import { HarnessError } from '../base/errors.ts';
 
 const COMMAND_TIMEOUT_MS = 20_000;
 
@@ -12,18 +12,23 @@ interface Waiting {
  * A shell that stays open in a container, because starting one for each command takes 50 ms of CPU
  * time. It runs one command after the other, and exits together with this process.
  */
-export class HolderShell {
+export class RemoteShell {
   readonly #container: string;
   readonly #process: ChildProcessWithoutNullStreams;
   readonly #waiting: Waiting[] = [];
   #output = '';
+  #lastError = '';
   #end: HarnessError | null = null;
 
-  constructor(container: string) {
+  /** @param command starts `sh` in the container, and connects it to its own input and output */
+  constructor(container: string, [file, ...args]: readonly [string, ...string[]]) {
     this.#container = container;
     // In its own process group, Ctrl-C in a terminal does not reach it.
     const options = { detached: true } as const;
-    this.#process = spawn('docker', ['exec', '--interactive', container, 'sh'], options);
+    this.#process = spawn(file, args, options);
+    this.#process.stderr.on('data', (bytes: Buffer) => {
+      this.#lastError = `${bytes}`.trim();
+    });
     this.#process.stdout.setEncoding('utf8').on('data', (text: string) => this.#read(text));
     this.#process.stdin.on('error', () => {});
     this.#process.on('error', () => this.#finish());
@@ -72,8 +77,9 @@ export class HolderShell {
   }
 
   #finish(): void {
+    const reason = this.#lastError === '' ? '' : `: ${this.#lastError}`;
     this.#end ??= new HarnessError(
-      `the container ${this.#container}, which splitbrain needs, has stopped`,
+      `the container ${this.#container}, which splitbrain needs, has stopped${reason}`,
     );
     for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
   }
