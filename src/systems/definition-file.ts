@@ -90,7 +90,10 @@ export function problemIn(
     return yaml.error([], 'expected keys and values, such as name: etcd');
   }
   if (issue.input === undefined) {
-    return yaml.error([], `'${String(key)}' is missing. Add ${issue.message}.`);
+    return yaml.error(
+      issue.path.slice(0, -1),
+      `'${issue.path.join('.')}' is missing. Add ${issue.message}.`,
+    );
   }
   const got = typeof issue.input === 'string' && issue.input !== '' ? `, got '${issue.input}'` : '';
   return yaml.error(issue.path, `${issue.path.join('.')}: expected ${issue.message}${got}`);

@@ -7,6 +7,10 @@ export interface ComposeService {
   readonly source: string;
   /** Ports inside the container, published ones first. */
   readonly ports: readonly number[];
+  /** Whether it mounts anything that it can write to. */
+  readonly hasVolume: boolean;
+  /** False if it uses the network of another service or of the machine. Then it cannot be a node. */
+  readonly hasOwnNetwork: boolean;
 }
 
 /**
@@ -23,12 +27,14 @@ export function readServices(composeFile: string): readonly ComposeService[] | n
     throw yaml.error(['services'], 'the compose file has no services.');
   }
   return Object.entries(asMap(services)).map(([name, service]) => {
-    const { image, build, ports, expose } = asMap(service);
+    const { image, build, ports, expose, volumes, network_mode: mode = 'bridge' } = asMap(service);
     const numbers = [...asList(ports), ...asList(expose)].map(containerPort);
     return {
       name,
       source: JSON.stringify(image ?? build ?? null),
       ports: [...new Set(numbers.filter((port) => port > 0))],
+      hasVolume: asList(volumes).some(isWritable),
+      hasOwnNetwork: mode === 'bridge',
     };
   });
 }
@@ -42,6 +48,11 @@ export function serviceNames(composeFile: string): readonly string[] | null {
 function containerPort(port: unknown): number {
   const text = typeof port === 'string' ? port : String(asMap(port).target);
   return Number.parseInt(text.split(':').at(-1) ?? '', 10);
+}
+
+function isWritable(mount: unknown): boolean {
+  if (typeof mount !== 'string') return asMap(mount).read_only !== 'true';
+  return !(mount.split(':')[2] ?? '').split(',').includes('ro');
 }
 
 function asMap(value: unknown): Readonly<Record<string, unknown>> {

@@ -28,7 +28,7 @@ function init(folder: string, services = SERVICES) {
 describe('init', () => {
   test('assumes that services with the same image are the nodes, and finds their published port', () => {
     const written = init('my store');
-    expect(written).toMatchObject({ nodes: ['db1', 'db2'], port: 9000 });
+    expect(written).toMatchObject({ nodes: ['db1', 'db2'], port: 9000, roles: {} });
     expect(readDefinition(join(path, 'my store'))).toMatchObject({
       name: 'my-store',
       composeFile,
@@ -36,6 +36,39 @@ describe('init', () => {
       port: 9000,
       client: { module: written.clientFile },
     });
+  });
+
+  test.each([
+    [
+      'a standby behind a proxy',
+      `pool: { image: edoburu/pgbouncer, expose: [6432] }
+  primary: { image: pg, expose: [5432], volumes: ['a:/data'] }
+  standby: { image: pg, volumes: ['b:/data'] }
+  metrics: { image: proxy-corp/exporter, expose: [9187] }`,
+      {
+        servers: { nodes: [2, 3], clients: false },
+        standbys: { nodes: [3] },
+        proxies: { nodes: [1], port: 6432, disk: false },
+      },
+    ],
+    [
+      'sentinels, except one that shares a network',
+      `redis: { image: redis, expose: [6379] }
+  sentinels: { image: dashboard }
+  sentinel-1: { image: redis, expose: [26379] }
+  sentinel-2: { image: redis, network_mode: 'service:redis' }`,
+      { sentinels: { nodes: [2], port: 26379, clients: false, disk: false } },
+    ],
+    [
+      'nodes with other ports, or without a volume',
+      `a: { image: db, expose: [7001], volumes: ['a:/data'] }
+  b: { image: db, expose: [7002], volumes: ['b:/data'] }
+  c: { image: db, expose: [7001], volumes: [{ source: conf, target: /conf, read_only: true }] }`,
+      { diskless: { nodes: [3], disk: false }, 'port-7002': { nodes: [2], port: 7002 } },
+    ],
+  ])('proposes roles for %s', (name, services, roles) => {
+    init(name, `services:\n  ${services}`);
+    expect(readDefinition(join(path, name)).roles).toEqual(roles);
   });
 
   test('writes a client that loads in a CommonJS project', async () => {

@@ -3,18 +3,16 @@ import { basename, join, relative, resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { UsageError } from '../../base/errors.ts';
 import { DEFINITION_FILE } from '../definition-file.ts';
-import { type ComposeService, readServices } from './compose-services.ts';
+import { readServices } from './compose-services.ts';
+import { type Guess, guessNodes } from './guess-nodes.ts';
 
 /** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
 const CLIENT_FILE = 'client.mjs';
 
-/** The files that were written, and the guessed nodes and port. */
-export interface NewSystem {
+/** The files that were written, and what was guessed. */
+export interface NewSystem extends Guess {
   readonly definitionFile: string;
   readonly clientFile: string;
-  readonly nodes: readonly string[];
-  /** Null if the compose file names no port. */
-  readonly port: number | null;
 }
 
 /**
@@ -29,7 +27,13 @@ export function initSystem(folder: string, composeFile: string): NewSystem {
   if (existing !== undefined) {
     throw new UsageError(`${existing} already exists. Choose another folder, or remove the file.`);
   }
-  const guess = guessNodes(composeFile);
+  const services = readServices(composeFile);
+  if (services === null) {
+    throw new UsageError(
+      `${composeFile} includes other files. Merge them into one first: docker compose config > all.yaml`,
+    );
+  }
+  const guess = guessNodes(services);
   const name = basename(resolve(folder)).replaceAll(/[^\w.-]/g, '-');
   const compose = relative(folder, composeFile);
   mkdirSync(folder, { recursive: true });
@@ -38,49 +42,32 @@ export function initSystem(folder: string, composeFile: string): NewSystem {
   return { definitionFile, clientFile, ...guess };
 }
 
-/** Which services are probably the nodes of the store, and where clients connect. */
-interface Guess {
-  readonly nodes: readonly string[];
-  /** Null if the compose file names no port. */
-  readonly port: number | null;
-}
-
-/**
- * Assumes that the nodes are the largest group of services with the same image.
- *
- * @throws UsageError if the compose file cannot be read, or has no services of its own
- */
-function guessNodes(composeFile: string): Guess {
-  const services = readServices(composeFile);
-  if (services === null) {
-    throw new UsageError(
-      `${composeFile} includes other files. Merge them into one first: docker compose config > all.yaml`,
-    );
-  }
-  const groups = new Map<string, ComposeService[]>();
-  for (const service of services) {
-    groups.set(service.source, [...(groups.get(service.source) ?? []), service]);
-  }
-  const [nodes = []] = [...groups.values()].sort((a, b) => b.length - a.length);
-  const port = nodes.flatMap(({ ports }) => ports)[0] ?? null;
-  return { nodes: nodes.map(({ name }) => name), port };
-}
-
 interface DefinitionParts extends Guess {
   readonly name: string;
   readonly compose: string;
   readonly client: string;
 }
 
+function inline(value: unknown): string {
+  const options = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const;
+  return stringify(value, options).trim();
+}
+
+function formatRoles(roles: Guess['roles']): string {
+  const keys = 'A role can have its own port, no clients, or no disk. Scenarios can name it.';
+  const lines = Object.entries(roles).map(([name, role]) => `  ${name}: ${inline(role)}`);
+  if (lines.length > 0) {
+    return [`# Guessed from the compose file: please check. ${keys}`, 'roles:', ...lines].join(
+      '\n',
+    );
+  }
+  return `# Optional: nodes that differ. ${keys}
+# roles:
+#   proxies: {nodes: [proxy], port: 6432, disk: false}`;
+}
+
 /** A `splitbrain.yaml` with comments. */
-function formatDefinition({ name, compose, client, nodes, port }: DefinitionParts): string {
-  const inline = (value: unknown) => {
-    return stringify(value, {
-      collectionStyle: 'flow',
-      flowCollectionPadding: false,
-      lineWidth: 0,
-    }).trim();
-  };
+function formatDefinition({ name, compose, client, nodes, port, roles }: DefinitionParts): string {
   return `name: ${inline(name)}
 # Your compose file. It is never changed: each run starts its own containers, networks and volumes.
 compose: ${inline(compose)}
@@ -89,6 +76,8 @@ compose: ${inline(compose)}
 nodes: ${inline(nodes)}
 # The port on which a node serves clients, inside its container.
 port: ${port ?? ''}
+
+${formatRoles(roles)}
 
 # The module that reads and writes values.
 client: ${inline(client)}

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
+import { getPort, hasClients, hasDisk } from '../../base/roles.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { deriveTimeouts } from '../own-store/timeouts.ts';
 import { readDefinition } from './read-definition.ts';
@@ -65,6 +66,41 @@ describe('splitbrain.yaml', () => {
   test('can say how long an election takes', () => {
     const slow = read(GOOD.replace('settings:', 'electionTimeout: 1.5s\nsettings:'));
     expect(slow.electionTimeoutMs).toBe(1500);
+  });
+
+  test('can give nodes roles, which add up', () => {
+    const definition = read(
+      `${GOOD.replace('db2]', 'db2, dashboard]')}roles:
+  back: { nodes: [dashboard, db2], disk: false }
+  standbys: { nodes: [db2], port: 2380, clients: false }
+  viewers: { nodes: [dashboard], port: none }`,
+    );
+    const describeNode = (node: number) =>
+      [getPort, hasClients, hasDisk].map((ask) => ask(definition, node));
+    expect([1, 2, 3].map(describeNode)).toEqual([
+      [2379, true, true],
+      [2380, false, false],
+      [null, false, false],
+    ]);
+  });
+
+  test.each([
+    ['a: { nodes: [dashboard] }', "roles.a: 'dashboard' is not one of the nodes (db1, db2). Add"],
+    ['leader: { nodes: [db1] }', "'leader' already has a meaning in scenarios"],
+    ['db2: { nodes: [db1] }', "'db2' already has a meaning in scenarios"],
+    ['a: { nodes: [db1], disk: no }', "roles.a.disk: expected true or false, got 'no'"],
+    ['a: { nodes: [db1], client: false }', 'roles.a: expected nodes and some of port, clients'],
+    ['a: { port: 1 }', "'roles.a.nodes' is missing. Add the nodes that"],
+    ['a: { nodes: [db1, db2], clients: false }', 'no node has clients'],
+    ['a: { nodes: [db1], port: none, clients: true }', 'without a port cannot have clients'],
+    [
+      'a: { nodes: [db1], port: 1 }, b: { nodes: [db1], port: 2 }',
+      "roles.b: db1 already has 'port: 1' from a",
+    ],
+  ])('with the roles { %s } causes an error', (roles, message) => {
+    const error = errorOf(`${GOOD}roles: { ${roles} }`);
+    expect(error).toMatch(/^splitbrain.yaml:8: /);
+    expect(error).toContain(message);
   });
 
   const mistakes: readonly [what: string, from: string, to: string, message: string][] = [
