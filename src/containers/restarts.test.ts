@@ -35,7 +35,7 @@ function makeClock() {
  */
 async function outcomeOf(
   starts: readonly Start[],
-  { isCutOff = false, hasPolicy = false } = {},
+  { isCutOff = false, hasPolicy = false, restartMs = undefined as number | undefined } = {},
 ): Promise<string> {
   const clock = makeClock();
   const failures: Error[] = [];
@@ -51,7 +51,7 @@ async function outcomeOf(
     });
   };
   const restarts: Restarts = new Restarts({
-    ...{ clock, firstStartMs: 5000, restarting: new Set(hasPolicy ? ['a'] : []) },
+    ...{ clock, restartMs, firstStartMs: 5000, restarting: new Set(hasPolicy ? ['a'] : []) },
     services: new Map([1, 2].map((node) => [node, node === 1 ? 'a' : 'b'])),
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
     ask: async () => ({ isServing, isAnswering: isServing }),
@@ -89,6 +89,13 @@ describe('a container that is started again', () => {
 
   test('may be slow', async () => {
     expect(await outcomeOf([{ servesAt: 70_000 }])).toBe('running');
+  });
+
+  test('may be as slow as timeouts.restart allows', async () => {
+    expect(await outcomeOf([{ servesAt: 200_000 }], { restartMs: 100_000 })).toBe('running');
+    expect(await outcomeOf([{ servesAt: 200_000 }], { restartMs: 10_000 })).toContain(
+      'raise timeouts.restart in splitbrain.yaml',
+    );
   });
 
   test('may exit while it is cut off, but not after all faults have healed', async () => {

@@ -10,6 +10,7 @@ import {
   faultSourceFor,
   fill,
   kindsIn,
+  listDrawnNodes,
   type Phase,
   placeGroups,
 } from './fault-group.ts';
@@ -63,8 +64,10 @@ function moveToOutages(
   random: Random,
   placed: readonly Slot<FaultGroup>[],
   outages: readonly Slot<FaultGroup>[],
-  { timing, electionTimeoutMs, nodes }: OrdersPhase,
+  phase: OrdersPhase,
 ): readonly Slot<FaultGroup>[] {
+  const { timing, electionTimeoutMs } = phase;
+  const nodes = listDrawnNodes('membership', phase);
   const isolations = outages.filter(({ item }) => isolatesLeader(item));
   return placed.map((group, i) => {
     const before = placed[i - 1];

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { Random } from '../../base/random.ts';
+import type { Roles } from '../../base/roles.ts';
 import { drawScenario } from '../draw/draw.ts';
 import { faultKinds } from '../kinds.ts';
 import { offerOf } from '../testing/offer.ts';
@@ -19,10 +20,10 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function read(text: string, nodeNames: readonly string[] = []) {
+function read(text: string, nodeNames: readonly string[] = [], roles: Roles = {}) {
   const file = join(folder, 'mine.yaml');
   writeFileSync(file, text);
-  return readScenario(file, nodeNames).scenario;
+  return readScenario(file, nodeNames, roles).scenario;
 }
 
 const NODES = [1, 2, 3, 4, 5];
@@ -220,5 +221,33 @@ describe('a scenario file is refused with the line and the fix', () => {
     expect(() => scenarioPath('leader-crsh')).toThrow(
       /Did you mean 'leader-crash'\? Choose from .* a \.yaml file/,
     );
+  });
+});
+
+describe('a role in a scenario file', () => {
+  const names = ['primary', 'a', 'b', 'pool'];
+  const roles = { standbys: { nodes: [2, 3] }, proxies: { nodes: [4] }, both: { nodes: [3, 4] } };
+  const readStep = (step: string) => read(`{ name: standbys, steps: [${step}] }`, names, roles);
+
+  test.each([
+    ['crash: standbys', 'crash: [a, b]'],
+    ['pause: [primary, standbys, both]', 'pause: [primary, a, b, pool]'],
+    ['hold: { from: proxies, to: standbys }', 'hold: { from: [pool], to: [a, b] }'],
+    ['clients: { avoid: standbys }', 'clients: { avoid: [a, b] }'],
+    ['transfer: standbys', 'transfer: [a, b]'],
+    [
+      'partition: { groups: [[primary, proxies], standbys] }',
+      'partition: { groups: [[primary, pool], [a, b]] }',
+    ],
+    [
+      'partition: { links: [{ from: standbys, to: b, carries: both }] }',
+      'partition: { links: [{ from: a, to: b, carries: both }] }',
+    ],
+  ])('stands for its nodes in %s', (step, expanded) => {
+    expect(readStep(`{ ${step} }`)).toEqual(readStep(`{ ${expanded} }`));
+  });
+
+  test('is listed if a name is wrong', () => {
+    expect(() => readStep('{ crash: standby }')).toThrow('The roles are standbys, proxies, both.');
   });
 });

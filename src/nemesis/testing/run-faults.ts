@@ -1,3 +1,4 @@
+import type { WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { FaultRecord } from '../fault-record.ts';
@@ -21,7 +22,7 @@ interface FaultsRun {
   readonly only: FaultRecord;
 }
 
-interface Setup {
+interface Setup extends WithRoles {
   readonly flaws?: Flaws;
   readonly endMs?: number;
   readonly stopAtMs?: number;
@@ -43,6 +44,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
   const recorded: FaultRecord[] = [];
   await runNemesis({
     cluster,
+    roles: setup.roles,
     scenario: timedScenario('test', faults),
     startNs,
     runStartNs: startNs,

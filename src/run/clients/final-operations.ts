@@ -1,5 +1,6 @@
 import type { Generator, Invocation, Workload } from '../../../workloads/index.ts';
-import { type NodeNames, nodeName } from '../../base/network.ts';
+import { nodeName } from '../../base/network.ts';
+import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
@@ -27,7 +28,7 @@ export interface FinalOptions {
 const ANSWER_MS = 10_000;
 
 interface AskOptions {
-  readonly nodeNames: NodeNames;
+  readonly system: SystemRecord;
   readonly cluster: Cluster;
   /** At least one. They must be idle. */
   readonly clients: readonly Client[];
@@ -63,7 +64,8 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   onRead(unreadKeys);
   // Nodes have the same data according to the state that they report, or to what clients read.
   if (options.system.evidence.includes('state')) {
-    return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames);
+    const replicas = listReplicas(options.system, cluster.nodes);
+    return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
   }
   const readsEndNs = cluster.clock.nowNs() + FINAL_MS * NS_PER_MS;
   return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
@@ -72,24 +74,23 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
 /** Asks each node, and again as long as the generator has operations left. */
 async function askUntilDone(options: FinalOptions): Promise<Convergence> {
   const { cluster, system, clients, generator, stop } = options;
-  const { nodeNames } = system;
   let operations = generator.finalOperations();
   for (;;) {
-    const convergence = await askEachNode({ cluster, nodeNames, clients, operations, stop });
+    const convergence = await askEachNode({ cluster, system, clients, operations, stop });
     operations = generator.remainingOperations?.() ?? [];
     if (!convergence.reached || operations.length === 0) return convergence;
   }
 }
 
 /**
- * Does the final operations of a workload with a guarantee: once through every node. Unlike a
- * replica of a linearizable store, no node may refuse them. The answers go into the history, where
- * the guarantee is checked.
+ * Does the final operations of a workload with a guarantee: once through every node that has
+ * clients. Unlike a replica of a linearizable store, no node may refuse them. The answers go into
+ * the history, where the guarantee is checked.
  */
 async function askEachNode(options: AskOptions): Promise<Convergence> {
-  const { cluster, nodeNames, clients, operations, stop } = options;
+  const { cluster, system, clients, operations, stop } = options;
   const problems: string[] = [];
-  const queue = [...cluster.nodes];
+  const queue = [...listNodesWithClients(system, cluster.nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
       client.pinTo(node);
@@ -98,7 +99,7 @@ async function askEachNode(options: AskOptions): Promise<Convergence> {
         const answer = await client.doUntilOk(operation, untilNs, stop);
         if (answer?.type === 'ok') continue;
         problems.push(
-          `${nodeName(node, nodeNames)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
+          `${nodeName(node, system.nodeNames)} did not answer '${operation.f}' (${answer?.error ?? 'the run was stopped'})`,
         );
         break;
       }

@@ -38,3 +38,19 @@ it('does not accept a node that fails reads without refusing them', async () => 
     /^inconclusive: .*n2 did not answer reads of 3 of 3 keys \(no\)/,
   );
 });
+
+it('sends nothing to a node without clients, and demands nothing from it', async () => {
+  const used = new Set<number | undefined>();
+  const store = plainStore({ abilities: ['block'], evidence: [] }, (cluster) => {
+    const open = cluster.session.bind(cluster);
+    cluster.session = (i, options) => {
+      used.add(options.home).add(options.pinnedTo ?? options.home);
+      return open(i, options);
+    };
+  });
+  const system = { ...store, roles: { standbys: { nodes: [2], clients: false } } };
+  const { verdict } = await run({ seed: 1, system, nodes: 3, faults: [] });
+  expect(verdict.sentence).toMatch(/^valid: /);
+  expect(verdict.convergence.detail).toBe('every key was read through every node with clients');
+  expect(used).toEqual(new Set([1, 3]));
+});

@@ -1,6 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
 import type { Invocation } from '../../../workloads/index.ts';
-import { type NodeNames, nodeName } from '../../base/network.ts';
+import { nodeName } from '../../base/network.ts';
+import { hasClients, listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
@@ -39,7 +40,7 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
   const { cluster, system, clients } = options;
   const problems: string[] = [];
   const refusing: NodeId[] = [];
-  const queue = [...cluster.nodes];
+  const queue = [...listNodesWithClients(system, cluster.nodes)];
   const drain = async (client: Client) => {
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
       if (await refusesReads(node, client, options)) refusing.push(node);
@@ -53,19 +54,18 @@ export async function readThroughEachNode(options: EachNodeOptions): Promise<Con
     problems.push(...(await readThroughEachLeader(client, options)));
   }
   const isReached = problems.length === 0;
-  const detail = isReached
-    ? describeSuccess(refusing, canTransfer, system.nodeNames)
-    : problems.join('; ');
+  const detail = isReached ? describeSuccess(refusing, canTransfer, options) : problems.join('; ');
   return { reached: isReached, diverged: false, detail };
 }
 
 function describeSuccess(
   refusing: readonly NodeId[],
   canTransfer: boolean,
-  nodeNames: NodeNames,
+  { cluster, system }: EachNodeOptions,
 ): string {
-  const names = [...refusing].sort((a, b) => a - b).map((node) => nodeName(node, nodeNames));
-  const all = 'every key was read through every node';
+  const names = [...refusing].sort((a, b) => a - b).map((node) => nodeName(node, system.nodeNames));
+  const servesAll = cluster.nodes.every((node) => hasClients(system, node));
+  const all = `every key was read through every node${servesAll ? '' : ' with clients'}`;
   if (names.length === 0) return canTransfer ? `${all}, also while it led` : all;
   const refusals = new Intl.ListFormat('en-GB').format(names);
   return canTransfer
@@ -98,9 +98,12 @@ async function refusesReads(
 async function readThroughEachLeader(client: Client, options: EachNodeOptions): Promise<string[]> {
   const { cluster, system, untilNs, stop } = options;
   const problems: string[] = [];
-  for (const node of cluster.nodes) {
+  const [front = 1] = listNodesWithClients(system, cluster.nodes);
+  for (const node of listReplicas(system, cluster.nodes)) {
     if (await makeLead(cluster, node, untilNs, stop)) {
-      problems.push(...(await readThrough(node, client, options)));
+      problems.push(
+        ...(await readThrough(hasClients(system, node) ? node : front, client, options)),
+      );
     } else problems.push(`${nodeName(node, system.nodeNames)} could not be made the leader`);
   }
   return problems;
