@@ -1,3 +1,4 @@
+import { TXN } from '../../../checker/history/steps.ts';
 import type {
   Completion,
   Generator,
@@ -120,14 +121,18 @@ export class Client {
     recorder.complete(this.#process, operation, outcome);
     generator.completed(operation, outcome);
     if (outcome.type === 'info') this.#beginProcess();
-    else if (this.#context.hasSessions && this.#mayReconnect(outcome))
+    else if (this.#context.hasSessions && this.#mayReconnect(operation, outcome))
       this.#process += this.#context.concurrency;
     return outcome;
   }
 
-  /** After an error, a client reconnects or tries the next node, unless its only node refused. */
-  #mayReconnect({ type, error, isRefused }: Completion): boolean {
-    return type === 'fail' && error !== 'mismatch' && !(isRefused && this.isPinned);
+  /**
+   * After an error, a client reconnects or tries the next node, unless its only node refused a
+   * single operation.
+   */
+  #mayReconnect({ f }: Invocation, { type, error, isRefused }: Completion): boolean {
+    if (type !== 'fail') return false;
+    return isRefused ? !this.isPinned || f === TXN : error !== 'mismatch';
   }
 
   #beginProcess(): void {

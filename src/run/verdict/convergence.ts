@@ -21,12 +21,14 @@ export async function awaitConvergence(
   untilNs: number,
   stop: StopSignal,
   names?: NodeNames,
-  replicas: readonly NodeId[] = cluster.nodes,
+  replicas?: readonly NodeId[],
 ): Promise<Convergence> {
   const { clock } = cluster;
   for (;;) {
     const seen = await cluster.observe(false, true);
-    const statuses = seen.filter(({ node }) => replicas.includes(node)).map(({ status }) => status);
+    const statuses = seen
+      .filter(({ node }) => replicas?.includes(node) ?? true)
+      .map(({ status }) => status);
     const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
     if (stop.stopped || clock.nowNs() >= untilNs) return result;
