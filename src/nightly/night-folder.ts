@@ -75,9 +75,12 @@ function asNamedNow(key: string, value: unknown): unknown {
  */
 export function findUnfinished(
   nights: readonly StoredNight[],
-  { command, version }: Pick<NightRecord, 'command' | 'version'>,
+  { command, version, shard }: Pick<NightRecord, 'command' | 'version' | 'shard'>,
 ): StoredNight | null {
-  const found = nights.findLast(({ night }) => night.endedAt === null && night.command === command);
+  const found = nights.findLast(
+    ({ night }) =>
+      night.endedAt === null && night.command === command && night.shard?.job === shard?.job,
+  );
   if (found === undefined) return null;
   const { harness } = found.night;
   // A night from another container counts as dead, because it was killed together with its

@@ -1,10 +1,10 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { forReader, shellWord } from '../../base/command-line.ts';
+import { shellWord } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import { DEFINITION_FILE } from '../../systems/definition-file.ts';
 import { findBuild } from './find-build.ts';
+import { findStore } from './find-store.ts';
 import { workflowText } from './workflow-text.ts';
 
 /** The largest number of jobs that GitHub allows in a matrix. */
@@ -26,7 +26,7 @@ export interface NewWorkflow {
  *
  * @param project the folder of the npm project
  * @param machines how many machines share the work of a night
- * @param store the folder with its `splitbrain.yaml`, relative to the project; by default the only
+ * @param givenStore the folder with its `splitbrain.yaml`, relative to the project; by default the only
  * one there
  * @param givenBuild the command that builds the store; by default, it is derived from its files
  * @throws UsageError if the file exists, or the workflow would not work
@@ -34,15 +34,10 @@ export interface NewWorkflow {
 export function initGitHub(
   project: string,
   machines: number,
-  store: string = findStore(project),
+  givenStore?: string,
   givenBuild?: string,
 ): NewWorkflow {
-  if (!isStore(join(project, store))) {
-    const init = forReader.command('init', store);
-    throw new UsageError(
-      `there is no ${DEFINITION_FILE} in '${store}'. To write one, run: ${init}`,
-    );
-  }
+  const store = findStore(project, '--github', givenStore);
   if (!Number.isInteger(machines) || machines < 1 || machines > MAX_MACHINES) {
     throw new UsageError(`--machines must be a whole number from 1 to ${MAX_MACHINES}`);
   }
@@ -58,28 +53,6 @@ export function initGitHub(
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, workflowText({ folder, target, machines, build }));
   return { file, store, packageFile, build };
-}
-
-/** The folder of the project's store: the project itself, or a folder directly below. */
-function findStore(project: string): string {
-  if (isStore(project)) return '.';
-  const found = readdirSync(project).filter((name) => isStore(join(project, name)));
-  const [first] = found;
-  if (first === undefined) {
-    const init = forReader.command('init', 'my-store');
-    throw new UsageError(
-      `there is no ${DEFINITION_FILE} here. To describe your store, run: ${init}`,
-    );
-  }
-  if (found.length === 1) return first;
-  const example = forReader.command('init', '--github', first);
-  throw new UsageError(
-    `there are several stores: ${found.join(', ')}. Name one, as in: ${example}`,
-  );
-}
-
-function isStore(folder: string): boolean {
-  return existsSync(join(folder, DEFINITION_FILE));
 }
 
 /** An npm project, as a CI system finds it after a checkout. */

@@ -2,29 +2,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packageFolder } from '../../base/package-folder.ts';
-import { baseImage } from '../../containers/engine/images.ts';
 import { skipsDocker } from '../../containers/engine/testing/engine.ts';
 import { runFolder, temporaryFolder } from '../testing/command.ts';
+import { buildOwnImage } from '../testing/own-image.ts';
 
 const isSkipped = await skipsDocker('the image of splitbrain itself');
-const IMAGE = `splitbrain:test-${process.pid}`;
 
 describe.skipIf(isSkipped)('the image of splitbrain itself', () => {
   const { path: folder, remove } = temporaryFolder();
 
-  beforeAll(async () => {
-    const dockerfile = join(packageFolder(), 'docker/Dockerfile');
-    const args = ['--build-arg', `BASE=${baseImage()}`, '--file', dockerfile, '--tag', IMAGE];
-    await execa('docker', ['build', ...args, packageFolder()]);
-  });
+  let image: string;
 
-  afterAll(async () => {
-    remove();
-    await execa('docker', ['image', 'rm', IMAGE], { reject: false });
-    const ofBuild = ['--filter', 'label=splitbrain.image=build'];
-    await execa('docker', ['image', 'prune', '--force', ...ofBuild]);
+  beforeAll(async () => {
+    image = await buildOwnImage();
   });
+  afterAll(remove);
 
   /** As docs/install.md shows it. */
   const splitbrain = (args: readonly string[], input = '') => {
@@ -38,7 +30,7 @@ describe.skipIf(isSkipped)('the image of splitbrain itself', () => {
       '--volume',
       `${folder}:/work`,
     ];
-    return execa('docker', ['run', ...options, IMAGE, ...args], { input });
+    return execa('docker', ['run', ...options, image, ...args], { input });
   };
 
   it('runs the simulator, leaves the results on the machine, and checks standard input', async () => {
@@ -53,7 +45,7 @@ describe.skipIf(isSkipped)('the image of splitbrain itself', () => {
   });
 
   it('is not run by root', async () => {
-    const { stdout } = await execa('docker', ['run', '--rm', '--entrypoint', 'id', IMAGE, '-un']);
+    const { stdout } = await execa('docker', ['run', '--rm', '--entrypoint', 'id', image, '-un']);
     expect(stdout).toBe('node');
   });
 });

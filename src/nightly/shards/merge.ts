@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning, thisProcess } from '../../base/process-identity.ts';
+import { omitVerdict } from '../../run/findings/wording.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { NightOutcome } from '../night.ts';
@@ -137,6 +138,11 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   if (missing.length === 0) return null;
   const which = missing.map((index) => `${index}/${count}`);
   const [noun, them] = [inflect(missing.length, 'shard'), inflect(missing.length, 'it', 'them')];
+  if (shard?.job !== undefined) {
+    const failed = shards.find(({ night }) => night.shard?.hasFailed)?.night;
+    const why = failed ? `: ${omitVerdict(failed)}` : '. To see why, look at the pods of the Job.';
+    return `${noun} ${which.join(', ')} did not finish${why}`;
+  }
   const again = command?.replace(/--shard \S+/, `--shard ${which[0]}`);
   return `${noun} ${which.join(', ')} did not finish. Run ${them} again, then merge again: ${again}`;
 }

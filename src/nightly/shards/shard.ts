@@ -5,7 +5,13 @@ export interface Shard {
   /** Counted from 1. */
   readonly index: number;
   readonly count: number;
+  /** The Kubernetes Job that runs it. The shards of all Jobs are in one results folder. */
+  readonly job?: string;
+  /** Set if it ended early for a reason that another pod would meet too. */
+  readonly hasFailed?: true;
 }
+
+export const MAX_SHARDS = 9999;
 
 const ALONE: Shard = { index: 1, count: 1 };
 const SEEDS = 2 ** 32;

@@ -1,0 +1,22 @@
+import { execa } from 'execa';
+import { packageFolder } from '../../base/package-folder.ts';
+import { baseImage } from '../../containers/engine/images.ts';
+
+/**
+ * Builds the image of splitbrain itself, and returns its name. Several test files need it, so it stays for the next
+ * one, and so does its first stage. Older versions are removed.
+ */
+export async function buildOwnImage(): Promise<string> {
+  const image = 'splitbrain:test';
+  const build = 'docker build --build-arg BASE="$1" --file docker/Dockerfile';
+  const script = [
+    `${build} --target build --tag "$0-build" .`,
+    `${build} --tag "$0" .`,
+    'docker image prune --force --filter label=org.opencontainers.image.title=splitbrain',
+    'docker image prune --force --filter label=splitbrain.image=build',
+  ].join(' && ');
+  // With the lock, the second of two builds at the same time finds everything in the cache. macOS has no flock.
+  const lock = process.platform === 'linux' ? ['flock', 'docker/Dockerfile'] : [];
+  await execa('env', [...lock, 'sh', '-c', script, image, baseImage()], { cwd: packageFolder() });
+  return image;
+}

@@ -1,0 +1,78 @@
+/** The shards of one Kubernetes Job. Its pods know each other only from the results folder that they share. */
+import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { readNightFolder, readNightFolders, type StoredNight, saveNight } from '../night-folder.ts';
+
+const POLL_MS = 1000;
+
+export interface JobOfShards {
+  readonly results: string;
+  /** Its uid. A name can be used again. */
+  readonly job: string;
+  readonly count: number;
+}
+
+function readShards({ results, job }: JobOfShards): readonly StoredNight[] {
+  return readNightFolders(results).filter(({ night }) => night.shard?.job === job);
+}
+
+function isOverIn(shards: readonly StoredNight[], index: number): boolean {
+  return shards.some(
+    ({ night: { shard, endedAt } }) =>
+      shard?.index === index && (endedAt !== null || shard.hasFailed === true),
+  );
+}
+
+/** Whether no pod has to work on this shard any more. */
+export function isShardOver(job: JobOfShards, index: number): boolean {
+  return isOverIn(readShards(job), index);
+}
+
+/** Marks a shard that ended by itself before its budget did, so that nobody waits for it. */
+export function markIfFailed(folder: string): void {
+  const night = readNightFolder(folder)?.night;
+  if (night?.shard === undefined || night.endedAt !== null) return;
+  saveNight(folder, { ...night, shard: { ...night.shard, hasFailed: true } });
+}
+
+/**
+ * Waits until all shards are over, or until none has recorded anything for `patienceMs`.
+ *
+ * @param onWait called whenever the shards that are not over change
+ * @returns the folders of the shards that have begun
+ */
+export async function waitForShards(
+  job: JobOfShards,
+  patienceMs: number,
+  onWait: (indexes: readonly number[]) => void,
+): Promise<readonly string[]> {
+  const indexes = Array.from({ length: job.count }, (_, i) => i + 1);
+  // The clocks of machines differ, so progress is a change of the records, not a time in them.
+  let last = { records: '', atMs: performance.now() };
+  let openCount = 0;
+  for (;;) {
+    const shards = readShards(job);
+    const records = JSON.stringify(shards.map(({ night }) => night));
+    if (records !== last.records) last = { records, atMs: performance.now() };
+    const open = indexes.filter((index) => !isOverIn(shards, index));
+    if (open.length === 0 || performance.now() - last.atMs >= patienceMs) {
+      return shards.map(({ folder }) => folder);
+    }
+    if (open.length !== openCount) onWait(open);
+    openCount = open.length;
+    await sleep(POLL_MS);
+  }
+}
+
+/**
+ * Removes the shards of earlier Jobs whose runs were copied into a night. Those of this Job stay, because the pod
+ * that merges them may be killed and start again.
+ */
+export function removeEarlierShards({ results, job }: JobOfShards): void {
+  const all = readNightFolders(results);
+  const merged = new Set(all.flatMap(({ night }) => night.parts ?? []));
+  for (const { folder, night } of all) {
+    const isEarlier = night.shard?.job !== undefined && night.shard.job !== job;
+    if (isEarlier && merged.has(night.startedAt)) rmSync(folder, { recursive: true, force: true });
+  }
+}
