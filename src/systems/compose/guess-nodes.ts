@@ -1,7 +1,7 @@
 import type { ComposeService } from './compose-services.ts';
 
 /** A role as `splitbrain.yaml` has it. */
-export interface GuessedRole {
+interface GuessedRole {
   readonly nodes: readonly string[];
   readonly port?: number;
   readonly clients?: false;
@@ -54,6 +54,16 @@ export function guessNodes(services: Services): Guess {
       return [isTaken ? `all-${name}` : name, { nodes: listNames(members), ...keys }];
     });
   return { ...guess, roles: Object.fromEntries(roles) };
+}
+
+/** `bouncer, on port 6432, no disk`. */
+export function describeRole({ nodes, port, clients, disk }: GuessedRole): string {
+  return [
+    ...nodes,
+    ...(port === undefined ? [] : [`on port ${port}`]),
+    ...(clients === false ? ['no clients'] : []),
+    ...(disk === false ? ['no disk'] : []),
+  ].join(', ');
 }
 
 type Group = readonly [name: string, members: Services, keys: Omit<GuessedRole, 'nodes'>];

@@ -16,6 +16,7 @@ import { type Capabilities, describeStore, saveRaftEvents } from '../own-store/s
 import type { SystemDefinition } from './definition.ts';
 import { readDefinition } from './read-definition.ts';
 
+export { describeRole } from './guess-nodes.ts';
 export { initSystem } from './init-system.ts';
 
 /**
