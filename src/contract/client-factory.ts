@@ -11,6 +11,7 @@ export interface NodeAddress {
 /** How long the suite waits for a store, in ms. */
 export interface Timeouts {
   readonly operationMs: number;
+  /** Also for a question such as `leads`. */
   readonly connectMs: number;
   /** From the moment at which all nodes listen until one accepts a write. */
   readonly startMs: number;
@@ -33,15 +34,10 @@ export interface ClientFactory {
    */
   setUpStore?(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void>;
   /**
-   * Creates what the client needs in the store, if that is possible on this node.
-   *
-   * @returns why it failed; null if nothing is missing
-   */
-  setUp?(control: NodeAddress): Promise<string | null>;
-  /**
    * Creates a session for `Cluster.session`.
    *
-   * @param addresses of nodes 1, 2, and so on, through the links of this client's host
+   * @param addresses of nodes 1, 2, and so on, through the links of this client's host. They must
+   *   stay the same during a run, and differ from those of other hosts
    */
   session(
     addresses: readonly NodeAddress[],

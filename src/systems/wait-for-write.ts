@@ -17,6 +17,8 @@ export interface WriteProbe<Node> {
   readonly clock: Clock;
   readonly pollMs: number;
   readonly electionTimeoutMs?: number | undefined;
+  /** Default: 20 s, or a few election timeouts if that is longer. */
+  readonly timeoutMs?: number;
   /** Resolves with null if the node accepted the write. */
   write(node: Node): Promise<Refusal | null>;
   /** @param reasons the last one of each node */
@@ -32,7 +34,7 @@ export async function waitForWrite<Node extends { readonly name: string }>(
   probe: WriteProbe<Node>,
 ): Promise<string | null> {
   const { nodes, clock, pollMs, electionTimeoutMs = 0 } = probe;
-  const timeoutMs = Math.max(TIMEOUT_MS, TIMEOUT_ELECTIONS * electionTimeoutMs);
+  const timeoutMs = probe.timeoutMs ?? Math.max(TIMEOUT_MS, TIMEOUT_ELECTIONS * electionTimeoutMs);
   const untilNs = clock.nowNs() + timeoutMs * NS_PER_MS;
   const reasons = new Map<Node, string>();
   while (clock.nowNs() < untilNs) {

@@ -5,6 +5,8 @@ import type { Connection, ConnectOptions } from '../client/user-client.ts';
 import { connectToStore, startStore } from '../testing/small-store.ts';
 import { checkClient } from './check-client.ts';
 
+const PATIENCE = { operationMs: 1000, connectMs: 1000 };
+
 let node: ConnectOptions;
 let server: Server;
 beforeAll(async () => {
@@ -22,7 +24,7 @@ function check(mistake: Mistake, nodes: readonly ConnectOptions[] = [node], tran
     const correct = connectToStore(options);
     return { ...correct, ...mistake(correct) };
   };
-  return checkClient({ name: 'client.js', connect, close: () => {} }, nodes, 1000, transacts);
+  return checkClient({ name: 'client.js', connect, close: () => {} }, nodes, PATIENCE, transacts);
 }
 
 async function problemsOf(mistake: Mistake): Promise<readonly string[]> {

@@ -1,13 +1,22 @@
 import { randomUUID } from 'node:crypto';
+import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import { NOT_SUPPORTED } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
 import { TRANSACTION_CHECKS } from './check-transactions.ts';
-import { Trial } from './trial.ts';
+import { type Check, type Patience, type Target, Trial } from './trial.ts';
 
-const OPERATION_TIMEOUT_MS = 2000;
+/** A run keeps the connection of a driver. One that stays broken would look like an outage. */
+const RECOVERY_CHECK: Check = {
+  name: 'the driver works again after its connections broke',
+  async run(trial) {
+    const { type, error } = await trial.recover();
+    if (type === 'ok') return null;
+    return `operations still failed: ${error}. What connectCluster returns is kept after an error, so it has to connect again by itself. If it cannot, export connect instead.`;
+  },
+};
 
 /** The result of one check of a client. */
 export interface ClientFinding {
@@ -22,17 +31,16 @@ export interface ClientFinding {
  * Looks for mistakes in a client that would make a correct store look broken. It disturbs only its
  * own connections.
  *
- * @param nodes all nodes of a running store
- * @param timeoutMs how long one operation may take
+ * @param targets all nodes of a running store, one by one or together
  * @param transacts whether to check `transact` instead of the other operations
  */
 export async function checkClient(
   client: UserClient,
-  nodes: readonly ConnectOptions[],
-  timeoutMs: number = OPERATION_TIMEOUT_MS,
+  targets: readonly Target[],
+  patience: Patience,
   transacts = false,
 ): Promise<readonly ClientFinding[]> {
-  const found = await findWritable(client, nodes, timeoutMs, transacts);
+  const found = await findWritable(client, targets, patience, transacts);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
   const { trial } = found;
   const findings: ClientFinding[] = [];
@@ -43,9 +51,11 @@ export async function checkClient(
         ({ error }) => error !== NOT_SUPPORTED,
         () => true,
       ));
-    for (const { name, needsCas, run } of transacts
-      ? TRANSACTION_CHECKS
-      : [...ANSWER_CHECKS, ...ERROR_CHECKS]) {
+    const checks = [
+      ...(transacts ? TRANSACTION_CHECKS : [...ANSWER_CHECKS, ...ERROR_CHECKS]),
+      ...(targets.some((target) => 'nodes' in target) ? [RECOVERY_CHECK] : []),
+    ];
+    for (const { name, needsCas, run } of checks) {
       if (needsCas && !hasCas) continue;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
       findings.push({ name, problem });
@@ -58,22 +68,56 @@ export async function checkClient(
   return findings;
 }
 
+/**
+ * Checks that each node answers a read, or refuses it with a definite error. At the end of a run,
+ * any other error means that the node may have lost its data, so the run is inconclusive.
+ */
+export async function checkRefusals(
+  client: UserClient,
+  nodes: readonly ConnectOptions[],
+  patience: Patience,
+  transacts: boolean,
+): Promise<ClientFinding> {
+  const key = randomUUID();
+  const read = transacts ? transactionOf(['r', key, null]) : { f: 'read', key, value: null };
+  const errors = await Promise.all(
+    nodes.map(async (node) => {
+      const trial = await Trial.on(client, node, patience);
+      try {
+        const { type, error, isRefused } = await trial.invoke(read);
+        return type === 'ok' || isRefused ? [] : [`${node.name} (${error})`];
+      } catch (error) {
+        return [`${node.name} (${contractProblem(error)})`];
+      } finally {
+        trial.close();
+      }
+    }),
+  );
+  const failed = errors.flat().join(', ');
+  const problem =
+    failed === ''
+      ? null
+      : `a read failed on ${failed}, so runs will be inconclusive. If these nodes refuse reads on ` +
+        'purpose, as secondaries do, throw the error with definite: true.';
+  return { name: 'each node answers a read, or refuses it', problem, isWarning: true };
+}
+
 /** Finds a node that accepts writes. In many stores, followers refuse them. */
 async function findWritable(
   client: UserClient,
-  nodes: readonly ConnectOptions[],
-  timeoutMs: number,
+  targets: readonly Target[],
+  patience: Patience,
   transacts: boolean,
 ): Promise<{ readonly trial: Trial } | { readonly problem: string }> {
   const refusals: string[] = [];
-  for (const node of nodes) {
-    const trial = await Trial.on(client, node, timeoutMs);
+  for (const target of targets) {
+    const trial = await Trial.on(client, target, patience);
     const write = await trial.begin(transacts).catch((error) => {
       return { type: 'fail', error: contractProblem(error) };
     });
     if (write.type === 'ok') return { trial };
     trial.close();
-    refusals.push(`${node.name}: ${write.error}`);
+    refusals.push(`${'nodes' in target ? 'connectCluster' : target.name}: ${write.error}`);
   }
   return { problem: `no node accepted a write. ${refusals.join('; ')}` };
 }

@@ -34,7 +34,7 @@ const askState = (getHash: (name: string) => string | null) => {
 
 test('there is no problem if all nodes report the same state, or if the client cannot tell', async () => {
   expect(await askState(() => 'x')).toMatchObject({ problem: null });
-  expect(await checkState({}, NODES)).toBeNull();
+  expect(await checkState({}, NODES, 20)).toBeNull();
 });
 
 test('different states and silent nodes are a problem', async () => {

@@ -4,26 +4,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
+import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { errorText } from '../client/client-error.ts';
+import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
-import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
+import { anyWrite, suggestTimeout, waitForFirstWrite } from '../client/first-write.ts';
 import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
-import { type ClientFinding, checkClient } from './check-client.ts';
+import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
+import { NameCheck } from './check-names.ts';
+import { describeLogs } from './node-logs.ts';
 
 export type { ClientFinding };
 
-/** Leaves enough time to finish an election, and for the followers to catch up. */
-const SETTLE_TIMEOUT_MS = 10_000;
 const POLL_MS = 100;
-const CONNECT_TIMEOUT_MS = 2000;
+/** The checks wait so many times as long as a run, because one timeout makes a check fail. */
+const PATIENCE = 2;
 
 /** What the user asked `doctor` for. */
 export interface StoreCheck {
@@ -70,36 +73,128 @@ export async function checkStore(
     onDelay,
   };
   const cluster = runtime.makeCluster(config, finder);
-  onCluster(cluster);
+  const names = new NameCheck(client, definition.nodes);
+  const judgeNames = (errors: readonly string[]) => {
+    const given = finder.addresses.map(({ host }) => host);
+    return names.judge(errors, given) ?? [];
+  };
   try {
-    await cluster.start();
-    const transacts = usesTransactions(definition);
-    const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
-    if (problem !== null) return [{ name: 'a node accepts writes', problem }];
-    const nodes = finder.addresses.map((address) => ({ ...address, settings }));
-    const leads = await checkLeads(finder, nodes);
-    const state = await checkState(finder, nodes);
-    const finishCatching = catchStrayErrors();
-    try {
-      const findings = (await knowsWrites(cluster, definition))
-        ? await checkClient(client, nodes, undefined, transacts)
-        : [{ name: 'the client connects (its own operations are not tried)', problem: null }];
-      const connect = runtime.mayInjectFaults
-        ? await checkConnect(client, nodes, (i) => isolate(cluster, i + 1))
-        : null;
-      return [...findings, connect, finishCatching(), leads, state].filter((each) => each !== null);
-    } finally {
-      finishCatching();
+    onCluster(cluster);
+    const failure = await findStartFailure(cluster, finder, definition);
+    if (failure === null) {
+      const store = { definition, client, settings, cluster, finder };
+      const findings = await checkRunningStore(store, runtime.mayInjectFaults);
+      return findings.concat(judgeNames(findings.flatMap(({ problem }) => problem ?? [])));
     }
+    // The cluster saves the logs when it stops.
+    await cluster.stop();
+    const problem = `${failure.problem}${describeLogs(nodesFolder, definition.nodes)}`;
+    return [{ ...failure, problem }, judgeNames([failure.problem])].flat();
   } finally {
+    names.stop();
     await cluster.stop();
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-/** Finds out the addresses of a cluster's nodes. A cluster passes them only to new sessions. */
+/** Starts the cluster. Null if the client can write to it. */
+async function findStartFailure(
+  cluster: Cluster,
+  finder: AddressFinder,
+  definition: StoreDefinition,
+): Promise<(ClientFinding & { readonly problem: string }) | null> {
+  try {
+    await cluster.start();
+  } catch (error) {
+    if (error !== finder.setupError) throw error;
+    return { name: 'setup succeeds', problem: messageOf(error) };
+  }
+  const transacts = usesTransactions(definition);
+  const reasons = await waitForFirstWrite(cluster, { ...definition, transacts });
+  if (reasons === null) return null;
+  const { connectMs } = definition.timeouts;
+  const hangs = reasons.includes('no connection: timeout')
+    ? ` The nodes listen, but the client did not finish connecting within ${connectMs / 1000} s: it may be waiting for a leader, or for a node that it cannot reach.`
+    : '';
+  return {
+    name: 'a node accepts writes',
+    problem: `${reasons}.${hangs} ${suggestTimeout(reasons)}`,
+  };
+}
+
+interface RunningStore {
+  readonly definition: StoreDefinition;
+  readonly client: UserClient;
+  readonly settings: ConnectOptions['settings'];
+  readonly cluster: Cluster;
+  readonly finder: AddressFinder;
+}
+
+async function checkRunningStore(
+  store: RunningStore,
+  mayInjectFaults: boolean,
+): Promise<readonly ClientFinding[]> {
+  const { definition, client, settings, cluster, finder } = store;
+  const { timeouts } = definition;
+  const toOptions = (ids: readonly NodeId[]) =>
+    finder.addresses.filter((_, i) => ids.includes(i + 1)).map((one) => ({ ...one, settings }));
+  const served = listNodesWithClients(definition, cluster.nodes);
+  const replicas = toOptions(listReplicas(definition, cluster.nodes));
+  const leads = await checkLeads(finder, replicas, timeouts.startMs / 2);
+  const state = await checkState(finder, replicas, timeouts.startMs / 2);
+  const finishCatching = catchStrayErrors();
+  try {
+    const findings = (await knowsWrites(cluster, definition))
+      ? await checkOperations(store, toOptions(served))
+      : [{ name: 'the client connects (its own operations are not tried)', problem: null }];
+    const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
+    const connect =
+      mayInjectFaults && client.connect !== undefined
+        ? await checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs)
+        : null;
+    return [...findings, connect, finishCatching(), leads, state].filter((each) => each !== null);
+  } finally {
+    finishCatching();
+  }
+}
+
+/** Checks each way in which the client connects. */
+async function checkOperations(
+  { definition, client, settings }: RunningStore,
+  nodes: readonly ConnectOptions[],
+): Promise<readonly ClientFinding[]> {
+  const { operationMs, connectMs } = definition.timeouts;
+  const patience = { operationMs: PATIENCE * operationMs, connectMs: PATIENCE * connectMs };
+  const transacts = usesTransactions(definition);
+  const findings: ClientFinding[] = [];
+  if (client.connect !== undefined) {
+    findings.push(...(await checkClient(client, nodes, patience, transacts)));
+    // If reads fail everywhere, that has been reported.
+    if (findings.length > 1) findings.push(await checkRefusals(client, nodes, patience, transacts));
+  }
+  if (client.connectCluster === undefined) return findings;
+  const cluster = { nodes: listClusterNodes(definition, nodes), settings };
+  const prefix = client.connect === undefined ? '' : 'connectCluster: ';
+  for (const finding of await checkClient(client, [cluster], patience, transacts)) {
+    findings.push({ ...finding, name: `${prefix}${finding.name}` });
+  }
+  return findings;
+}
+
+/** Notes what a cluster tells only its clients: the addresses of its nodes, and why `setup` failed. */
 class AddressFinder extends UserClientFactory {
   addresses: readonly NodeAddress[] = [];
+  setupError: unknown = null;
+
+  override async setUpStore(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void> {
+    this.addresses = controls;
+    try {
+      await super.setUpStore(controls, signal);
+    } catch (error) {
+      if (error instanceof UsageError) this.setupError = error;
+      throw error;
+    }
+  }
 
   override session(
     addresses: readonly NodeAddress[],
@@ -115,7 +210,7 @@ class AddressFinder extends UserClientFactory {
 async function knowsWrites(cluster: Cluster, definition: StoreDefinition): Promise<boolean> {
   if (definition.operations === undefined || usesTransactions(definition)) return true;
   const timeoutMs = definition.timeouts.operationMs;
-  for (const home of cluster.nodes) {
+  for (const home of listNodesWithClients(definition, cluster.nodes)) {
     const session = cluster.session(0, { home, timeoutMs, random: new Random(1) });
     const { type, value } = await session.invoke(anyWrite(definition));
     if (type === 'ok') return value === true;
@@ -136,7 +231,7 @@ async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
 export async function checkLeads(
   clients: Pick<ClientFactory, 'leads'>,
   nodes: readonly NodeAddress[],
-  timeoutMs: number = SETTLE_TIMEOUT_MS,
+  timeoutMs: number,
 ): Promise<ClientFinding | null> {
   const name = 'one node says that it leads';
   const untilMs = performance.now() + timeoutMs;
@@ -156,7 +251,7 @@ export async function checkLeads(
 export async function checkState(
   clients: Pick<ClientFactory, 'state'>,
   nodes: readonly NodeAddress[],
-  timeoutMs: number = SETTLE_TIMEOUT_MS,
+  timeoutMs: number,
 ): Promise<ClientFinding | null> {
   if (clients.state === undefined) return null;
   const name = 'all nodes report the same state';
@@ -187,11 +282,11 @@ export async function checkConnect(
   client: UserClient,
   nodes: readonly ConnectOptions[],
   cutOff: (i: number) => Promise<void>,
-  timeoutMs: number = CONNECT_TIMEOUT_MS,
+  timeoutMs: number,
 ): Promise<ClientFinding | null> {
-  const connections: Promise<Connection>[] = [];
+  const connections: Promise<Connection | undefined>[] = [];
   const connect = async (node: ConnectOptions): Promise<string | null> => {
-    const connecting = (async () => client.connect(node))();
+    const connecting = (async () => client.connect?.(node))();
     connections.push(connecting);
     return await within(connecting, timeoutMs).then(() => null, errorText);
   };
@@ -205,7 +300,8 @@ export async function checkConnect(
     return null;
   } finally {
     // Not earlier: a client that is a command would use the process of a closed connection again.
-    for (const each of connections) each.then((connection) => connection.close?.()).catch(() => {});
+    for (const each of connections)
+      each.then((connection) => connection?.close?.()).catch(() => {});
   }
 }
 

@@ -3,13 +3,17 @@ import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { Step } from '../../../../checker/history/steps.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
-import type { Completion } from '../../../../workloads/workload.ts';
+import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
+import type { NodeAddress, Timeouts } from '../../../contract/client-factory.ts';
+import { DriverHost } from '../client/driver/driver-host.ts';
 import { anyWrite } from '../client/first-write.ts';
 import { ClientSession } from '../client/session.ts';
-import type { ConnectOptions, UserClient } from '../client/user-client.ts';
+import type { ClusterOptions, ConnectOptions, UserClient } from '../client/user-client.ts';
 import { Wire, type WireState } from './wire.ts';
 
 const POLL_MS = 20;
+/** Drivers wait a while before they connect again. */
+const RECOVERY_TIMEOUTS = 6;
 
 /** One check of a user's client. */
 export interface Check {
@@ -24,31 +28,51 @@ export interface Check {
   run(trial: Trial, key: string): Promise<string | null>;
 }
 
-/** Uses a client on one node, over a connection that can be disturbed. */
+/** What a trial uses: one node through `connect`, or all nodes through `connectCluster`. */
+export type Target = ConnectOptions | ClusterOptions;
+
+/** How long a trial waits. */
+export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
+
+/** Uses a client over connections that can be disturbed. */
 export class Trial {
   readonly #client: UserClient;
-  readonly #node: ConnectOptions;
+  readonly #target: Target;
   readonly #wire: Wire;
-  readonly #timeoutMs: number;
-  #session: ClientSession;
+  readonly #patience: Patience;
+  #session: Session & { close(): unknown };
   #transacts = false;
 
-  private constructor(client: UserClient, node: ConnectOptions, wire: Wire, timeoutMs: number) {
+  private constructor(client: UserClient, target: Target, wire: Wire, patience: Patience) {
     this.#client = client;
-    this.#node = node;
+    this.#target = target;
     this.#wire = wire;
-    this.#timeoutMs = timeoutMs;
+    this.#patience = patience;
     this.#session = this.#openSession();
   }
 
-  static async on(client: UserClient, node: ConnectOptions, timeoutMs: number): Promise<Trial> {
-    return new Trial(client, node, await Wire.to(node.host, node.port), timeoutMs);
+  static async on(client: UserClient, target: Target, patience: Patience): Promise<Trial> {
+    const wire = new Wire();
+    const disturb = async <T extends NodeAddress>(node: T) => ({
+      ...node,
+      host: '127.0.0.1',
+      port: await wire.open(node),
+    });
+    const disturbed =
+      'nodes' in target
+        ? { ...target, nodes: await Promise.all(target.nodes.map(disturb)) }
+        : await disturb(target);
+    return new Trial(client, disturbed, wire, patience);
   }
 
   /** The first operation. It decides whether this trial is about transactions. */
   begin(transacts: boolean): Promise<Completion> {
     this.#transacts = transacts;
     return this.#session.invoke(anyWrite({ transacts }));
+  }
+
+  invoke(operation: Invocation): Promise<Completion> {
+    return this.#session.invoke(operation);
   }
 
   transact(...steps: readonly Step[]): Promise<Completion> {
@@ -65,7 +89,7 @@ export class Trial {
    * while they are behind.
    */
   async readBack(key: string, expected: Json): Promise<Completion> {
-    const untilMs = performance.now() + this.#timeoutMs;
+    const untilMs = performance.now() + this.#patience.operationMs;
     for (;;) {
       const read = await this.read(key);
       const isFinal = read.type !== 'ok' || sameJson(read.value, expected);
@@ -107,19 +131,34 @@ export class Trial {
     }
   }
 
+  /**
+   * Breaks all connections, and repeats an operation with the same driver until it succeeds. Returns
+   * the last outcome.
+   */
+  async recover(): Promise<Completion> {
+    await this.read('splitbrain-check');
+    this.#wire.endAll();
+    const untilMs = performance.now() + RECOVERY_TIMEOUTS * this.#patience.operationMs;
+    for (;;) {
+      const outcome = await this.begin(this.#transacts);
+      if (outcome.type === 'ok' || performance.now() > untilMs) return outcome;
+      await sleep(POLL_MS);
+    }
+  }
+
   close(): void {
     this.#session.close();
     this.#wire.close();
   }
 
-  #openSession(): ClientSession {
-    return new ClientSession({
-      client: this.#client,
-      addresses: [{ ...this.#node, host: '127.0.0.1', port: this.#wire.port }],
-      home: 1,
-      isPinned: true,
-      timeoutMs: this.#timeoutMs,
-      onRequest: () => {},
-    });
+  #openSession(): Session & { close(): unknown } {
+    const { operationMs: timeoutMs, connectMs } = this.#patience;
+    const shared = { client: this.#client, connectMs, onRequest: () => {} };
+    if ('nodes' in this.#target) {
+      const host = new DriverHost({ ...shared, ...this.#target });
+      return { ...host.session(timeoutMs), close: () => host.close() };
+    }
+    const addresses = [this.#target];
+    return new ClientSession({ ...shared, addresses, home: 1, isPinned: true, timeoutMs });
   }
 }

@@ -1,4 +1,5 @@
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
 /**
  * `cut-requests` and `cut-replies` drop the next request or reply, and close its connection.
@@ -7,46 +8,37 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
  */
 export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply' | 'drop-replies';
 
-/** A proxy to one node on a port of this machine. It can disturb the traffic. */
+/** Proxies to nodes, on ports of this machine. It can disturb the traffic of all at once. */
 export class Wire {
   /** So many replies still arrive, whatever the state is. */
   sparedReplies = 0;
   #state: WireState = 'open';
-  readonly #server: Server;
+  readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
+  /** Connections with a request since the state was set. On others, a driver only watches nodes. */
+  readonly #asking = new Set<Socket>();
 
-  private constructor(server: Server) {
-    this.#server = server;
-  }
-
-  static async to(host: string, port: number): Promise<Wire> {
-    const server = createServer();
-    const wire = new Wire(server);
-    server.on('connection', (client) => wire.#join(client, connect({ host, port })));
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject);
-      server.listen(0, '127.0.0.1', resolve);
-    });
-    return wire;
-  }
-
-  get port(): number {
-    const address = this.#server.address();
-    return typeof address === 'object' && address !== null ? address.port : 0;
+  /** @returns the port that leads to this node */
+  async open({ host, port }: { readonly host: string; readonly port: number }): Promise<number> {
+    const server = createServer((client) => this.#join(client, connect({ host, port })));
+    this.#servers.push(server);
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return (server.address() as AddressInfo).port;
   }
 
   set state(state: WireState) {
     // The client still waits for the dropped reply, so this connection is useless.
-    if (this.#state === 'drop-replies') this.#endAll();
+    if (this.#state === 'drop-replies') this.endAll();
     this.#state = state;
+    this.#asking.clear();
   }
 
   close(): void {
-    this.#server.close();
-    this.#endAll();
+    for (const server of this.#servers) server.close();
+    this.endAll();
   }
 
-  #endAll(): void {
+  endAll(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
 
@@ -65,12 +57,14 @@ export class Wire {
       });
     }
     client.on('data', (request) => {
+      this.#asking.add(client);
       // Some connections break with an error, others only end.
       if (this.#state === 'cut-requests') client.resetAndDestroy();
       else node.write(request);
     });
     node.on('data', (reply) => {
-      if (this.#state === 'open' || this.sparedReplies-- > 0) return void client.write(reply);
+      const isSpared = this.#state === 'open' || !this.#asking.has(client);
+      if (isSpared || this.sparedReplies-- > 0) return void client.write(reply);
       if (this.#state !== 'drop-replies') end();
       if (this.#state === 'cut-one-reply') this.state = 'open';
     });

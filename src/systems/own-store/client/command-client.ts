@@ -1,5 +1,7 @@
+import type { Json } from '../../../../checker/history/event.ts';
 import { within } from '../../../base/within.ts';
 import { toEnvironment } from '../../../containers/project/environment.ts';
+import type { Timeouts } from '../../../contract/client-factory.ts';
 import {
   type Body,
   isDefinite,
@@ -11,23 +13,23 @@ import {
 import type { OptionalMessage } from '../definition.ts';
 import { CommandProcess } from './command-process.ts';
 import {
+  type ClusterOptions,
   type Connection,
   type ConnectOptions,
   DefiniteError,
-  SETUP_TIMEOUT_MS,
   type UserClient,
 } from './user-client.ts';
 
 /** The same as Maelstrom's, because some languages start slowly. */
 const START_TIMEOUT_MS = 10_000;
-const CONTROL_TIMEOUT_MS = 1000;
 
 export interface CommandOptions {
   readonly command: string;
   /** The command's working directory. */
   readonly folder: string;
   /** The optional messages that it answers. */
-  readonly offers: readonly OptionalMessage[];
+  readonly offers: readonly (OptionalMessage | 'connectCluster')[];
+  readonly timeouts: Timeouts;
 }
 
 /**
@@ -37,6 +39,8 @@ export interface CommandOptions {
  */
 export class CommandClient implements UserClient {
   readonly name: string;
+  readonly connect?: NonNullable<UserClient['connect']>;
+  readonly connectCluster?: NonNullable<UserClient['connectCluster']>;
   readonly setup?: NonNullable<UserClient['setup']>;
   readonly leads?: NonNullable<UserClient['leads']>;
   readonly lead?: NonNullable<UserClient['lead']>;
@@ -46,26 +50,51 @@ export class CommandClient implements UserClient {
   readonly removeMember?: NonNullable<UserClient['removeMember']>;
   readonly #command: CommandOptions;
   readonly #processes = new Set<CommandProcess>();
+  readonly #withDriver = new WeakSet<CommandProcess>();
   readonly #idle = new Map<string, CommandProcess[]>();
 
   constructor(command: CommandOptions) {
     this.name = `'${command.command}'`;
     this.#command = command;
-    const optional: Omit<UserClient, 'name' | 'connect' | 'close'> = {
-      setup: (options) => this.#ask(options, { type: 'setup' }, SETUP_TIMEOUT_MS),
+    const { setupMs, operationMs } = command.timeouts;
+    const all: Omit<UserClient, 'name' | 'close'> = {
+      connect: async (options) => {
+        return this.#toConnection(await this.#acquire(options), options);
+      },
+      connectCluster: (options) => this.#connectCluster(options),
+      setup: (options) => this.#ask(options, { type: 'setup', nodes: toJson(options) }, setupMs),
       leads: async (options) => (await this.#ask(options, { type: 'leads' })).value === true,
-      lead: (options) => this.#ask(options, { type: 'lead' }),
+      lead: (options) => this.#ask(options, { type: 'lead' }, operationMs),
       // The factory checks what they return.
       status: async (options) => (await this.#ask(options, { type: 'status' })).value as never,
       state: async (options) => (await this.#ask(options, { type: 'state' })).value as never,
-      addMember: (options, node) => this.#ask(options, { type: 'addMember', node }),
-      removeMember: (options, node) => this.#ask(options, { type: 'removeMember', node }),
+      addMember: (options, node) => this.#ask(options, { type: 'addMember', node }, operationMs),
+      removeMember: (options, node) =>
+        this.#ask(options, { type: 'removeMember', node }, operationMs),
     };
-    Object.assign(this, Object.fromEntries(command.offers.map((name) => [name, optional[name]])));
+    const { offers } = command;
+    const offered = offers.includes('connectCluster') ? offers : (['connect', ...offers] as const);
+    Object.assign(this, Object.fromEntries(offered.map((name) => [name, all[name]])));
   }
 
-  async connect(options: ConnectOptions): Promise<Required<Connection>> {
+  /** A process gets this message once, and keeps its driver if a later connection reuses it. */
+  async #connectCluster(cluster: ClusterOptions): Promise<Connection> {
+    const [first = { name: '', host: '', port: 0 }] = cluster.nodes;
+    const options = { ...first, settings: cluster.settings };
     const process = await this.#acquire(options);
+    if (this.#withDriver.has(process)) return this.#toConnection(process, options);
+    try {
+      const body = { type: 'connectCluster', nodes: toJson(cluster) };
+      assertSuccess(await within(process.request(options.name, body), this.#startMs));
+    } catch (error) {
+      this.#end(process);
+      throw error;
+    }
+    this.#withDriver.add(process);
+    return this.#toConnection(process, options);
+  }
+
+  #toConnection(process: CommandProcess, options: ConnectOptions): Connection {
     const request = (body: Body) => process.request(options.name, body);
     return {
       read: async (key) => {
@@ -91,10 +120,14 @@ export class CommandClient implements UserClient {
     this.#idle.clear();
   }
 
+  get #startMs(): number {
+    return Math.max(START_TIMEOUT_MS, this.#command.timeouts.connectMs);
+  }
+
   async #ask(
     options: ConnectOptions,
     body: Body & { readonly type: OptionalMessage },
-    timeoutMs: number = CONTROL_TIMEOUT_MS,
+    timeoutMs: number = this.#command.timeouts.connectMs,
   ): Promise<Body> {
     const process = await this.#acquire(options);
     try {
@@ -110,7 +143,7 @@ export class CommandClient implements UserClient {
     const process = this.#start(options);
     const body = { type: 'init', node_id: options.name, node_ids: [options.name] };
     try {
-      assertSuccess(await within(process.request(options.name, body), START_TIMEOUT_MS));
+      assertSuccess(await within(process.request(options.name, body), this.#startMs));
       return process;
     } catch (error) {
       this.#end(process);
@@ -145,6 +178,10 @@ export class CommandClient implements UserClient {
 function assertSuccess(reply: Body): Body {
   if (!isError(reply)) return reply;
   throw isDefinite(reply) ? new DefiniteError(nameError(reply)) : new Error(nameError(reply));
+}
+
+function toJson({ nodes }: ClusterOptions): Json {
+  return nodes.map((node) => ({ ...node }));
 }
 
 function keyOf({ host, port }: ConnectOptions): string {

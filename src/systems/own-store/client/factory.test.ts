@@ -18,7 +18,7 @@ function start(client: Partial<UserClient>, nodes: readonly string[] = []) {
   const factory = new UserClientFactory(
     { name: 'client.js', connect, close: () => {}, ...client },
     { reads: 'x' },
-    { nodes, timeouts: deriveTimeouts(1000) },
+    { nodes, port: 7, timeouts: deriveTimeouts(1000) },
   );
   factories.push(factory);
   return factory;
@@ -92,15 +92,6 @@ describe('UserClientFactory', () => {
     expect(await factory.order(ADDRESS, { type: 'remove', node: 2 })).toEqual(again);
     expect(await factory.order(ADDRESS, { type: 'transfer', to: 1 })).toBeUndefined();
     expect(await start({}).order(ADDRESS, { type: 'remove', node: 2 })).toBeUndefined();
-  });
-
-  test('sets up the store, or returns the reason why this failed', async () => {
-    const setup = async ({ port }: { readonly port: number }) => {
-      if (port !== 7) throw new Error('no leader');
-    };
-    expect(await start({}).setUp(ADDRESS)).toBeNull();
-    expect(await start({ setup }).setUp(ADDRESS)).toBeNull();
-    expect(await start({ setup }).setUp({ ...ADDRESS, port: 8 })).toBe('no leader');
   });
 
   test('closes the connections of its sessions', async () => {

@@ -1,29 +1,21 @@
 import { z } from 'zod';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
+import { hasClients } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
-import type {
-  ClientFactory,
-  NodeAddress,
-  NodeReport,
-  Timeouts,
-} from '../../../contract/client-factory.ts';
+import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
 import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { errorText } from './client-error.ts';
+import { listClusterNodes } from './driver/cluster-nodes.ts';
+import { DriverHost } from './driver/driver-host.ts';
+import { withNames } from './driver/names.ts';
 import { ClientSession } from './session.ts';
 import { setUpStore } from './set-up-store.ts';
 import { explainStrayErrors } from './stray-errors.ts';
-import {
-  type ConnectOptions,
-  SETUP_TIMEOUT_MS,
-  type UserClient,
-  type UserState,
-  type UserStatus,
-} from './user-client.ts';
+import type { ConnectOptions, UserClient, UserState, UserStatus } from './user-client.ts';
 
-/** Short, because all nodes are asked for the leader again and again. */
-const CONTROL_TIMEOUT_MS = 1000;
+type Store = Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts'>;
 
 const position = z.number().int().nonnegative();
 const userStatus: z.ZodType<UserStatus> = z.looseObject({
@@ -50,20 +42,16 @@ export class UserClientFactory implements ClientFactory {
   readonly status?: NonNullable<ClientFactory['status']>;
   readonly state?: NonNullable<ClientFactory['state']>;
   readonly #client: UserClient;
-  readonly #nodes: readonly string[];
-  readonly #timeouts: Timeouts;
+  readonly #store: Store;
   readonly #settings: ConnectOptions['settings'];
   readonly #sessions: ClientSession[] = [];
+  /** By the addresses through which a host reaches the nodes. */
+  readonly #hosts = new Map<string, DriverHost>();
   readonly #stopExplaining: () => void;
 
-  constructor(
-    client: UserClient,
-    settings: ConnectOptions['settings'],
-    { nodes, timeouts }: Pick<StoreDefinition, 'nodes' | 'timeouts'>,
-  ) {
+  constructor(client: UserClient, settings: ConnectOptions['settings'], store: Store) {
     this.#client = client;
-    this.#nodes = nodes;
-    this.#timeouts = timeouts;
+    this.#store = store;
     const { status, state } = client;
     if (status !== undefined) {
       this.status = async (control) => {
@@ -86,12 +74,19 @@ export class UserClientFactory implements ClientFactory {
     { pinnedTo, home, timeoutMs }: SessionOptions,
     onRequest: (node: NodeId) => void,
   ): Session {
+    const { connect, connectCluster } = this.#client;
+    if (connectCluster !== undefined && (pinnedTo === undefined || connect === undefined)) {
+      return this.#findHost(addresses, onRequest).session(timeoutMs);
+    }
     const session = new ClientSession({
       client: this.#client,
-      addresses: addresses.map((address) => this.#optionsFor(address)),
+      addresses: addresses.map((address, i) =>
+        hasClients(this.#store, i + 1) ? this.#optionsFor(address) : null,
+      ),
       home: pinnedTo ?? home,
       isPinned: pinnedTo !== undefined,
       timeoutMs,
+      connectMs: this.#store.timeouts.connectMs,
       onRequest,
     });
     this.#sessions.push(session);
@@ -99,15 +94,10 @@ export class UserClientFactory implements ClientFactory {
   }
 
   async setUpStore(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void> {
-    const nodes = controls.map((control) => this.#optionsFor(control));
-    await setUpStore(this.#client, nodes, this.#timeouts.setupMs, signal);
-  }
-
-  async setUp(control: NodeAddress): Promise<string | null> {
-    const { setup } = this.#client;
-    if (setup === undefined) return null;
-    const done = within(call(setup, this.#optionsFor(control)), SETUP_TIMEOUT_MS);
-    return await done.then(() => null, errorText);
+    const nodes = listClusterNodes(this.#store, controls);
+    const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
+    const setUp = () => setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal);
+    await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
   }
 
   /** @throws UsageError if the client answers neither true nor false */
@@ -126,7 +116,10 @@ export class UserClientFactory implements ClientFactory {
   async lead(control: NodeAddress): Promise<boolean> {
     const { lead } = this.#client;
     if (lead === undefined) return false;
-    return await within(call(lead, this.#optionsFor(control)), CONTROL_TIMEOUT_MS).then(
+    return await within(
+      call(lead, this.#optionsFor(control)),
+      this.#store.timeouts.operationMs,
+    ).then(
       () => true,
       () => false,
     );
@@ -144,7 +137,7 @@ export class UserClientFactory implements ClientFactory {
     const options = this.#optionsFor(control);
     const done = within(
       call(() => ask(options, change.node), options),
-      CONTROL_TIMEOUT_MS,
+      this.#store.timeouts.operationMs,
     );
     return await done.then(
       () => ({ ok: true }) as const,
@@ -154,8 +147,24 @@ export class UserClientFactory implements ClientFactory {
 
   async close(): Promise<void> {
     for (const session of this.#sessions) session.close();
+    await Promise.all([...this.#hosts.values()].map((host) => host.close()));
     this.#client.close();
     this.#stopExplaining();
+  }
+
+  #findHost(addresses: readonly NodeAddress[], onRequest: (node: NodeId) => void): DriverHost {
+    const key = addresses.map(({ host, port }) => `${host}:${port}`).join();
+    const host =
+      this.#hosts.get(key) ??
+      new DriverHost({
+        client: this.#client,
+        nodes: listClusterNodes(this.#store, addresses),
+        settings: this.#settings,
+        connectMs: this.#store.timeouts.connectMs,
+        onRequest: (name) => onRequest(this.#store.nodes.indexOf(name) + 1),
+      });
+    this.#hosts.set(key, host);
+    return host;
   }
 
   /** Null if the node does not answer. */
@@ -163,7 +172,7 @@ export class UserClientFactory implements ClientFactory {
     control: NodeAddress,
     order: Exclude<Order, { type: 'transfer' }>,
   ): Promise<{ readonly node: string; readonly isAdded: boolean } | null> {
-    const nameOf = (node: NodeId) => this.#nodes[node - 1] ?? '';
+    const nameOf = (node: NodeId) => this.#store.nodes[node - 1] ?? '';
     if (order.type === 'remove') return { node: nameOf(order.node), isAdded: false };
     if (order.type === 'replace') return { node: nameOf(order.by), isAdded: true };
     if (order.type !== 'setVoters') return { node: nameOf(order.node), isAdded: true };
@@ -180,7 +189,9 @@ export class UserClientFactory implements ClientFactory {
     const known = Object.entries({ term, lastIndex, commitIndex }).filter(
       ([, one]) => one !== undefined,
     );
-    const voters = members?.map((name) => this.#nodes.indexOf(name) + 1).filter((node) => node > 0);
+    const voters = members
+      ?.map((name) => this.#store.nodes.indexOf(name) + 1)
+      .filter((node) => node > 0);
     return {
       role: leads ? 'leader' : 'follower',
       ...Object.fromEntries(known),
@@ -203,12 +214,15 @@ export class UserClientFactory implements ClientFactory {
     throw new UsageError(`${this.#client.name}: ${problem}. Return ${EXPECTED[member]}.`);
   }
 
-  /** Null if the node does not answer in time. */
+  /**
+   * Null if the node does not answer in time. All nodes are asked again and again, so this does not
+   * wait as long as an operation may take.
+   */
   #answer<T>(
     ask: (options: ConnectOptions) => Promise<T>,
     control: NodeAddress,
   ): Promise<T | null> {
-    return within(call(ask, this.#optionsFor(control)), CONTROL_TIMEOUT_MS).catch(
+    return within(call(ask, this.#optionsFor(control)), this.#store.timeouts.connectMs).catch(
       (error: unknown) => {
         this.leadsError = errorText(error);
         return null;

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Completion } from '../../../../workloads/workload.ts';
 import type { Cluster, SessionOptions } from '../../../contract/system.ts';
+import { deriveTimeouts } from '../timeouts.ts';
 import { waitForFirstWrite } from './first-write.ts';
 
-const SERVICES = { nodes: ['a', 'b'], port: 4001 };
+const SERVICES = { nodes: ['a', 'b'], port: 4001, timeouts: deriveTimeouts(1000) };
 
 /** @param answer returns the outcome of a write; `attempt` counts all writes from 1 */
 function clusterOf(answer: (node: number, attempt: number) => Partial<Completion>): Cluster {
@@ -32,6 +33,12 @@ test('a store is ready when one of its nodes accepts a write', async () => {
 test('if no node accepts a write, the reason of each node is returned', async () => {
   const refusing = clusterOf((node) => ({ error: `no ${node}` }));
   expect(await waitForFirstWrite(refusing, SERVICES)).toBe(
-    'no node accepted a write on port 4001. a: no 1; b: no 2',
+    'no node accepted a write on port 4001 within 20 s. a: no 1; b: no 2',
   );
+});
+
+test('a node without clients gets no write', async () => {
+  const roles = { standbys: { nodes: [1], clients: false } };
+  const onlyFirst = clusterOf((node) => ({ type: node === 1 ? 'ok' : 'fail', error: 'no' }));
+  expect(await waitForFirstWrite(onlyFirst, { ...SERVICES, roles })).toMatch(/ s\. b: no$/);
 });

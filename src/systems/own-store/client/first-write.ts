@@ -7,12 +7,12 @@ import { forReader } from '../../../base/command-line.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { nodeName } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
+import { getPort, listNodesWithClients } from '../../../base/roles.ts';
 import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { PROBE } from './perform.ts';
 
-const OPERATION_TIMEOUT_MS = 2000;
 const POLL_MS = 100;
 
 /**
@@ -34,7 +34,7 @@ export async function requireFirstWrite(
     forReader.path(relative('', definition.folder) || '.'),
     ...Object.entries(config.settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]),
   );
-  throw new UsageError(`${problem}. To find the reason, run: ${doctor}`);
+  throw new UsageError(`${problem}. ${suggestTimeout(problem)} To find the reason, run: ${doctor}`);
 }
 
 /**
@@ -45,20 +45,17 @@ export async function requireFirstWrite(
  */
 export async function waitForFirstWrite(
   cluster: Cluster,
-  {
-    nodes,
-    port,
-    electionTimeoutMs = 0,
-    ...kind
-  }: Pick<StoreDefinition, 'nodes' | 'port'> &
-    ClientKind & {
-      readonly electionTimeoutMs?: number;
-    },
+  store: Pick<StoreDefinition, 'nodes' | 'port' | 'roles' | 'timeouts'> & ClientKind,
 ): Promise<string | null> {
+  const { nodes, timeouts } = store;
+  const served = listNodesWithClients(store, cluster.nodes);
+  const ports = [...new Set(served.map((node) => getPort(store, node)))].join(' or ');
+  // The first write often creates something, such as a table or a file.
+  const timeoutMs = 2 * timeouts.operationMs;
   // Sessions are opened only once. If the client is a command, each session keeps a process until
   // the run ends.
-  const sessions = cluster.nodes.map((node) => {
-    const options = { home: node, pinnedTo: node, timeoutMs: OPERATION_TIMEOUT_MS };
+  const sessions = served.map((node) => {
+    const options = { home: node, pinnedTo: node, timeoutMs };
     const session = cluster.session(0, { ...options, random: new Random(1) });
     return { name: nodeName(node, nodes), session };
   });
@@ -66,13 +63,21 @@ export async function waitForFirstWrite(
     nodes: sessions,
     clock: cluster.clock,
     pollMs: POLL_MS,
-    electionTimeoutMs,
+    timeoutMs: timeouts.startMs,
     write: async ({ session }) => {
-      const { type, error = '' } = await session.invoke(anyWrite(kind));
+      const { type, error = '' } = await session.invoke(anyWrite(store));
       return type === 'ok' ? null : { reason: error };
     },
-    describeTimeout: (errors) => `no node accepted a write on port ${port}. ${errors}`,
+    describeTimeout: (errors) =>
+      `no node accepted a write on port ${ports} within ${timeouts.startMs / 1000} s. ${errors}`,
   });
+}
+
+/** Which timeout may be too short, if no node accepted a write for these reasons. */
+export function suggestTimeout(reasons: string): string {
+  const isConnect = reasons.includes('no connection: timeout');
+  const key = isConnect ? 'connect' : /: timeout\b/.test(reasons) ? 'operation' : 'start';
+  return `If the store needs longer, raise 'timeouts.${key}' in splitbrain.yaml.`;
 }
 
 /** What decides which operations a client knows. */

@@ -15,13 +15,17 @@ export type { UserClient } from './user-client.ts';
  *
  * @throws UsageError if its module cannot be loaded, or this system cannot stop its command
  */
-export async function loadClient({ client, folder }: StoreDefinition): Promise<UserClient> {
+export async function loadClient({
+  client,
+  folder,
+  timeouts,
+}: StoreDefinition): Promise<UserClient> {
   if ('module' in client) return await loadModuleClient(client.module);
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",
   );
-  return new CommandClient({ ...client, folder });
+  return new CommandClient({ ...client, folder, timeouts });
 }
 
 /** Connects one cluster with the user's client. */

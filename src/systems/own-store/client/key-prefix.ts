@@ -7,9 +7,13 @@ import type { Connection, UserClient } from './user-client.ts';
  * without a key gets the prefix as its key.
  */
 export function withKeyPrefix(client: UserClient, prefix: string): UserClient {
+  const { connect, connectCluster } = client;
   return {
     ...client,
-    connect: async (options) => prefixKeys(await client.connect(options), prefix),
+    ...(connect && { connect: async (options) => prefixKeys(await connect(options), prefix) }),
+    ...(connectCluster && {
+      connectCluster: async (options) => prefixKeys(await connectCluster(options), prefix),
+    }),
     close: () => client.close(),
   };
 }

@@ -21,22 +21,21 @@ type Exports = Readonly<Record<string, unknown>>;
  * Loads a client module.
  *
  * @param path absolute
- * @throws UsageError if it cannot be loaded, or exports no `connect`
+ * @throws UsageError if it cannot be loaded, or exports neither `connect` nor `connectCluster`
  */
 export async function loadModuleClient(path: string): Promise<UserClient> {
   const name = basename(path);
   const exports = await load(path);
-  const connect = exports.connect as UserClient['connect'];
-  if (typeof connect !== 'function') {
+  const offered = ['connect', 'connectCluster', ...OPTIONAL_MESSAGES, 'raftEvent'].filter(
+    (member) => typeof exports[member] === 'function',
+  );
+  if (!offered.includes('connect') && !offered.includes('connectCluster')) {
     throw new UsageError(
       `${path} exports no function 'connect'. Add: export function connect({ host, port }) { … }`,
     );
   }
-  const offered = [...OPTIONAL_MESSAGES, 'raftEvent'].filter(
-    (member) => typeof exports[member] === 'function',
-  );
-  const optional = Object.fromEntries(offered.map((member) => [member, exports[member]]));
-  return { name, connect, close: () => {}, ...optional };
+  const functions = Object.fromEntries(offered.map((member) => [member, exports[member]]));
+  return { name, close: () => {}, ...functions };
 }
 
 async function load(path: string): Promise<Exports> {

@@ -1,32 +1,30 @@
-import { onlyReads, TXN } from '../../../../checker/history/steps.ts';
+import { TXN } from '../../../../checker/history/steps.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
-import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { errorText, isDefinite } from './client-error.ts';
-import { checkConnection, perform } from './perform.ts';
-import {
-  type Connection,
-  type ConnectOptions,
-  NoConnectionError,
-  type UserClient,
-} from './user-client.ts';
+import { closeQuietly, openConnection, toFailure } from './attempt.ts';
+import { isDefinite } from './client-error.ts';
+import { perform } from './perform.ts';
+import type { Connection, ConnectOptions, UserClient } from './user-client.ts';
 
 /** Conflicts abort many transactions. Only so many in a row are a reason to leave a connection. */
 const MAX_ABORTS = 8;
 
 export interface ClientSessionOptions {
   readonly client: UserClient;
-  /** The addresses of nodes 1, 2, and so on. */
-  readonly addresses: readonly ConnectOptions[];
+  /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */
+  readonly addresses: readonly (ConnectOptions | null)[];
   readonly home: NodeId;
   readonly isPinned: boolean;
+  /** For one operation. Connecting is not part of it. */
   readonly timeoutMs: number;
+  /** Default: `timeoutMs`. */
+  readonly connectMs?: number;
   readonly onRequest: (node: NodeId) => void;
 }
 
 /**
- * One process of the history, which uses the user's client. It never retries: if the first attempt
+ * One process of the history, which uses one node at a time. It never retries: if the first attempt
  * of a write succeeded without an answer, a second one could overwrite what others wrote in the
  * meantime.
  */
@@ -50,20 +48,10 @@ export class ClientSession implements Session {
       this.#aborts = 0;
       return { ...outcome, node };
     } catch (error) {
-      if (error instanceof UsageError) throw error;
-      const isTransaction = operation.f === TXN;
-      const isRead = isTransaction ? onlyReads(operation.value) : operation.f === 'read';
-      const type = isRead || isDefinite(error) ? 'fail' : 'info';
-      const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
-      if (!isTransaction) this.#moveOn(isDefinite(error));
-      else if (!isRefused || ++this.#aborts % MAX_ABORTS === 0) this.#moveOn(false);
-      return {
-        type,
-        value: operation.value,
-        error: errorText(error),
-        ...(isRefused ? { isRefused } : {}),
-        node,
-      };
+      const failure = toFailure(operation, error);
+      if (operation.f !== TXN) this.#moveOn(isDefinite(error));
+      else if (!failure.isRefused || ++this.#aborts % MAX_ABORTS === 0) this.#moveOn(false);
+      return { ...failure, node };
     }
   }
 
@@ -74,26 +62,12 @@ export class ClientSession implements Session {
   }
 
   async #attempt(operation: Invocation): Promise<Completion> {
-    const startMs = performance.now();
-    const { client, timeoutMs } = this.#options;
-    this.#connection ??= await this.#connect(operation);
-    const leftMs = timeoutMs - (performance.now() - startMs);
-    return await within(perform(client, this.#connection, operation), leftMs);
-  }
-
-  /** @throws NoConnectionError if this fails, because then no operation was sent */
-  async #connect({ f }: Invocation): Promise<Connection> {
-    const { client, addresses, timeoutMs } = this.#options;
+    const { client, addresses, timeoutMs, connectMs = timeoutMs } = this.#options;
     const address = addresses[this.#node - 1];
-    if (address === undefined) throw new Error(`there is no node ${this.#node}`);
-    const connecting = (async () => checkConnection(client, await client.connect(address), f))();
-    try {
-      return await within(connecting, timeoutMs);
-    } catch (error) {
-      connecting.then(closeQuietly, () => {});
-      if (error instanceof UsageError) throw error;
-      throw isDefinite(error) ? error : new NoConnectionError(errorText(error));
-    }
+    if (!address) throw new Error(`node ${this.#node} has no clients`);
+    const connect = () => client.connect?.(address);
+    this.#connection ??= await openConnection(client, connect, operation, connectMs);
+    return await within(perform(client, this.#connection, operation), timeoutMs);
   }
 
   /**
@@ -103,13 +77,8 @@ export class ClientSession implements Session {
   #moveOn(isDefinite: boolean): void {
     const { isPinned, addresses } = this.#options;
     if (!isDefinite || !isPinned) this.close();
-    if (!isPinned) this.#node = (this.#node % addresses.length) + 1;
+    if (isPinned) return;
+    const next = addresses.findIndex((address, i) => address !== null && i >= this.#node);
+    this.#node = 1 + (next >= 0 ? next : addresses.findIndex((address) => address !== null));
   }
-}
-
-/** Ignores errors, because they no longer affect the outcome of any operation. */
-async function closeQuietly(connection: Connection): Promise<void> {
-  try {
-    await connection.close?.();
-  } catch {}
 }

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { setUpStore } from './set-up-store.ts';
 
-const NODES = ['a', 'b'].map((name) => ({ name, host: '127.0.0.1', port: 1, settings: {} }));
+const NODES = ['a', 'b'].map((name) => ({
+  name,
+  host: '127.0.0.1',
+  port: 1,
+  settings: {},
+  nodes: [],
+}));
 const { signal } = new AbortController();
 
 test('a store is set up on the first node that can do it, even after several attempts', async () => {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import { errorText } from './client-error.ts';
-import type { ConnectOptions, UserClient } from './user-client.ts';
+import type { ClusterOptions, ConnectOptions, UserClient } from './user-client.ts';
 
 const POLL_MS = 200;
 /** One attempt gets a part of the time, so that a node that hangs leaves some for the others. */
@@ -15,7 +15,7 @@ const MIN_ATTEMPTS = 3;
  */
 export async function setUpStore(
   { setup }: Pick<UserClient, 'setup'>,
-  nodes: readonly ConnectOptions[],
+  nodes: readonly (ConnectOptions & ClusterOptions)[],
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<void> {

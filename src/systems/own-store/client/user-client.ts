@@ -7,7 +7,18 @@ export interface ConnectOptions extends NodeAddress {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** A connection of a user's client to one node. It is used for one operation at a time. */
+/** A node that serves clients. `host` and `port` lead to it from this machine. */
+export interface ClusterNode extends NodeAddress {
+  /** Its name and port inside the cluster, such as `mongo2:27017`. */
+  readonly advertised: string;
+}
+
+/** The addresses of all nodes that serve clients, and the values of the system's settings. */
+export interface ClusterOptions extends Pick<ConnectOptions, 'settings'> {
+  readonly nodes: readonly ClusterNode[];
+}
+
+/** A connection of a user's client. It is used for one operation at a time. */
 export interface Connection {
   /** The value; null if the key has none. */
   read(key: string): Promise<Json | undefined>;
@@ -52,12 +63,15 @@ export interface UserState {
 export interface UserClient {
   /** Shown in messages. */
   readonly name: string;
-  connect(options: ConnectOptions): Connection | Promise<Connection>;
+  /** Connects to one node. A client has this, `connectCluster`, or both. */
+  readonly connect?: (options: ConnectOptions) => Connection | Promise<Connection>;
+  /** Connects a driver that chooses the nodes itself. Its connection is kept after an error. */
+  readonly connectCluster?: (options: ClusterOptions) => Connection | Promise<Connection>;
   /**
    * Creates what the client needs, such as a table. Called before the first connection, and again
-   * if it fails.
+   * if it fails. It also gets all `nodes`.
    */
-  readonly setup?: (options: ConnectOptions) => Promise<unknown>;
+  readonly setup?: (options: ConnectOptions & ClusterOptions) => Promise<unknown>;
   /** Whether this node leads. */
   readonly leads?: (options: ConnectOptions) => Promise<boolean>;
   /** Makes this node the leader. */
@@ -74,9 +88,6 @@ export interface UserClient {
   /** Stops everything that the client itself has started. */
   close(): void;
 }
-
-/** Long, because creating a replicated table may take seconds. */
-export const SETUP_TIMEOUT_MS = 10_000;
 
 /** An error after which the operation certainly was not done. */
 export class DefiniteError extends Error {

@@ -1,0 +1,49 @@
+import { onlyReads, TXN } from '../../../../checker/history/steps.ts';
+import type { Completion, Invocation } from '../../../../workloads/workload.ts';
+import { UsageError } from '../../../base/errors.ts';
+import { within } from '../../../base/within.ts';
+import { errorText, isDefinite } from './client-error.ts';
+import { checkConnection } from './perform.ts';
+import { type Connection, NoConnectionError, type UserClient } from './user-client.ts';
+
+/**
+ * Opens a connection for operations such as `f`.
+ *
+ * @throws NoConnectionError if this fails, because then no operation was sent
+ * @throws UsageError if the client violates its contract
+ */
+export async function openConnection(
+  client: UserClient,
+  connect: () => Connection | Promise<Connection> | undefined,
+  { f }: Invocation,
+  timeoutMs: number,
+): Promise<Connection> {
+  const connecting = (async () => checkConnection(client, (await connect()) as Connection, f))();
+  try {
+    return await within(connecting, timeoutMs);
+  } catch (error) {
+    connecting.then(closeQuietly, () => {});
+    if (error instanceof UsageError) throw error;
+    throw isDefinite(error) ? error : new NoConnectionError(errorText(error));
+  }
+}
+
+/** Ignores errors, because they no longer affect the outcome of any operation. */
+export async function closeQuietly(connection: Connection): Promise<void> {
+  try {
+    await connection.close?.();
+  } catch {}
+}
+
+/**
+ * What an error of the user's client means for the history.
+ *
+ * @throws UsageError if it is one
+ */
+export function toFailure({ f, value }: Invocation, error: unknown): Completion {
+  if (error instanceof UsageError) throw error;
+  const isRead = f === TXN ? onlyReads(value) : f === 'read';
+  const type = isRead || isDefinite(error) ? 'fail' : 'info';
+  const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
+  return { type, value, error: errorText(error), ...(isRefused ? { isRefused } : {}) };
+}

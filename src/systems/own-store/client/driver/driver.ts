@@ -1,0 +1,59 @@
+import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
+import { within } from '../../../../base/within.ts';
+import { closeQuietly, openConnection } from '../attempt.ts';
+import { perform } from '../perform.ts';
+import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
+import { withNames } from './names.ts';
+
+export interface DriverOptions {
+  readonly client: UserClient;
+  /** Resolves when the nodes can be reached. */
+  readonly cluster: Promise<ClusterOptions>;
+  readonly connectMs: number;
+}
+
+/**
+ * What `connectCluster` returned. It is kept after an error, as in an application. It never has two
+ * operations at once: the late answer to one could be taken for the answer to the next, and two
+ * transactions could become one.
+ */
+export class Driver {
+  readonly #options: DriverOptions;
+  #connection: Connection | null = null;
+  /** The last operation, if the driver has not finished it. */
+  #unfinished: Promise<void> | null = null;
+  #isClosed = false;
+
+  constructor(options: DriverOptions) {
+    this.#options = options;
+  }
+
+  async perform(operation: Invocation, timeoutMs: number): Promise<Completion> {
+    const { client, connectMs } = this.#options;
+    const cluster = await this.#options.cluster;
+    if (this.#unfinished !== null) {
+      await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
+    }
+    const connect = () => withNames(cluster.nodes, () => client.connectCluster?.(cluster));
+    this.#connection ??= await openConnection(client, connect, operation, connectMs);
+    const connection = this.#connection;
+    if (this.#isClosed) this.#disconnect();
+    const outcome = withNames(cluster.nodes, () => perform(client, connection, operation));
+    const finish = () => {
+      if (this.#connection === connection) this.#unfinished = null;
+    };
+    this.#unfinished = outcome.then(finish, finish);
+    return await within(outcome, timeoutMs);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
+    if (this.#connection !== null) void closeQuietly(this.#connection);
+    this.#connection = null;
+    this.#unfinished = null;
+  }
+}
