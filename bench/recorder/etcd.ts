@@ -16,7 +16,7 @@ import { loadClient } from '../../src/systems/own-store/client/index.ts';
 import type { Connection } from '../../src/systems/own-store/client/user-client.ts';
 import { loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
-import { ALONE, IN_RUN, TIMEOUT_MS, waysOf } from './ways-of-client.ts';
+import { ALONE, connectTo, IN_RUN, TIMEOUT_MS, waysOf } from './ways-of-client.ts';
 
 const ELECTION_TIMEOUT_MS = 60_000;
 
@@ -60,9 +60,7 @@ export async function etcdWays(plan: EtcdPlan): Promise<EtcdWays> {
     const client = await loadClient(definition);
     const { addresses: nodes } = plain;
     const addresses = [...nodes, ...nodes];
-    await Promise.all(
-      nodes.map(async (node) => waitForLeader(await client.connect({ ...node, settings: {} }))),
-    );
+    await Promise.all(nodes.map(async (node) => waitForLeader(await connectTo(client, node))));
     const aim = { comparedWith: ALONE, goal: { share: 0.9 } };
     const ways = await waysOf({ client, addresses, operations, aim, folder });
     const sessions = addresses.map((_, i) => {

@@ -1,7 +1,7 @@
 import { Recorder } from '../../checker/index.ts';
 import type { NodeAddress } from '../../src/contract/client-factory.ts';
-import type { UserClient } from '../../src/systems/own-store/client/index.ts';
-import { ClientSession } from '../../src/systems/own-store/client/session.ts';
+import { ClientSession } from '../../src/systems/own-store/client/session/session.ts';
+import type { Connection, UserClient } from '../../src/systems/own-store/client/user-client.ts';
 import { load, loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 
@@ -21,11 +21,15 @@ export interface ClientPlan {
   readonly folder: string;
 }
 
+export async function connectTo(client: UserClient, address: NodeAddress): Promise<Connection> {
+  if (client.connect === undefined) throw new Error(`${client.name} has no connect`);
+  return await client.connect({ ...address, settings: {} });
+}
+
 /** Measures the same client alone, with the `Recorder` of the library, and as in a run. */
 export async function waysOf(plan: ClientPlan): Promise<Way[]> {
   const { client, addresses, operations, aim, folder } = plan;
-  const connect = (address: NodeAddress) => client.connect({ ...address, settings: {} });
-  const connections = await Promise.all(addresses.map(connect));
+  const connections = await Promise.all(addresses.map((address) => connectTo(client, address)));
   const sessions = addresses.map(
     (address) =>
       new ClientSession({

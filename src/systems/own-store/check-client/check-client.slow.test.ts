@@ -1,7 +1,7 @@
-import type { Server } from 'node:net';
+import { connect, type Server } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/history/event.ts';
-import type { Connection, ConnectOptions } from '../client/user-client.ts';
+import type { ClusterOptions, Connection, ConnectOptions } from '../client/user-client.ts';
 import { connectToStore, startStore } from '../testing/small-store.ts';
 import { checkClient } from './check-client.ts';
 
@@ -156,6 +156,26 @@ describe('the check of a client', () => {
     const [finding] = await check(() => ({ write: () => definite('read only') }));
     expect(finding?.problem).toBe('no node accepted a write. n1: read only');
   });
+});
+
+test('a driver that stays broken after an error is found', async () => {
+  const connectCluster = async ({ nodes: [first] }: ClusterOptions): Promise<Connection> => {
+    const socket = connect(first?.port ?? 0, '127.0.0.1').on('error', () => {});
+    const ask = (request: object) =>
+      new Promise<Json>((resolve, reject) => {
+        socket.once('data', (text) => resolve(JSON.parse(String(text))));
+        socket
+          .once('close', reject)
+          .write(`${JSON.stringify(request)}\n`, (error) => error && reject(error));
+      }).finally(() => socket.removeAllListeners('close').removeAllListeners('data'));
+    return {
+      transact: (steps: Json) => ask({ f: 'txn', steps }),
+    } as Partial<Connection> as Connection;
+  };
+  const cluster = { nodes: [{ ...node, advertised: 'n1:1' }], settings: {} };
+  const client = { name: 'client.js', connectCluster, close: () => {} };
+  const findings = await checkClient(client, [cluster], PATIENCE, true);
+  expect(findings.at(-1)?.problem).toContain('it has to connect again by itself');
 });
 
 describe('the check of transact', () => {

@@ -10,17 +10,18 @@ import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
-import { errorText } from '../client/client-error.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, suggestTimeout, waitForFirstWrite } from '../client/first-write.ts';
+import { errorText } from '../client/session/client-error.ts';
 import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
 import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
+import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
 import { NameCheck } from './check-names.ts';
-import { describeLogs } from './node-logs.ts';
+import { describeLogs, keepLogs } from './node-logs.ts';
 
 export type { ClientFinding };
 
@@ -88,8 +89,13 @@ export async function checkStore(
     }
     // The cluster saves the logs when it stops.
     await cluster.stop();
-    const problem = `${failure.problem}${describeLogs(nodesFolder, definition.nodes)}`;
+    const logs = `${describeLogs(nodesFolder, definition.nodes)}${keepLogs(nodesFolder)}`;
+    const problem = `${failure.problem}${logs}`;
     return [{ ...failure, problem }, judgeNames([failure.problem])].flat();
+  } catch (error) {
+    await cluster.stop();
+    if (error instanceof Error) error.message += keepLogs(nodesFolder);
+    throw error;
   } finally {
     names.stop();
     await cluster.stop();
@@ -145,21 +151,24 @@ async function checkRunningStore(
   const finishCatching = catchStrayErrors();
   try {
     const findings = (await knowsWrites(cluster, definition))
-      ? await checkOperations(store, toOptions(served))
-      : [{ name: 'the client connects (its own operations are not tried)', problem: null }];
+      ? await checkConnections(store, toOptions(served))
+      : [];
+    const own = await checkOperations(cluster, definition);
     const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
     const connect =
       mayInjectFaults && client.connect !== undefined
         ? await checkConnect(client, toOptions(served), cutOff, PATIENCE * timeouts.connectMs)
         : null;
-    return [...findings, connect, finishCatching(), leads, state].filter((each) => each !== null);
+    return [...findings, own, connect, finishCatching(), leads, state].filter(
+      (each) => each !== null,
+    );
   } finally {
     finishCatching();
   }
 }
 
 /** Checks each way in which the client connects. */
-async function checkOperations(
+async function checkConnections(
   { definition, client, settings }: RunningStore,
   nodes: readonly ConnectOptions[],
 ): Promise<readonly ClientFinding[]> {

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { visible } from '../../../../checker/history/visible.ts';
 
@@ -17,4 +18,13 @@ export function describeLogs(nodesFolder: string, nodes: readonly string[]): str
     return [`The end of ${name}'s log:`, ...shown];
   });
   return logs.map((line) => `\n${line}`).join('');
+}
+
+/** Copies the logs to a folder that stays. Returns a new line that names it, if there are any. */
+export function keepLogs(nodesFolder: string): string {
+  const logs = readdirSync(nodesFolder).filter((file) => file.endsWith('.log'));
+  if (logs.length === 0) return '';
+  const kept = mkdtempSync(join(tmpdir(), 'splitbrain-logs-'));
+  for (const file of logs) copyFileSync(join(nodesFolder, file), join(kept, file));
+  return `\nThe nodes' logs are in ${kept}.`;
 }

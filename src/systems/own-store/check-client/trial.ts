@@ -7,7 +7,7 @@ import type { Completion, Invocation, Session } from '../../../../workloads/work
 import type { NodeAddress, Timeouts } from '../../../contract/client-factory.ts';
 import { DriverHost } from '../client/driver/driver-host.ts';
 import { anyWrite } from '../client/first-write.ts';
-import { ClientSession } from '../client/session.ts';
+import { ClientSession } from '../client/session/session.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from '../client/user-client.ts';
 import { Wire, type WireState } from './wire.ts';
 

@@ -11,7 +11,7 @@ import { getPort, listNodesWithClients } from '../../../base/roles.ts';
 import type { Cluster, ClusterConfig } from '../../../contract/system.ts';
 import { waitForWrite } from '../../wait-for-write.ts';
 import type { StoreDefinition } from '../definition.ts';
-import { PROBE } from './perform.ts';
+import { PROBE } from './session/perform.ts';
 
 const POLL_MS = 100;
 

@@ -2,7 +2,7 @@ import { requireProcessGroups } from '../../../base/process-groups.ts';
 import type { Settings } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
-import { CommandClient } from './command-client.ts';
+import { CommandClient } from './command/command-client.ts';
 import { UserClientFactory } from './factory.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import { withKeyPrefix } from './key-prefix.ts';
-import { ClientSession } from './session.ts';
+import { ClientSession } from './session/session.ts';
 import type { Connection } from './user-client.ts';
 
 function start(connection: Partial<Connection>) {

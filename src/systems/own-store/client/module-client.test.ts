@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../../cli/testing/command.ts';
 import { loadModuleClient } from './module-client.ts';
+import type { Connection } from './user-client.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -24,7 +25,7 @@ describe('a client module', () => {
   test('gets the address and the settings', async () => {
     const text = 'export const connect = (options) => ({ read: async () => options });';
     const client = await load('good.js', text);
-    const connection = await client.connect(ADDRESS);
+    const connection = (await client.connect?.(ADDRESS)) as Connection;
     expect(await connection.read('x')).toEqual(ADDRESS);
     expect(client.leads).toBeUndefined();
   });
@@ -38,7 +39,7 @@ describe('a client module', () => {
 
   test('may be CommonJS', async () => {
     const client = await load('common.cjs', 'exports.connect = () => "connected";');
-    expect(client.connect(ADDRESS)).toBe('connected');
+    expect(client.connect?.(ADDRESS)).toBe('connected');
   });
 
   const mistakes: readonly [what: string, name: string, text: string, message: string][] = [

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
-import { errorText } from './client-error.ts';
+import { errorText } from './session/client-error.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from './user-client.ts';
 
 const POLL_MS = 200;

@@ -1,5 +1,5 @@
 import type { Session } from '../../../../../workloads/workload.ts';
-import { toFailure } from '../attempt.ts';
+import { toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
 import { Driver } from './driver.ts';
 import { openRelay, type Relay } from './relay.ts';

@@ -1,7 +1,7 @@
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
-import { closeQuietly, openConnection } from '../attempt.ts';
-import { perform } from '../perform.ts';
+import { closeQuietly, openConnection } from '../session/attempt.ts';
+import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
 import { withNames } from './names.ts';
 

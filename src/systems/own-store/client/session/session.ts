@@ -1,11 +1,11 @@
-import { TXN } from '../../../../checker/history/steps.ts';
-import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
-import { within } from '../../../base/within.ts';
-import type { NodeId } from '../../../contract/system.ts';
+import { TXN } from '../../../../../checker/history/steps.ts';
+import type { Completion, Invocation, Session } from '../../../../../workloads/workload.ts';
+import { within } from '../../../../base/within.ts';
+import type { NodeId } from '../../../../contract/system.ts';
+import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
 import { closeQuietly, openConnection, toFailure } from './attempt.ts';
 import { isDefinite } from './client-error.ts';
 import { perform } from './perform.ts';
-import type { Connection, ConnectOptions, UserClient } from './user-client.ts';
 
 /** Conflicts abort many transactions. Only so many in a row are a reason to leave a connection. */
 const MAX_ABORTS = 8;

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { Invocation } from '../../../../workloads/workload.ts';
-import { UsageError } from '../../../base/errors.ts';
-import { ClientSession } from './session.ts';
+import type { Invocation } from '../../../../../workloads/workload.ts';
+import { UsageError } from '../../../../base/errors.ts';
 import {
   type Connection,
   type ConnectOptions,
   DefiniteError,
   type UserClient,
-} from './user-client.ts';
+} from '../user-client.ts';
+import { ClientSession } from './session.ts';
 
 const READ = { f: 'read', key: 'x', value: null };
 const WRITE = { f: 'write', key: 'x', value: 5 };

@@ -1,9 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
-import { UsageError } from '../../../base/errors.ts';
-import { temporaryFolder } from '../../../cli/testing/command.ts';
-import { CommandClient } from './command-client.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { temporaryFolder } from '../../../../cli/testing/command.ts';
+import { deriveTimeouts } from '../../timeouts.ts';
+import type { ClusterOptions, Connection, ConnectOptions } from '../user-client.ts';
+import { CommandClient, type CommandOptions } from './command-client.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -12,7 +14,9 @@ afterAll(remove);
 const CLIENT = `
 const values = new Map([['port', process.env.SPLITBRAIN_PORT], ['pid', process.pid]]);
 values.set('reads', process.env.SPLITBRAIN_SET_READS);
-const answer = ({ type, key, value, from, to }) => {
+const answer = ({ type, key, value, from, to, nodes }) => {
+  if (type === 'connectCluster') return values.set('nodes', nodes) && { type: type + '_ok' };
+  if (type === 'lease') return { type: 'lease_ok', value: [key, value] };
   if (type === 'read' && key === 'slow') return null;
   if (type === 'leads') return { type: 'leads_ok', value: true };
   if (type === 'write' && typeof value === 'string') return { type: 'error', code: Number(value), text: 'no' };
@@ -38,14 +42,14 @@ afterEach(() => {
   for (const client of clients.splice(0)) client.close();
 });
 
-function start(command = 'node client.cjs') {
-  const client = new CommandClient({
-    command,
-    folder,
-    offers: ['leads'],
-  });
+function start(command = 'node client.cjs', offers: CommandOptions['offers'] = ['leads']) {
+  const client = new CommandClient({ command, folder, offers, timeouts: deriveTimeouts(1000) });
   clients.push(client);
-  return client;
+  type Connect<T> = (options: T) => Promise<Required<Connection>>;
+  return client as {
+    connect: Connect<ConnectOptions>;
+    connectCluster: Connect<ClusterOptions>;
+  } & CommandClient;
 }
 
 describe('a client command', () => {
@@ -58,6 +62,19 @@ describe('a client command', () => {
     expect(await connection.read('x')).toBe(3);
     expect(await connection.read('port')).toBe('7');
     expect(await connection.read('reads')).toBe('stale');
+  });
+
+  test('gets any other operation as a message of its own type', async () => {
+    const connection = await start().connect(ADDRESS);
+    expect(await connection.perform({ f: 'lease', key: 'x', value: 5 })).toEqual(['x', 5]);
+  });
+
+  test('that offers connectCluster gets all nodes, and is never asked to use only one', async () => {
+    const client = start('node client.cjs', ['connectCluster']);
+    const nodes = [{ name: 'db1', host: '127.0.0.1', port: 7, advertised: 'db1:6379' }];
+    const connection = await client.connectCluster({ nodes, settings: {} });
+    expect(await connection.read('nodes')).toEqual(nodes);
+    expect(client.connect).toBeUndefined();
   });
 
   test('returns false from a cas on a missing key, unless null was expected', async () => {

@@ -1,10 +1,14 @@
 import { inspect } from 'node:util';
-import type { Json } from '../../../../checker/history/event.ts';
-import { TXN } from '../../../../checker/history/steps.ts';
-import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
-import { type Completion, type Invocation, NOT_SUPPORTED } from '../../../../workloads/workload.ts';
-import { UsageError } from '../../../base/errors.ts';
-import { type Connection, DefiniteError, type UserClient } from './user-client.ts';
+import type { Json } from '../../../../../checker/history/event.ts';
+import { TXN } from '../../../../../checker/history/steps.ts';
+import { answeredSteps } from '../../../../../workloads/transactions/answer.ts';
+import {
+  type Completion,
+  type Invocation,
+  NOT_SUPPORTED,
+} from '../../../../../workloads/workload.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { type Connection, DefiniteError, type UserClient } from '../user-client.ts';
 
 /**
  * An operation for clients that may know nothing but the user's own operations. It connects, and

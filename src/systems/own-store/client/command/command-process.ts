@@ -1,8 +1,8 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { UsageError } from '../../../base/errors.ts';
-import { type Body, parseLine } from '../../maelstrom/messages.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { type Body, parseLine } from '../../../maelstrom/messages.ts';
 
 const STDERR_KEPT = 2000;
 

@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf } from '../../../../base/errors.ts';
 
 const MAX_LENGTH = 200;
 

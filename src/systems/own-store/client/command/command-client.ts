@@ -1,7 +1,7 @@
-import type { Json } from '../../../../checker/history/event.ts';
-import { within } from '../../../base/within.ts';
-import { toEnvironment } from '../../../containers/project/environment.ts';
-import type { Timeouts } from '../../../contract/client-factory.ts';
+import type { Json } from '../../../../../checker/history/event.ts';
+import { within } from '../../../../base/within.ts';
+import { toEnvironment } from '../../../../containers/project/environment.ts';
+import type { Timeouts } from '../../../../contract/client-factory.ts';
 import {
   type Body,
   isDefinite,
@@ -9,16 +9,16 @@ import {
   isMismatch,
   isMissingKey,
   nameError,
-} from '../../maelstrom/messages.ts';
-import type { OptionalMessage } from '../definition.ts';
-import { CommandProcess } from './command-process.ts';
+} from '../../../maelstrom/messages.ts';
+import type { OptionalMessage } from '../../definition.ts';
 import {
   type ClusterOptions,
   type Connection,
   type ConnectOptions,
   DefiniteError,
   type UserClient,
-} from './user-client.ts';
+} from '../user-client.ts';
+import { CommandProcess } from './command-process.ts';
 
 /** The same as Maelstrom's, because some languages start slowly. */
 const START_TIMEOUT_MS = 10_000;

@@ -1,10 +1,10 @@
-import { onlyReads, TXN } from '../../../../checker/history/steps.ts';
-import type { Completion, Invocation } from '../../../../workloads/workload.ts';
-import { UsageError } from '../../../base/errors.ts';
-import { within } from '../../../base/within.ts';
+import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
+import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { within } from '../../../../base/within.ts';
+import { type Connection, NoConnectionError, type UserClient } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
 import { checkConnection } from './perform.ts';
-import { type Connection, NoConnectionError, type UserClient } from './user-client.ts';
 
 /**
  * Opens a connection for operations such as `f`.

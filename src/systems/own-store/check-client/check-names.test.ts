@@ -1,0 +1,33 @@
+import { connect } from 'node:net';
+import { expect, test } from 'vitest';
+import type { UserClient } from '../client/user-client.ts';
+import { NameCheck } from './check-names.ts';
+
+/** Judges a client that tries these hosts. Its lookup never answers, so nothing is sent. */
+function judge(hosts: readonly string[], errors: readonly string[], client = {}) {
+  const check = new NameCheck(client as UserClient, ['db1', 'db2']);
+  for (const host of hosts) connect({ host, port: 7, lookup: () => {} }).destroy();
+  check.stop();
+  return check.judge(errors, ['given.test']);
+}
+
+test('a driver that tries the name of a node is told how to reach it', () => {
+  const finding = judge(['db2', 'db1.test', 'db2'], []);
+  expect(finding?.problem).toMatch(/^the driver tried db1.test:7, db2:7, .* connectCluster/);
+  expect(finding?.isWarning).toBeUndefined();
+});
+
+test('a command is recognized by its errors', () => {
+  const errors = [
+    'no node accepted a write. db1: dial tcp: lookup db2: no such host; db2: timeout',
+  ];
+  expect(judge([], errors, { connectCluster: () => {} })?.problem).toMatch(
+    /^the driver tried db2, .* map each node's 'advertised'/,
+  );
+  expect(judge([], ['no node accepted a write. db1: ENOTFOUND typo; db2: no'])).toBeNull();
+});
+
+test('other hosts get a warning, unless splitbrain gave them to the client', () => {
+  expect(judge(['other.test'], [])).toMatchObject({ isWarning: true });
+  expect(judge(['given.test', 'localhost'], [])).toBeNull();
+});

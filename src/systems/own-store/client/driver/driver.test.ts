@@ -1,0 +1,142 @@
+import { once } from 'node:events';
+import { type Server, Socket } from 'node:net';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { Random } from '../../../../base/random.ts';
+import { connectToStore, startStore } from '../../testing/small-store.ts';
+import { deriveTimeouts } from '../../timeouts.ts';
+import { UserClientFactory } from '../factory.ts';
+import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
+
+const READ = { f: 'read', key: 'x', value: null };
+const WRITE = { f: 'write', key: 'x', value: 5 };
+const NODES = ['db1', 'db2', 'db3'];
+const ROLES = { proxies: { nodes: [2], port: 6432 }, standbys: { nodes: [3], clients: false } };
+const WORKS = { read: async () => 5, write: async () => {} };
+
+let stores: readonly { readonly port: number; readonly server: Server }[];
+beforeAll(async () => {
+  stores = await Promise.all([startStore(), startStore()]);
+});
+afterAll(() => {
+  for (const { server } of stores) server.close();
+});
+
+let factory: UserClientFactory;
+afterEach(() => factory.close());
+
+function start(client: Partial<UserClient>, connect = '30s') {
+  const timeouts = deriveTimeouts(1000, { connect });
+  const store = { nodes: NODES, port: 5432, roles: ROLES, timeouts };
+  factory = new UserClientFactory({ name: 'client.js', close: () => {}, ...client }, {}, store);
+  const requests: string[] = [];
+  /** Each host reaches a store of its own, so that a test can tell whose links were used. */
+  const listAddresses = (host: number) =>
+    NODES.map((name) => ({ name, host: '127.0.0.1', port: stores[host]?.port ?? 0 }));
+  const open = ({ host = 0, timeoutMs = 30_000, ...pin }: Opening = {}) =>
+    factory.session(
+      listAddresses(host),
+      { ...pin, home: 1, timeoutMs, random: new Random(1) },
+      (node) => requests.push(`${host} to ${node}`),
+    );
+  return { open, requests, listAddresses };
+}
+
+interface Opening {
+  readonly host?: number;
+  readonly timeoutMs?: number;
+  readonly pinnedTo?: number;
+}
+
+const connectByName = (host: string, port: number) =>
+  connectToStore({ name: '', host, port, settings: {} });
+
+test('a driver reaches a node by its advertised name, through the links of its own host', async () => {
+  const { open, requests } = start({ connectCluster: () => connectByName('db2.test.svc', 6432) });
+  const [first, second] = [open(), open({ host: 1 })];
+  expect(await first.invoke(WRITE)).toEqual({ type: 'ok', value: 5 });
+  const reads = await Promise.all([first.invoke(READ), second.invoke(READ)]);
+  expect(reads.map(({ value }) => value)).toEqual([5, null]);
+  expect(requests.sort()).toEqual(['0 to 2', '0 to 2', '1 to 2']);
+});
+
+test('a name also works with port and host as arguments, from a timer, and in setup', async () => {
+  const dial = async () => {
+    const socket = new Socket();
+    await new Promise<void>((resolve) => setTimeout(() => socket.connect(5432, 'DB1', resolve)));
+    await once(socket.destroy(), 'close');
+  };
+  const setup = vi.fn(dial);
+  const { open, listAddresses } = start({ setup, connectCluster: () => dial().then(() => WORKS) });
+  await factory.setUpStore(listAddresses(0), new AbortController().signal);
+  expect(setup).toHaveBeenCalledOnce();
+  expect((await open().invoke(READ)).type).toBe('ok');
+});
+
+test('a driver that maps addresses itself gets those of all nodes with clients', async () => {
+  const advertised: string[] = [];
+  const connectCluster = ({ nodes, settings }: ClusterOptions) => {
+    advertised.push(...nodes.map((node) => node.advertised));
+    return connectToStore({ name: '', host: '', port: 0, ...nodes[0], settings });
+  };
+  const { open, requests } = start({ connectCluster });
+  expect((await open().invoke(WRITE)).type).toBe('ok');
+  expect(advertised).toEqual(['db1:5432', 'db2:6432']);
+  expect(requests).toEqual(['0 to 1']);
+});
+
+test('a driver is kept after an error, also for the next process', async () => {
+  const fails = () => Promise.reject(new Error('reset'));
+  const connectCluster = vi.fn(() => ({ read: fails, write: fails }));
+  const { open } = start({ connectCluster });
+  const session = open();
+  expect(await session.invoke(READ)).toEqual({ type: 'fail', value: null, error: 'reset' });
+  expect(await session.invoke(WRITE)).toEqual({ type: 'info', value: 5, error: 'reset' });
+  await open().invoke(READ);
+  expect(connectCluster).toHaveBeenCalledOnce();
+  await open().invoke(READ);
+  expect(connectCluster).toHaveBeenCalledTimes(2);
+});
+
+test('a driver gets no operation while it still works on one that timed out', async () => {
+  const calls: string[] = [];
+  let answer = () => {};
+  const connection: Connection = {
+    read: async () => calls.push('read'),
+    write: () => new Promise<void>((resolve) => (answer = resolve)).then(() => calls.push('late')),
+  };
+  const connectCluster = vi.fn(() => connection);
+  const { open } = start({ connectCluster });
+  expect(await open({ timeoutMs: 1 }).invoke(WRITE)).toMatchObject({ type: 'info' });
+  setTimeout(answer, 20);
+  expect((await open().invoke(READ)).type).toBe('ok');
+  expect(calls).toEqual(['late', 'read']);
+  expect(connectCluster).toHaveBeenCalledOnce();
+});
+
+test('a driver that never finishes an operation is replaced', async () => {
+  const close = vi.fn();
+  const connectCluster = vi.fn(() => ({ ...WORKS, write: () => new Promise(() => {}), close }));
+  const { open } = start({ connectCluster }, '10ms');
+  await open({ timeoutMs: 1 }).invoke(WRITE);
+  expect((await open().invoke(READ)).type).toBe('ok');
+  expect(close).toHaveBeenCalledOnce();
+  expect(connectCluster).toHaveBeenCalledTimes(2);
+});
+
+test('a process that must use one node does so if it can, and only then names it', async () => {
+  const both = start({ connect: () => WORKS, connectCluster: () => WORKS });
+  expect((await both.open({ pinnedTo: 2 }).invoke(READ)).node).toBe(2);
+  expect((await both.open().invoke(READ)).node).toBeUndefined();
+  await factory.close();
+  const { open } = start({ connectCluster: () => WORKS });
+  expect(await open({ pinnedTo: 2 }).invoke(READ)).toEqual({ type: 'ok', value: 5 });
+});
+
+test('a client for one node skips nodes without clients, and has its own time to connect', async () => {
+  const slow = () => new Promise((resolve) => setTimeout(resolve, 20));
+  const write = () => Promise.reject(new Error('no'));
+  const { open, requests } = start({ connect: () => slow().then(() => ({ ...WORKS, write })) });
+  const session = open({ timeoutMs: 1 });
+  for (let i = 0; i < 3; i++) expect((await session.invoke(WRITE)).error).toBe('no');
+  expect(requests).toEqual(['0 to 1', '0 to 2', '0 to 1']);
+});
