@@ -67,10 +67,10 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
   const findings = await checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));
   if (json) printJson(findings);
   else {
-    for (const { name, problem, isWarning } of findings) {
+    for (const { name, problem, isWarning, detail } of findings) {
       const word = problem === null ? 'ok' : isWarning ? 'warning' : 'FAILED';
       print(`${word.padEnd(7)} ${name}`);
-      if (problem !== null) print(`        ${problem}`);
+      if (problem ?? detail) print(`        ${problem ?? detail}`);
     }
   }
   return findings.every(({ problem, isWarning }) => problem === null || isWarning);

@@ -190,6 +190,8 @@ export interface ClusterConfig {
    * Whether the run may have power cuts. If so, the cluster must track what each disk has synced.
    */
   readonly powerCuts: boolean;
+  /** The kinds of fault that the run may inject. Default: none that need preparation. */
+  readonly faults?: readonly string[];
   /**
    * An existing folder for the nodes' logs and traces: `<folder>/<node>.log` and `<node>.jsonl`.
    * Copies of what nodes had on their disks are `<node>-<name>.tar.gz`. The run keeps them only if
@@ -234,6 +236,8 @@ export interface System {
    * listed twice is drawn twice as often. Only with the ability `hold-type`.
    */
   readonly messageTypes?: readonly string[];
+  /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */
+  readonly obstacles?: Readonly<Record<string, string>>;
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** Why it is taken for a Raft, as a phrase for the user. Only with the evidence `raft`. */

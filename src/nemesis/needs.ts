@@ -38,12 +38,17 @@ export function possibleFaultsText(system: SystemTraits): string {
   return `${certain.join(', ')}, and perhaps ${uncertain.join(', ')} (a run finds out when the nodes have started)`;
 }
 
+/** Why a system lacks a kind of fault, as the end of a sentence. Empty if no reason is known. */
+export function describeObstacle({ obstacles }: SystemTraits, kind: FaultKind): string {
+  return obstacles?.[kind] === undefined ? '' : `, because ${obstacles[kind]}`;
+}
+
 /** Why a system does not support a fault, in a sentence with the fix; null if it does. */
 export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
   const where = `${name} ${RUNTIME_PHRASES[cluster]}`;
   if (!possibleFaults(system).includes(fault.kind)) {
-    return `does not work with ${where}. These faults do: ${possibleFaultsText(system)}.`;
+    return `does not work with ${where}${describeObstacle(system, fault.kind)}. These faults do: ${possibleFaultsText(system)}.`;
   }
   const variant = getFaultType(fault).variantOf?.(fault);
   if (variant !== undefined && !abilities.has(variant.ability)) {

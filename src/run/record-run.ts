@@ -55,6 +55,7 @@ export function clusterOptionsOf(
     workload,
     settings,
     clockProfiles: clockProfiles(scenario, nodes),
+    faults: listFaultKinds(scenario),
     powerCuts: listFaultKinds(scenario).includes('power-cut'),
   };
 }

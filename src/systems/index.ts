@@ -16,7 +16,8 @@ export function findBundledStore(config: {
   readonly system: { readonly name: string; readonly evidence: readonly Evidence[] };
 }): System | null {
   const { cluster, system } = config;
-  if (cluster === 'processes' || !system.evidence.includes('traces')) return null;
+  if ((cluster !== 'sim' && cluster !== 'docker') || !system.evidence.includes('traces'))
+    return null;
   const store = bundledSystem(cluster);
   return store.name === system.name ? store : null;
 }

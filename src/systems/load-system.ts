@@ -4,8 +4,8 @@ import { definitionFile } from './definition-file.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
 
 /**
- * The store that a `splitbrain.yaml` describes: a compose project, or a program that runs as a
- * node.
+ * The store that a `splitbrain.yaml` describes: a compose project, pods on Kubernetes, or a
+ * program that runs as a node.
  *
  * @param path the folder of the file, or the file itself
  * @param workload the only one that the nodes of a program know. Default: a key-value store's
@@ -13,9 +13,13 @@ import type { ClientFinding } from './own-store/check-client/check-client.ts';
  */
 export async function loadSystem(path: string, workload?: string): Promise<System> {
   const file = definitionFile(path);
-  if (isProgram(file)) {
+  if (hasKey(file, 'node')) {
     const { loadProgramFrom } = await import('./maelstrom/index.ts');
     return await loadProgramFrom(file, workload);
+  }
+  if (hasKey(file, 'kubernetes')) {
+    const { loadKubernetesSystem } = await import('./kubernetes/index.ts');
+    return await loadKubernetesSystem(file);
   }
   const { loadComposeSystem } = await import('./compose/index.ts');
   return await loadComposeSystem(file);
@@ -36,15 +40,19 @@ export async function checkSystem(
   onDelay: (reason: string) => void,
 ): Promise<readonly ClientFinding[]> {
   const file = definitionFile(path);
-  if (isProgram(file)) {
+  if (hasKey(file, 'node')) {
     const { checkProgram, readProgramDefinition } = await import('./maelstrom/index.ts');
     return await checkProgram(readProgramDefinition(file), settings, onCluster);
+  }
+  if (hasKey(file, 'kubernetes')) {
+    const { checkKubernetesSystem } = await import('./kubernetes/check-system.ts');
+    return await checkKubernetesSystem(file, { settings, onCluster, onDelay });
   }
   const { checkComposeSystem } = await import('./compose/index.ts');
   return await checkComposeSystem(file, { settings, onCluster, onDelay });
 }
 
-function isProgram(file: string): boolean {
+function hasKey(file: string, key: string): boolean {
   const content = new YamlFile(file).text;
-  return typeof content === 'object' && content !== null && 'node' in content;
+  return typeof content === 'object' && content !== null && key in content;
 }

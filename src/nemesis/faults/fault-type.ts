@@ -140,6 +140,7 @@ export type SystemTraits = Pick<
   | 'abilities'
   | 'evidence'
   | 'uncertainAbilities'
+  | 'obstacles'
   | 'abilitiesOnRequest'
   | 'messageTypes'
 >;

@@ -13,7 +13,12 @@ import { clientHostOf, type Settings, type System } from '../../contract/system.
 import { drawScenario } from '../../nemesis/draw/draw.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
-import { drawableFaults, possibleFaults, possibleFaultsText } from '../../nemesis/needs.ts';
+import {
+  describeObstacle,
+  drawableFaults,
+  possibleFaults,
+  possibleFaultsText,
+} from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
@@ -255,7 +260,7 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
   const impossible = kinds.find((kind) => !possible.includes(kind));
   if (impossible === undefined) return;
   throw new UsageError(
-    `--faults: ${system.name} does not support '${impossible}'. It supports ${possibleFaultsText(system)}.`,
+    `--faults: ${system.name} does not support '${impossible}'${describeObstacle(system, impossible)}. It supports ${possibleFaultsText(system)}.`,
   );
 }
 

@@ -25,6 +25,8 @@ export interface ClientFinding {
   readonly problem: string | null;
   /** Whether the problem may come from the store, so that the client may be correct. */
   readonly isWarning?: boolean;
+  /** What else the user should know if the check passed. */
+  readonly detail?: string;
 }
 
 /**

@@ -1,0 +1,84 @@
+/** The properties of pods and StatefulSets that splitbrain reads. */
+
+export interface Container {
+  readonly name: string;
+  readonly image: string;
+  readonly command?: readonly string[];
+  readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[];
+  readonly readinessProbe?: object;
+  readonly volumeMounts?: readonly { readonly name: string }[];
+}
+
+interface ContainerState {
+  readonly running?: object;
+  readonly waiting?: { readonly reason?: string; readonly message?: string };
+  readonly terminated?: {
+    readonly exitCode: number;
+    readonly reason?: string;
+    readonly message?: string;
+  };
+}
+
+export interface ContainerStatus {
+  readonly name: string;
+  /** Such as `containerd://3f2a…`. Changes each time the container starts. */
+  readonly containerID?: string;
+  readonly imageID?: string;
+  readonly state?: ContainerState;
+  readonly lastState?: ContainerState;
+}
+
+export interface PodSpec {
+  readonly containers: readonly Container[];
+  readonly ephemeralContainers?: readonly Container[];
+  readonly volumes?: readonly { readonly name: string; readonly persistentVolumeClaim?: object }[];
+  readonly hostNetwork?: boolean;
+  readonly shareProcessNamespace?: boolean;
+}
+
+export interface Pod {
+  readonly metadata: {
+    readonly name: string;
+    readonly uid: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly ownerReferences?: readonly { readonly kind: string; readonly name: string }[];
+    readonly deletionTimestamp?: string;
+  };
+  readonly spec: PodSpec;
+  readonly status: {
+    readonly phase?: string;
+    readonly podIPs?: readonly { readonly ip: string }[];
+    readonly containerStatuses?: readonly ContainerStatus[];
+    readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
+  };
+}
+
+export interface StatefulSet {
+  readonly spec: {
+    readonly replicas: number;
+    readonly ordinals?: { readonly start?: number };
+    readonly podManagementPolicy?: string;
+    readonly template: { readonly spec: PodSpec };
+  };
+  readonly status?: { readonly updateRevision?: string };
+}
+
+/** The container that declares the port, or else the first one. */
+export function findStoreContainer({ containers }: PodSpec, port: number | null): Container {
+  const declares = ({ ports = [] }: Container) => ports.some((each) => each.containerPort === port);
+  const container = containers.find(declares) ?? containers[0];
+  if (container === undefined) throw new Error('a pod without containers');
+  return container;
+}
+
+/** Undefined until the kubelet has reported it. */
+export function findStoreStatus(pod: Pod, port: number | null): ContainerStatus | undefined {
+  const { name } = findStoreContainer(pod.spec, port);
+  return pod.status.containerStatuses?.find((status) => status.name === name);
+}
+
+/** Empty once the pod has ended, because its address may then belong to another one. */
+export function listAddresses({ status }: Pod): readonly string[] {
+  const hasEnded = status.phase === 'Failed' || status.phase === 'Succeeded';
+  return hasEnded ? [] : (status.podIPs ?? []).map(({ ip }) => ip);
+}

@@ -1,0 +1,120 @@
+import { UsageError } from '../../base/errors.ts';
+import { addAgent, ignoreConflict } from '../../kubernetes/agent/agent-container.ts';
+import { IDLE_S, LEASE_S } from '../../kubernetes/agent/scripts.ts';
+import { Kubectl } from '../../kubernetes/api/kubectl.ts';
+import type { Pod } from '../../kubernetes/api/resources.ts';
+import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
+import {
+  describeMissingRights,
+  findObstacles,
+  findPods,
+  listMissingRights,
+  POD_FAULTS,
+  type PodFault,
+  requireLabel,
+} from '../../kubernetes/survey.ts';
+import type { ClientFinding } from '../own-store/check-client/check-client.ts';
+import { checkStore, type StoreCheck } from '../own-store/check-client/check-system.ts';
+import { withKeyPrefix } from '../own-store/client/index.ts';
+import { drawKeyPrefix, loadKubernetesClient } from './index.ts';
+import { type KubernetesDefinition, readKubernetesDefinition } from './read-definition.ts';
+
+/**
+ * Lists what runs would do to the pods and which rights they lack, and checks the client. It injects
+ * no fault, and changes no pod.
+ *
+ * @throws UsageError if the file is wrong, or names a pod that does not exist
+ */
+export async function checkKubernetesSystem(
+  file: string,
+  check: StoreCheck,
+): Promise<readonly ClientFinding[]> {
+  const definition = readKubernetesDefinition(file);
+  const client = withKeyPrefix(await loadKubernetesClient(definition), drawKeyPrefix());
+  const kubectl = new Kubectl(definition.kubernetes);
+  const rights = await checkRights(kubectl, definition);
+  if (rights.problem !== null && !rights.isWarning) return [rights];
+  const label = {
+    name: `the namespace ${kubectl.namespace} in the context ${kubectl.context} allows tests`,
+    problem: await findRefusal(requireLabel(kubectl)),
+  };
+  const pods = await findPods(kubectl, definition.nodes);
+  const agent = rights.problem === null ? [await checkAgent(kubectl, definition, pods)] : [];
+  const findings = [rights, label, ...agent, ...(await checkFaults(kubectl, definition, pods))];
+  if (label.problem !== null) return findings;
+  const ofClient = await checkStore(definition, client, check, {
+    makeCluster: (config, clients) => new KubernetesCluster(config, definition, clients),
+    mayInjectFaults: false,
+  });
+  return [...findings, ...ofClient];
+}
+
+/** It is only a warning if runs without faults are possible. */
+async function checkRights(
+  kubectl: Kubectl,
+  definition: KubernetesDefinition,
+): Promise<ClientFinding> {
+  const name = 'you have the rights that runs need';
+  const missing = await listMissingRights(kubectl, definition, POD_FAULTS);
+  if (missing.length === 0) return { name, problem: null };
+  const problem = describeMissingRights(kubectl, missing);
+  if ((await listMissingRights(kubectl, definition, [])).length > 0) return { name, problem };
+  return {
+    name,
+    problem: `${problem} Runs with --faults none need none of them.`,
+    isWarning: true,
+  };
+}
+
+async function checkAgent(
+  kubectl: Kubectl,
+  { kubernetes }: KubernetesDefinition,
+  pods: readonly Pod[],
+): Promise<ClientFinding> {
+  const tryAdding = (pod: Pod) =>
+    addAgent(kubectl, pod, kubernetes.image, { isDryRun: true }).catch(ignoreConflict);
+  return {
+    name: `runs with faults add an agent to ${pods.map(({ metadata }) => metadata.name).join(', ')}`,
+    problem: await findRefusal(Promise.all(pods.map(tryAdding))),
+    isWarning: true,
+    detail:
+      `It is an ephemeral container from ${kubernetes.image} with NET_ADMIN and KILL, and exits ${IDLE_S} s after the last run. ` +
+      `If splitbrain dies, faults end within ${LEASE_S} s.`,
+  };
+}
+
+async function checkFaults(
+  kubectl: Kubectl,
+  definition: KubernetesDefinition,
+  pods: readonly Pod[],
+): Promise<readonly ClientFinding[]> {
+  const obstacles = await findObstacles(kubectl, definition, pods);
+  const ending = pods.every(({ spec }) => spec.shareProcessNamespace)
+    ? 'The store is frozen until it is killed.'
+    : 'Without shareProcessNamespace, the store runs until then, and gets SIGTERM before it is killed.';
+  const plans: Readonly<Record<PodFault, readonly [name: string, detail?: string]>> = {
+    partition: ['partition drops packets between these pods, and no others'],
+    crash: [
+      'crash cuts a pod off, and deletes it when the fault ends',
+      `${ending} Its PersistentVolumeClaims stay.`,
+    ],
+    pause: ["pause stops the store's processes with SIGSTOP"],
+  };
+  return POD_FAULTS.map((kind) => {
+    const [name, detail] = plans[kind];
+    const obstacle = obstacles[kind];
+    if (obstacle === undefined) return { name, problem: null, ...(detail && { detail }) };
+    return { name: `${kind} does not work`, problem: `${obstacle}.`, isWarning: true };
+  });
+}
+
+/** The message of a UsageError; null if there was no error. */
+function findRefusal(attempt: Promise<unknown>): Promise<string | null> {
+  return attempt.then(
+    () => null,
+    (error: unknown) => {
+      if (error instanceof UsageError) return error.message;
+      throw error;
+    },
+  );
+}

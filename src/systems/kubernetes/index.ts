@@ -1,0 +1,109 @@
+import { randomBytes } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { requireProcessGroups } from '../../base/process-groups.ts';
+import { getPort } from '../../base/roles.ts';
+import type { Ability, ClusterConfig, System } from '../../contract/system.ts';
+import { Kubectl } from '../../kubernetes/api/kubectl.ts';
+import { findStoreContainer, findStoreStatus, type Pod } from '../../kubernetes/api/resources.ts';
+import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
+import { findObstacles, findPods, POD_FAULTS, type PodFault } from '../../kubernetes/survey.ts';
+import { requireFirstWrite } from '../own-store/client/first-write.ts';
+import {
+  loadClient,
+  makeClientFactory,
+  type UserClient,
+  withKeyPrefix,
+} from '../own-store/client/index.ts';
+import { describeStore, saveRaftEvents } from '../own-store/system.ts';
+import { type KubernetesDefinition, readKubernetesDefinition } from './read-definition.ts';
+
+const ABILITIES: Readonly<Record<PodFault, Ability>> = {
+  partition: 'block',
+  crash: 'crash',
+  pause: 'pause',
+};
+
+/**
+ * A user's store that already runs on Kubernetes. Its pods decide which faults it supports.
+ *
+ * @throws UsageError if the file is wrong, or names a pod that does not exist
+ * @throws HarnessError if the cluster cannot be reached
+ */
+export async function loadKubernetesSystem(file: string): Promise<System> {
+  const definition = readKubernetesDefinition(file);
+  const client = await loadKubernetesClient(definition);
+  const kubectl = new Kubectl(definition.kubernetes);
+  const pods = await findPods(kubectl, definition.nodes);
+  const obstacles = await findObstacles(kubectl, definition, pods);
+  const possible = POD_FAULTS.filter((kind) => obstacles[kind] === undefined);
+  const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
+  return {
+    ...(await describeStore(definition, client, { abilities, evidence: new Set() })),
+    cluster: 'kubernetes',
+    obstacles,
+    remarks: Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
+    version: async () => describeImages(definition, pods),
+    makeCluster: (config) => new WritableCluster(config, definition, client),
+  };
+}
+
+/** The user's client, without changes of the members: these would not end by themselves. */
+export async function loadKubernetesClient(definition: KubernetesDefinition): Promise<UserClient> {
+  requireProcessGroups('kubectl port-forward', 'in a pod of the cluster');
+  const client = await loadClient(definition);
+  return Object.assign(client, { addMember: undefined, removeMember: undefined });
+}
+
+/** No other run has the same one, so old data is neither overwritten nor read. */
+export function drawKeyPrefix(): string {
+  return `splitbrain-${randomBytes(5).toString('hex')}-`;
+}
+
+/** A cluster whose `start` also waits until the user's client can write to it. */
+class WritableCluster extends KubernetesCluster {
+  readonly #config: ClusterConfig;
+  readonly #definition: KubernetesDefinition;
+  readonly #client: UserClient;
+  readonly #keyPrefix: string;
+  #hasSavedEvents = false;
+
+  constructor(config: ClusterConfig, definition: KubernetesDefinition, client: UserClient) {
+    const keyPrefix = drawKeyPrefix();
+    super(
+      config,
+      definition,
+      makeClientFactory(definition, withKeyPrefix(client, keyPrefix), config.settings),
+    );
+    this.#config = config;
+    this.#definition = definition;
+    this.#client = client;
+    this.#keyPrefix = keyPrefix;
+  }
+
+  override async start(): Promise<void> {
+    const { context, namespace } = this.#definition.kubernetes;
+    const record = JSON.stringify({ context, namespace, keyPrefix: this.#keyPrefix }, null, 2);
+    writeFileSync(join(this.#config.nodesFolder, 'kubernetes.json'), `${record}\n`);
+    await super.start();
+    await requireFirstWrite(this, this.#definition, this.#config);
+  }
+
+  /** Also saves the events of Raft that the client finds in the nodes' logs. */
+  override async stop(): Promise<void> {
+    await super.stop();
+    if (this.#hasSavedEvents) return;
+    this.#hasSavedEvents = true;
+    saveRaftEvents(this.#client, this.#definition.nodes, this.#config.nodesFolder);
+  }
+}
+
+/** The images that the store's containers run, with the start of their digests. */
+function describeImages(definition: KubernetesDefinition, pods: readonly Pod[]): string {
+  const images = pods.map((pod, i) => {
+    const port = getPort(definition, i + 1);
+    const digest = findStoreStatus(pod, port)?.imageID?.match(/sha256:(\w{12})/)?.[1];
+    return `${findStoreContainer(pod.spec, port).image} (${digest ?? 'not running'})`;
+  });
+  return [...new Set(images)].join(', ');
+}

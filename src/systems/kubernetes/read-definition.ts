@@ -1,0 +1,54 @@
+import { z } from 'zod';
+import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { KubernetesStore } from '../../kubernetes/kubernetes-store.ts';
+import { problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
+import type { StoreDefinition } from '../own-store/definition.ts';
+import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
+
+/** A checked `splitbrain.yaml` of a store on Kubernetes. */
+export type KubernetesDefinition = StoreDefinition & KubernetesStore;
+
+/** Describes the value of each key, as the end of the sentence "expected …". */
+const EXPECTED = {
+  kubernetes: 'the keys context, namespace and image',
+  context: "the name of a context from 'kubectl config get-contexts'",
+  namespace: 'the name of the namespace in which the pods run',
+  image: 'an image that has sh and nft',
+  connect: 'forward or direct',
+} as const;
+
+/** Whether a text can name a namespace, a pod or a StatefulSet. Such names are safe in a URL. */
+export function isResourceName(text: string): boolean {
+  return /^[a-z\d]([a-z\d.-]*[a-z\d])?$/.test(text);
+}
+
+const { name, ...sharedFields } = SHARED_FIELDS;
+
+const file = z.strictObject({
+  name,
+  kubernetes: z.strictObject(
+    {
+      context: textField(EXPECTED.context),
+      namespace: textField(EXPECTED.namespace, isResourceName),
+      image: textField(EXPECTED.image),
+      connect: z.enum(['forward', 'direct'], EXPECTED.connect).default('forward'),
+    },
+    EXPECTED.kubernetes,
+  ),
+  ...STORE_FIELDS,
+  ...sharedFields,
+});
+
+/** @throws UsageError that names the file, the line and the fix */
+export function readKubernetesDefinition(path: string): KubernetesDefinition {
+  const yaml = new YamlFile(path);
+  const parsed = file.safeParse(yaml.text, { reportInput: true });
+  if (!parsed.success) throw problemIn(yaml, parsed.error, Object.keys(file.shape));
+  const { kubernetes, nodes } = parsed.data;
+  const wrong = nodes.findIndex((node) => !isResourceName(node));
+  if (wrong >= 0) {
+    const problem = `expected the name of a pod, such as etcd-0, got '${nodes[wrong]}'`;
+    throw yaml.error(['nodes', wrong], `nodes: ${problem}`);
+  }
+  return { ...defineStore(yaml, parsed.data), kubernetes };
+}
