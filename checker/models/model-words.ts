@@ -1,8 +1,10 @@
+import type { Operation } from '../history/operation.ts';
 import type { Paired } from '../history/paired.ts';
 import { partOf } from '../history/visible.ts';
 import { modelOf } from './index.ts';
 import { interpret } from './interpret.ts';
 import { type Model, REFUSED } from './model.ts';
+import { wordViolation } from './wording.ts';
 
 const MAX_LENGTH = 300;
 
@@ -43,6 +45,30 @@ export function collectModelWords(
       return [id, { text, state: states.get(id) }];
     }),
   );
+}
+
+/** The same model, which explains a violation with its `describeOperation` if nothing better is known. */
+export function explainWithOwnWords(model: Model): Model {
+  const { describeOperation } = model;
+  if (describeOperation === undefined) return model;
+  const quote = (operation: Operation) =>
+    `'${callSafely(() => describeOperation(operation))}' by process ${operation.process}`;
+  return {
+    ...model,
+    explain: (violation) => {
+      const own = model.explain?.(violation) ?? null;
+      if (own !== null) return own;
+      const { operations, violatingOperation: wrong } = violation;
+      const before = operations
+        .filter(({ outcome, returnAt }) => outcome === 'ok' && returnAt < wrong.callAt)
+        .sort((a, b) => a.returnAt - b.returnAt)
+        .at(-1);
+      const say = wordViolation(violation, 'the object', before ?? wrong);
+      const text = `no order of the operations on ${say.where} explains ${quote(wrong)} ${say.when(wrong)}`;
+      if (before === undefined) return text;
+      return `${text}. The last answer before its call was ${quote(before)}, at ${say.at(before.returnAt)}`;
+    },
+  };
 }
 
 /** A mistake in the wording must not cost the user the page. */

@@ -30,6 +30,7 @@ import { endlessOutage, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import {
   acknowledgedAlone,
+  explainCutOffRead,
   findStaleRead,
   leadersBefore,
   withAnswers,
@@ -87,7 +88,14 @@ export function conclude(records: RunRecords): VerdictFile {
   const ofClients = isOrder
     ? adviceOnOrder(contradicting, reads, config.system.nodeNames)
     : adviceFor(history, contradicting, reads, { nodeNames: config.system.nodeNames });
-  const clientAdvice = alone === null ? ofClients : ACKNOWLEDGED_ALONE;
+  const { nodeNames } = config.system;
+  const look = isOrder
+    ? null
+    : explainCutOffRead(history, contradicting, { faults, reads, nodeNames });
+  const clientAdvice =
+    alone === null
+      ? ofClients && { ...ofClients, ...(look !== null && { look }) }
+      : ACKNOWLEDGED_ALONE;
   const advice = traces.advice ?? (knowsWrites ? clientAdvice : null);
   const facts = {
     wrongAnswers: [

@@ -1,6 +1,7 @@
 import { valueText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
+import { nodeName } from '../../base/network.ts';
 import type { WrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { findMissedWrite } from '../findings/advice.ts';
@@ -20,19 +21,55 @@ export function acknowledgedAlone(
   reads: readonly string[],
   untilNs = 0,
 ): HistoryEvent | null {
-  const isCutOff = (node: number, fromNs: number, toNs: number) =>
-    faults.some(
-      ({ withoutMajority = [], startNs, endNs }) =>
-        withoutMajority.includes(node) &&
-        startNs !== null &&
-        startNs < fromNs &&
-        toNs < (endNs ?? Number.POSITIVE_INFINITY),
-    );
   for (const { call, answer } of pairEvents(history.filter(({ time = 0 }) => time <= untilNs))) {
     if (answer?.type !== 'ok' || answer.node === undefined || reads.includes(answer.f)) continue;
-    if (isCutOff(answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
+    if (isCutOff(faults, answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
   }
   return null;
+}
+
+/** Whether one fault kept a node from reaching a majority for all of this time. */
+function isCutOff(
+  faults: readonly FaultRecord[],
+  node: number,
+  fromNs: number,
+  toNs: number,
+): boolean {
+  return faults.some(
+    ({ withoutMajority = [], startNs, endNs }) =>
+      withoutMajority.includes(node) &&
+      startNs !== null &&
+      startNs < fromNs &&
+      toNs < (endNs ?? Number.POSITIVE_INFINITY),
+  );
+}
+
+/**
+ * Where to look if the node of a stale read was cut off ever since the others took the write that it
+ * missed. That explains the answer, so nothing suggests that the write is lost. Null otherwise.
+ *
+ * @param answers those that contradict each other. The last one is wrong
+ */
+export function explainCutOffRead(
+  history: readonly HistoryEvent[],
+  answers: readonly HistoryEvent[],
+  { faults, reads, nodeNames }: CutOffContext,
+): string | null {
+  const [wrong, write] = [answers.at(-1), findMissedWrite(answers, reads)];
+  if (wrong?.node === undefined || write?.node === undefined || write.node === wrong.node)
+    return null;
+  const call = history.findLast(
+    ({ process, index }) => process === write.process && index < write.index,
+  );
+  if (!isCutOff(faults, wrong.node, call?.time ?? 0, wrong.time ?? 0)) return null;
+  const [reader, writer] = [wrong.node, write.node].map((node) => nodeName(node, nodeNames));
+  return `${reader} was cut off from a majority from before ${writer} took the write until it answered the read. So ${reader} probably answered from an old copy. How does a node make sure that it still leads, and has applied everything, before it answers?`;
+}
+
+interface CutOffContext {
+  readonly faults: readonly FaultRecord[];
+  readonly reads: readonly string[];
+  readonly nodeNames: readonly string[] | undefined;
 }
 
 /** More answers would hide what matters. */

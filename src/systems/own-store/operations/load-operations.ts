@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { explainWithOwnWords } from '../../../../checker/models/model-words.ts';
 import { loadModel } from '../../../../checker/workers/load-model.ts';
 import { findWorkload } from '../../../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../../../workloads/own/own-operations.ts';
@@ -40,7 +41,7 @@ export async function loadOperations(path: string): Promise<OwnOperations> {
   }
   const source = await joinModules(path, file);
   const digest = createHash('sha256').update(source).digest('hex');
-  const own = { file, model, read, generate, source, digest };
+  const own = { file, model: explainWithOwnWords(model), read, generate, source, digest };
   const generator = findWorkload(OWN_WORKLOAD, own).generator(new Random(1), {
     keys: TRIAL_OPERATIONS,
   });

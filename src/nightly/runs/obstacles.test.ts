@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import type { RunResult } from '../records.ts';
+import { VALID } from '../testing/nights.ts';
+import { Obstacles } from './obstacles.ts';
+
+const ERROR: RunResult = { ...VALID, verdict: 'error', summary: 'no port.\nlog', run: 'seed1' };
+const MISTAKE: RunResult = { ...ERROR, obstacle: 'mistake' };
+const NO_START: RunResult = { ...ERROR, obstacle: 'failed start' };
+
+it.each<[string, RunResult[], number]>([
+  ['at the first mistake', [MISTAKE], 0],
+  ['at the second mistake in a row, if the claim has worked', [VALID, MISTAKE, MISTAKE], 2],
+  ['at the second failed start in a row', [NO_START, VALID, NO_START, NO_START], 3],
+  ['at no other error', [ERROR, ERROR, ERROR], -1],
+])('a night stops %s', (_, results, last) => {
+  const obstacles = new Obstacles('night');
+  expect(results.findIndex((result) => obstacles.note('a', result) !== null)).toBe(last);
+});
+
+it('a night that stops names the claim, the error and the logs', () => {
+  expect(new Obstacles('night').note('a', MISTAKE)).toMatch(
+    /'a' would end alike: no port\. The nodes' logs are in night.seed1.nodes\. Fix this/,
+  );
+});
