@@ -6,6 +6,8 @@ import { Restarts } from './restarts.ts';
 /** What one start of the node `a` leads to. Times are in ms since that start. */
 interface Start extends Partial<Exit> {
   readonly servesAt?: number;
+  /** Whether it only opens its port. */
+  readonly isSilent?: boolean;
   readonly exitsAt?: number;
 }
 
@@ -54,7 +56,7 @@ async function outcomeOf(
     ...{ clock, restartMs, firstStartMs: 5000, restarting: new Set(hasPolicy ? ['a'] : []) },
     services: new Map([1, 2].map((node) => [node, node === 1 ? 'a' : 'b'])),
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
-    ask: async () => ({ isServing, isAnswering: isServing }),
+    ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
     hasLinkFaults: () => isCutOff && !isHealed,
     describeLog: async () => 'The end of its log:\nbad epoch',
     fail: (error) => failures.push(error),
@@ -72,6 +74,10 @@ describe('a container that is started again', () => {
     [{ exitsAt: 3000 }, 'exited with code 1 while it was starting again'],
     [{ exitsAt: 20_000 }, 'exited with code 1 while it was starting again'],
     [{ servesAt: 0, exitsAt: 1040 }, 'exited with code 1 just after it had started again (1.0 s)'],
+    [
+      { servesAt: 0, isSilent: true, exitsAt: 5000 },
+      'exited with code 1 while it was starting again',
+    ],
     [{}, 'did not open its port for 60 s after all faults had healed'],
   ])('and does %o is a failed restart, with the end of its log', async (start, what) => {
     expect(await outcomeOf([start])).toBe(

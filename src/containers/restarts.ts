@@ -43,6 +43,8 @@ interface Restart {
   readonly startNs: number;
   /** When it first accepted connections; null if it has not yet. */
   servingNs: number | null;
+  /** When it first answered. Many stores open their port before they read their disk. */
+  answeredNs: number | null;
   exitCode: number | null;
 }
 
@@ -99,6 +101,7 @@ export class Restarts {
     // process.
     if (restart === undefined || nowNs - restart.startNs < this.#restartMs * NS_PER_MS) return;
     restart.servingNs ??= nowNs;
+    restart.answeredNs ??= nowNs;
   }
 
   /** Must be called for each node that exits although nobody stopped it. */
@@ -106,11 +109,13 @@ export class Restarts {
     const { node, exitCode } = exit;
     const { clock, services, describeLog, fail } = this.#options;
     const restart = this.#restarts.get(node);
-    const servingNs = restart?.servingNs ?? null;
+    const answeredNs = restart?.answeredNs ?? null;
     const when =
       restart === undefined || isKilledByMachine(exit)
         ? null
-        : describeStartMoment(servingNs === null ? null : (clock.nowNs() - servingNs) / NS_PER_MS);
+        : describeStartMoment(
+            answeredNs === null ? null : (clock.nowNs() - answeredNs) / NS_PER_MS,
+          );
     if (restart !== undefined && when !== null) {
       restart.exitCode = exitCode;
       if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
@@ -123,7 +128,13 @@ export class Restarts {
   async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {
     const { processes, clock } = this.#options;
     if (processes.state(node) !== 'down') return;
-    this.#restarts.set(node, { isHealed, startNs: clock.nowNs(), servingNs: null, exitCode });
+    this.#restarts.set(node, {
+      isHealed,
+      startNs: clock.nowNs(),
+      servingNs: null,
+      answeredNs: null,
+      exitCode,
+    });
     await processes.start(node);
   }
 
@@ -140,6 +151,7 @@ export class Restarts {
       const restart = this.#restarts.get(node);
       if (restart === undefined) return 'over';
       if (answer.isServing) restart.servingNs ??= clock.nowNs();
+      if (answer.isAnswering) restart.answeredNs ??= clock.nowNs();
       if (answer[need] || stop.stopped) return 'over';
       const isDown = processes.state(node) === 'down';
       if (isDown && !this.#isRetried(node)) return 'over';
