@@ -279,6 +279,10 @@ export interface System {
   readonly failoverMs?: number;
   /** How long a client keeps trying one operation. */
   readonly operationTimeoutMs: number;
+  /** Whether the key `timeouts` of its `splitbrain.yaml` changes that. */
+  readonly canSetTimeouts?: boolean;
+  /** Whether its clients always choose the nodes themselves, and so ignore `pinnedTo`. */
+  readonly hasOnlyDriver?: boolean;
   /**
    * Checks the settings that a user chose and adds the defaults.
    *

@@ -135,6 +135,7 @@ export type SystemTraits = Pick<
   System,
   | 'name'
   | 'nodeNames'
+  | 'hasOnlyDriver'
   | 'roles'
   | 'cluster'
   | 'abilities'

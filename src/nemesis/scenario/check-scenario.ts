@@ -90,6 +90,9 @@ function clientsProblem(action: ClientsAction, environment: Environment): string
   if (writers + readers > 100) {
     return `clients: ${writers}% writers and ${readers}% readers are more than all clients`;
   }
+  if (system.hasOnlyDriver && ((action.only ?? 'all') !== 'all' || action.avoid !== undefined)) {
+    return `clients: the driver of ${system.name} chooses its nodes itself. Cut the links of clients with a partition instead, or let the client also export connect.`;
+  }
   const isByRole = ['avoid', 'only'].some((key) =>
     ['leader', 'old-leader', 'follower'].includes(String(action[key as keyof typeof action])),
   );

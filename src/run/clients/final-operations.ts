@@ -11,12 +11,15 @@ import { readThroughEachNode } from './read-each-node.ts';
 
 /** How long the final reads may take, and then the comparison of the nodes. */
 const FINAL_MS = 30_000;
+/** They take at least so many timeouts of an operation. */
+const FINAL_TIMEOUTS = 15;
 
 export interface FinalOptions {
   readonly cluster: Cluster;
   readonly system: SystemRecord;
   readonly workload: Workload;
   readonly generator: Generator;
+  readonly operationTimeoutMs: number;
   /** They must be idle. */
   readonly clients: readonly Client[];
   readonly stop: StopSignal;
@@ -50,7 +53,8 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options);
   }
-  const untilNs = cluster.clock.nowNs() + FINAL_MS * NS_PER_MS;
+  const finalMs = Math.max(FINAL_MS, FINAL_TIMEOUTS * options.operationTimeoutMs);
+  const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
   const reads = generator.finalOperations();
   const queue = [...reads];
   let unreadKeys = 0;
@@ -67,7 +71,7 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
     const replicas = listReplicas(options.system, cluster.nodes);
     return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
   }
-  const readsEndNs = cluster.clock.nowNs() + FINAL_MS * NS_PER_MS;
+  const readsEndNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
   return await readThroughEachNode({ ...options, reads, untilNs: readsEndNs });
 }
 

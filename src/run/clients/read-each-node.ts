@@ -18,6 +18,7 @@ const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
 const MAX_UNREAD = 3;
+const REFUSAL_FIX = '. If it refuses reads on purpose, its error must be definite';
 
 export interface EachNodeOptions {
   readonly cluster: Cluster;
@@ -134,7 +135,9 @@ async function readThrough(
   const name = nodeName(node, system.nodeNames);
   const late = reads.length - tried;
   if (unread > 0) {
-    return [`${name} did not answer reads of ${unread} of ${plural(tried, 'key')} (${why})`];
+    const keys = `${unread} of ${plural(tried, 'key')}`;
+    const mayRefuse = !/^(timeout|no connection|the run was stopped)/.test(why);
+    return [`${name} did not answer reads of ${keys} (${why})${mayRefuse ? REFUSAL_FIX : ''}`];
   }
   return late === 0 ? [] : [`there was no time to read ${plural(late, 'key')} through ${name}`];
 }

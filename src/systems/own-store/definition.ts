@@ -9,6 +9,7 @@ import type { Timeouts } from '../../contract/client-factory.ts';
  * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
  */
 export const OPTIONAL_MESSAGES = [
+  'connectCluster',
   'setup',
   'leads',
   'lead',

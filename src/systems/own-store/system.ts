@@ -29,6 +29,8 @@ export async function describeStore(
     consistency: definition.consistency,
     electionTimeoutMs: definition.electionTimeoutMs,
     operationTimeoutMs: definition.timeouts.operationMs,
+    canSetTimeouts: true,
+    hasOnlyDriver: client.connect === undefined,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client, runtime),
     ...(client.raftEvent && {
