@@ -29,6 +29,8 @@ const RESTORE_MS = 20_000;
  * Healing may take this share of the time for recovery. If it takes more, the run is made longer.
  */
 const HEALING_SHARE = 0.25;
+/** The time for recovery is enough for operations that time out within this. */
+const USUAL_TIMEOUT_MS = 2000;
 
 /** The current state of a run, for the progress display. */
 export interface Progress {
@@ -152,7 +154,9 @@ export class PhaseRunner {
     if (!stop.stopped) this.#begin('healed');
     // On a busy machine, starting containers again can take all the time in which clients should
     // see the store recover.
-    const lateNs = this.#cluster.clock.nowNs() - healedNs;
+    // So can a long timeout of an operation that began during a fault.
+    const stuckMs = Math.max(0, this.#config.operationTimeoutMs - USUAL_TIMEOUT_MS);
+    const lateNs = this.#cluster.clock.nowNs() - healedNs + stuckMs * NS_PER_MS;
     if (lateNs > HEALING_SHARE * healedMs * NS_PER_MS) {
       const goOn = async (client: Client, i: number) => {
         await working[i];

@@ -69,6 +69,7 @@ type DoubtFinding =
       readonly okWrites: number;
       readonly needed: number;
     }
+  | TimeoutsFinding
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
   | { readonly kind: 'unread keys'; readonly keys: number }
   | {
@@ -82,6 +83,14 @@ type DoubtFinding =
       readonly injected: number;
       readonly detail: string;
     };
+
+/** Most operations timed out. `timeout` is the key of `timeouts` that ended most of them. */
+export interface TimeoutsFinding {
+  readonly kind: 'mostly timed out';
+  readonly timeout: 'operation' | 'connect';
+  readonly timedOut: number;
+  readonly operations: number;
+}
 
 interface PartialCheck {
   readonly verdict: string;
@@ -176,6 +185,8 @@ function nameFailure(finding: Finding): string {
       return 'the check was inconclusive';
     case 'weak phase':
       return `only … reads and … writes succeeded in phase '${finding.phase}'`;
+    case 'mostly timed out':
+      return 'most operations timed out';
     case 'scenario missed':
       return 'the scenario did not happen in … rounds';
     case 'unread keys':

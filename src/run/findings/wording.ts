@@ -61,6 +61,11 @@ export function describeFinding(finding: Finding): string {
       const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
       return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each`;
     }
+    case 'mostly timed out': {
+      const { timeout, timedOut, operations } = finding;
+      const when = timeout === 'connect' ? ' while connecting' : '';
+      return `most operations timed out${when} (${timedOut} of ${operations}); if the store needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
+    }
     case 'scenario missed':
       return `the scenario did not happen in ${plural(finding.rounds, 'round')}: ${finding.detail}`;
     case 'unread keys':

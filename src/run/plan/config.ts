@@ -52,7 +52,7 @@ export interface RunConfig {
 }
 
 /** The system that was tested. The verdict requires all evidence that it offers. */
-export interface SystemRecord {
+export interface SystemRecord extends Pick<System, 'canSetTimeouts' | 'hasOnlyDriver'> {
   readonly name: string;
   readonly abilities: readonly Ability[];
   readonly evidence: readonly Evidence[];
@@ -73,6 +73,8 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     name: system.name,
     abilities: [...system.abilities],
     evidence: [...system.evidence],
+    ...(system.canSetTimeouts && { canSetTimeouts: true }),
+    ...(system.hasOnlyDriver && { hasOnlyDriver: true }),
     ...(nodeNames === undefined ? {} : { nodeNames }),
     ...(roles === undefined ? {} : { roles }),
     ...(impossibleErrors === undefined ? {} : { impossibleErrors }),

@@ -37,6 +37,7 @@ import {
   withRead,
   wrongAnswersOf,
 } from './story.ts';
+import { findTimeouts } from './timeouts.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /**
@@ -115,6 +116,7 @@ export function conclude(records: RunRecords): VerdictFile {
         })
       : endlessOutage({ history, phases }, config.electionTimeoutMs),
     failedRestarts,
+    timeouts: config.system.canSetTimeouts ? findTimeouts(history) : null,
     evidence: config.system.evidence,
     nodeNames: config.system.nodeNames,
     check,

@@ -3,6 +3,7 @@ import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge, type RunFacts } from './judge.ts';
+import { findTimeouts } from './timeouts.ts';
 
 const CHECK = {
   verdict: 'valid',
@@ -65,6 +66,18 @@ function facts(changes: Partial<RunFacts> = {}): RunFacts {
 }
 
 describe('the sentence of a run', () => {
+  it('names the timeout to raise, if a weak run mostly timed out', () => {
+    const judgeErrors = (unreadKeys: number, ...errors: readonly string[]) => {
+      const failed = { index: 0, process: 0, type: 'fail', f: 'read' } as const;
+      const timeouts = findTimeouts(errors.map((error) => ({ ...failed, error })));
+      return judge(facts({ unreadKeys, timeouts })).sentence;
+    };
+    expect(judgeErrors(1, 'timeout', 'timeout', 'no')).toMatch(/\(2 of 3\).*'timeouts.operation'/);
+    expect(judgeErrors(1, 'no connection: timeout')).toContain("raise 'timeouts.connect'");
+    expect(judgeErrors(1, 'timeout', 'no')).not.toContain('timed out');
+    expect(judgeErrors(0, 'timeout')).toMatch(/^valid/);
+  });
+
   it('is the first broken rule of an observed Raft, even after a wrong answer', () => {
     const stale = {
       key: 'k',

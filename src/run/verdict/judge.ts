@@ -11,6 +11,7 @@ import {
   type Finding,
   makeFindingKey,
   OUTAGE,
+  type TimeoutsFinding,
   type WrongAnswer,
 } from '../findings/finding.ts';
 import { describeFinding, joinSentence } from '../findings/wording.ts';
@@ -61,6 +62,8 @@ export interface RunFacts {
   readonly areKindsDrawn: boolean;
   /** Keys in use at the end whose final read never succeeded. */
   readonly unreadKeys: number;
+  /** Only if the user can raise the timeouts. */
+  readonly timeouts?: TimeoutsFinding | null;
 }
 
 type Effects = VerdictFile['effects'];
@@ -90,7 +93,9 @@ export function judge(facts: RunFacts): Judgement {
   const errors = findErrors(facts);
   if (errors.length > 0) return because('error', errors);
   const doubts = findDoubts(facts, effects);
-  if (doubts.length > 0) return because('inconclusive', doubts);
+  // Timeouts are no doubt by themselves, but the likely cause of those that a complete run has.
+  const cause = facts.timeouts && facts.ending.how === 'complete' ? [facts.timeouts] : [];
+  if (doubts.length > 0) return because('inconclusive', [...cause, ...doubts]);
   const summary = describeValidRun(facts);
   return {
     verdict: 'valid',

@@ -1,0 +1,13 @@
+import type { HistoryEvent } from '../../../checker/index.ts';
+import type { TimeoutsFinding } from '../findings/finding.ts';
+
+/** Null unless more than half of the operations timed out. */
+export function findTimeouts(history: readonly HistoryEvent[]): TimeoutsFinding | null {
+  const ended = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
+  const count = (text: string) => ended.filter(({ error }) => error === text).length;
+  const [operation, connect] = [count('timeout'), count('no connection: timeout')];
+  const timedOut = operation + connect;
+  if (timedOut <= ended.length / 2) return null;
+  const timeout = connect > operation ? 'connect' : 'operation';
+  return { kind: 'mostly timed out', timeout, timedOut, operations: ended.length };
+}
