@@ -74,6 +74,17 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(bad.sentence).toMatch(/^violation: not serializable: /);
   });
 
+  it("MongoDB's driver follows a failover, and faults of its links are measured", async () => {
+    const scenario = join(systemOf('mongodb'), 'failover.yaml');
+    const options = ['--scenario', scenario, '--json'];
+    const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);
+    expect(stderr).toBe('');
+    const { sentence, effects, leaderChanges } = JSON.parse(stdout);
+    expect(sentence).toMatch(/^valid: /);
+    expect(effects.partition.effective).toBe(1);
+    expect(leaderChanges.total).toBeGreaterThan(0);
+  });
+
   it('doctor finds nothing wrong with a client', async () => {
     const { exitCode, stdout } = await command('doctor', '--system', systemOf('redis'));
     expect(exitCode, stdout).toBe(0);
