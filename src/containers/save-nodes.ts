@@ -13,7 +13,7 @@ import { copyTrace, saveLog } from './leftovers/collect.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 
 /** The limit for one volume or folder, before it is compressed. */
-const MAX_SIZE = 100 * 1024 * 1024;
+const MAX_SIZE = 256 * 1024 * 1024;
 
 /**
  * Kills all services and saves their logs, and the files of nodes. For node 1, these are

@@ -258,6 +258,14 @@ describe('the project of a run', () => {
       ),
     ) as Derived;
 
+  test("leads clients to each node's own port", () => {
+    const roles = { proxies: { nodes: [2], port: 6432 } };
+    const { published } = planCluster({ nodes: NODES, port: 2379, roles }, config);
+    expect(new Set(published.map(({ to, port }) => `${to}:${port}`))).toEqual(
+      new Set(['1:2379', '2:6432']),
+    );
+  });
+
   test('has its own names, volumes and network, and publishes only the ports of Toxiproxy', () => {
     const { services, volumes, networks } = derive(
       projectOf(
