@@ -4,9 +4,9 @@
  * Runs in containers mostly wait for real time to pass, so the other tests run beside them. These
  * get the lowest priority, because containers that are short of CPU time look like a broken cluster.
  * Their output follows when they are done. Failures in containers are printed again after it, so
- * that the end of a log shows why it is red.
+ * that the end of a log shows why it is red. The long tests also run those in Kubernetes, in one cluster.
  */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { endWhenSilent } from './end-when-silent.js';
@@ -14,8 +14,10 @@ import { endWhenSilent } from './end-when-silent.js';
 const IS_LONG = process.argv[2] === 'long';
 const OTHER_TESTS = ['--project', 'random', ...(IS_LONG ? ['--project', 'slow'] : [])];
 const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
+const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
-const VITEST = 'node_modules/vitest/vitest.mjs';
+const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
+const CLUSTER = 'docker/kubernetes.sh';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
 
@@ -30,9 +32,9 @@ const env = {
 };
 
 /** Resolves with the exit code and all output. */
-function run(args, { isHeld }) {
+function run([program, ...args], { isHeld = false, isLowPriority = false }) {
   const stdio = ['ignore', 'pipe', 'pipe'];
-  const child = spawn(process.execPath, [VITEST, 'run', ...args], { stdio, env });
+  const child = spawn(program, args, { stdio, env });
   const parts = [];
   const add = (part) => {
     parts.push(part);
@@ -45,12 +47,41 @@ function run(args, { isHeld }) {
     const what = `The tests printed nothing for ${SILENCE_MINUTES} minutes. These processes were killed`;
     add(Buffer.from(`\n${what}:\n${processes}\n`));
   });
-  if (isHeld) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  if (isLowPriority) setPriority(child.pid, constants.priority.PRIORITY_LOW);
   return new Promise((resolve) => {
     child.on('close', (code) => {
       resolve({ code: isStuck ? 1 : (code ?? 1), output: `${Buffer.concat(parts)}` });
     });
   });
+}
+
+/** What a command printed if it failed; null if it succeeded. */
+function findProblem(program, ...args) {
+  const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8' });
+  return status === 0 ? null : (error?.message ?? stdout + stderr);
+}
+
+/**
+ * Skips tests as a whole, or fails if `variable` requires them. Vitest would collect the skipped tests, and then run
+ * none of the hooks that remove their folders.
+ */
+function skip(what, variable, problem) {
+  const isRequired = env[variable] !== undefined;
+  const title = isRequired ? `FAILED, because ${variable} is set` : 'SKIPPED, NOT TESTED';
+  return { code: isRequired ? 1 : 0, output: `\n${title}: ${what}\n${problem}\n`, isSkipped: true };
+}
+
+function runDockerTests(problem) {
+  if (problem !== null) return skip('all tests in containers', 'SPLITBRAIN_REQUIRE_DOCKER', problem);
+  return run([...VITEST, ...DOCKER_TESTS], {});
+}
+
+/** The cluster gets its images from Docker. */
+function runKubernetesTests(dockerProblem) {
+  if (!IS_LONG) return { code: 0, output: '' };
+  const problem = dockerProblem === null ? findProblem(CLUSTER, '--install') : 'They need Docker.';
+  if (problem !== null) return skip('all tests in Kubernetes', 'SPLITBRAIN_REQUIRE_KUBERNETES', problem);
+  return run([CLUSTER, ...VITEST, ...KUBERNETES_TESTS], { isHeld: true });
 }
 
 const builtAt = () => statSync('dist/bundle/command.js').mtimeMs;
@@ -60,16 +91,21 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();
-const [slow, docker] = await Promise.all([
-  run(OTHER_TESTS, { isHeld: true }),
-  run(DOCKER_TESTS, { isHeld: false }),
+const dockerProblem = findProblem(process.execPath, 'bin/splitbrain.js', 'doctor');
+const [kubernetes, slow, docker] = await Promise.all([
+  runKubernetesTests(dockerProblem),
+  run([...VITEST, ...OTHER_TESTS], { isHeld: true, isLowPriority: true }),
+  runDockerTests(dockerProblem),
 ]);
-process.stdout.write(slow.output);
-if (docker.code !== 0) {
+for (const { output } of [slow, kubernetes].sort((a, b) => a.code - b.code)) {
+  process.stdout.write(output);
+}
+if (docker.isSkipped) process.stdout.write(docker.output);
+else if (docker.code !== 0) {
   const at = docker.output.search(FAILURES);
   process.stdout.write(`\nThe Docker tests failed:\n${docker.output.slice(Math.max(0, at))}`);
 }
-process.exitCode = Math.max(slow.code, docker.code);
+process.exitCode = Math.max(slow.code, docker.code, kubernetes.code);
 // Otherwise this would show only now and then, in whichever test starts a command during the build.
 if (builtAt() !== builtBefore) {
   process.stdout.write(

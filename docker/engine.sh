@@ -10,7 +10,7 @@ set -eu
 run_folder=${SPLITBRAIN_ENGINE_FOLDER:-/run/splitbrain-engine}
 pid_file=$run_folder/dockerd.pid
 log_file=$run_folder/dockerd.log
-packages='docker.io docker-compose iptables debootstrap'
+packages='docker.io docker-compose iptables iproute2 debootstrap'
 # Many small networks: a run takes one a node, and Docker's own pools hold about thirty.
 networks='--bip 172.30.0.1/24 --default-address-pool base=172.30.64.0/18,size=26'
 wait_s=60
