@@ -6,7 +6,9 @@ const MINUTE_MS = 60_000;
 function defineProject(name: string, include: string, timeoutMs: number, exclude: string[] = []) {
   // A process for each file would take as long as the tests. No module keeps state between tests.
   const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
-  return { test: { name, include: [include], exclude, ...shared } };
+  // The projects import the same modules. Without the cache, each spends 10 s or more to transform them again.
+  const experimental = { fsModuleCache: true };
+  return { test: { name, include: [include], exclude, experimental, ...shared } };
 }
 
 const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;

@@ -55,32 +55,31 @@ function run([program, ...args], { isHeld = false, isLowPriority = false }) {
   });
 }
 
-/** What a command printed if it failed; null if it succeeded. */
-function findProblem(program, ...args) {
+/** What a check of prerequisites printed if it failed. Null if it passed, or if `variable` requires the tests. */
+function findProblem(variable, program, ...args) {
+  if (env[variable] !== undefined) return null;
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8' });
   return status === 0 ? null : (error?.message ?? stdout + stderr);
 }
 
-/**
- * Skips tests as a whole, or fails if `variable` requires them. Vitest would collect the skipped tests, and then run
- * none of the hooks that remove their folders.
- */
-function skip(what, variable, problem) {
-  const isRequired = env[variable] !== undefined;
-  const title = isRequired ? `FAILED, because ${variable} is set` : 'SKIPPED, NOT TESTED';
-  return { code: isRequired ? 1 : 0, output: `\n${title}: ${what}\n${problem}\n`, isSkipped: true };
+/** Vitest is not even started: it would collect skipped tests, and run none of the hooks that remove their folders. */
+function skip(what, problem) {
+  return { code: 0, output: `\nSKIPPED, NOT TESTED: ${what}\n${problem}\n`, isSkipped: true };
 }
 
-function runDockerTests(problem) {
-  if (problem !== null) return skip('all tests in containers', 'SPLITBRAIN_REQUIRE_DOCKER', problem);
+const DOCTOR = [process.execPath, 'bin/splitbrain.js', 'doctor'];
+
+function runDockerTests() {
+  const problem = findProblem('SPLITBRAIN_REQUIRE_DOCKER', ...DOCTOR);
+  if (problem !== null) return skip('all tests in containers', problem);
   return run([...VITEST, ...DOCKER_TESTS], {});
 }
 
 /** The cluster gets its images from Docker. */
-function runKubernetesTests(dockerProblem) {
-  if (!IS_LONG) return { code: 0, output: '' };
-  const problem = dockerProblem === null ? findProblem(CLUSTER, '--install') : 'They need Docker.';
-  if (problem !== null) return skip('all tests in Kubernetes', 'SPLITBRAIN_REQUIRE_KUBERNETES', problem);
+function runKubernetesTests() {
+  const variable = 'SPLITBRAIN_REQUIRE_KUBERNETES';
+  const problem = findProblem(variable, ...DOCTOR) ?? findProblem(variable, CLUSTER, '--install');
+  if (problem !== null) return skip('all tests in Kubernetes', problem);
   return run([CLUSTER, ...VITEST, ...KUBERNETES_TESTS], { isHeld: true });
 }
 
@@ -91,11 +90,10 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();
-const dockerProblem = findProblem(process.execPath, 'bin/splitbrain.js', 'doctor');
 const [kubernetes, slow, docker] = await Promise.all([
-  runKubernetesTests(dockerProblem),
+  IS_LONG ? runKubernetesTests() : { code: 0, output: '' },
   run([...VITEST, ...OTHER_TESTS], { isHeld: true, isLowPriority: true }),
-  runDockerTests(dockerProblem),
+  runDockerTests(),
 ]);
 for (const { output } of [slow, kubernetes].sort((a, b) => a.code - b.code)) {
   process.stdout.write(output);

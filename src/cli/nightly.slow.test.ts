@@ -34,7 +34,7 @@ function startWith(claims: string): StartedNight {
   const file = join(results, 'splitbrain.yaml');
   writeFileSync(file, `name: raft-kv\nclaims:${claims}`);
   const args = ['--system', file, '--docker', 'never', '--seed', '1', '--duration', '10s'];
-  return startNight(results, args);
+  return startNight(results, args, 2);
 }
 
 const hasEvidence = ({ operations, timeMs, faults }: Tally) =>
