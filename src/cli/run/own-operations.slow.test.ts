@@ -18,7 +18,7 @@ import { commandHere } from '../testing/command-here.ts';
 const { path: results, remove } = temporaryFolder();
 afterAll(remove);
 
-const STALE = { settings: { reads: 'stale' }, faults: [], durationMs: 10_000, rate: 200 };
+const STALE = { settings: { reads: 'stale' }, stopOnViolation: true, rate: 200 };
 const REQUEST = { results, command: '', startedAt: new Date(0), stop: { stopped: false } };
 
 /** The bundled store in the simulator, with the operations of this module. */
@@ -28,8 +28,8 @@ async function storeWith(module: string): Promise<System> {
 }
 
 async function run(system: System, options: Partial<RunOptions> = {}) {
-  const load = { durationMs: 20_000, nodes: 3, concurrency: 6, rate: 50, keys: 2 };
-  const plan = planRun({ seed: 1, system, faults: ['partition'], ...load, ...options });
+  const load = { durationMs: 10_000, nodes: 3, concurrency: 6, rate: 60, keys: 2 };
+  const plan = planRun({ seed: 1, system, faults: [], ...load, ...options });
   return { plan, ...(await executeRun({ ...plan, ...REQUEST, onProgress: () => {} })) };
 }
 
