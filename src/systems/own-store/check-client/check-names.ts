@@ -54,7 +54,7 @@ export class NameCheck {
     return this.#client.connectCluster === undefined
       ? 'To let it find the nodes by their names, give the client connectCluster({ nodes }): see ' +
           'docs/drivers.md. Or turn off its discovery, so that it uses only the node that it is given.'
-      : "Only the port in splitbrain.yaml is reachable, and only from connectCluster and setup. If the driver is not JavaScript, map each node's 'advertised' to its 'host' and 'port': see docs/drivers.md.";
+      : "Only the port in splitbrain.yaml is reachable, and only from connectCluster and setup. If the driver is not JavaScript, or looks up names itself, map each node's 'advertised' to its 'host' and 'port': see docs/drivers.md.";
   }
 }
 
