@@ -2,30 +2,26 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
-import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, suggestTimeout, waitForFirstWrite } from '../client/first-write.ts';
-import { errorText } from '../client/session/client-error.ts';
-import { isFromSocket, STRAY_ERROR_FIX } from '../client/stray-errors.ts';
-import type { Connection, ConnectOptions, UserClient } from '../client/user-client.ts';
+import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
 import { NameCheck } from './check-names.ts';
+import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
 import { describeLogs, keepLogs } from './node-logs.ts';
 
 export type { ClientFinding };
 
-const POLL_MS = 100;
 /** The checks wait so many times as long as a run, because one timeout makes a check fail. */
 const PATIENCE = 2;
 
@@ -234,112 +230,4 @@ async function isolate(cluster: Cluster, node: NodeId): Promise<void> {
     { from: other, to: node, carries: 'both' },
   ]);
   await cluster.block(links);
-}
-
-/** Waits until exactly one node says that it leads. Returns null if the client has no `leads`. */
-export async function checkLeads(
-  clients: Pick<ClientFactory, 'leads'>,
-  nodes: readonly NodeAddress[],
-  timeoutMs: number,
-): Promise<ClientFinding | null> {
-  const name = 'one node says that it leads';
-  const untilMs = performance.now() + timeoutMs;
-  for (;;) {
-    const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
-    if (answers.includes(undefined)) return null;
-    if (answers.filter((leads) => leads).length === 1) return { name, problem: null };
-    if (performance.now() > untilMs) {
-      const said = nodes.map((node, i) => `${node.name}: ${answers[i] ?? 'no answer'}`).join(', ');
-      return { name, problem: `leads returned ${said}. It must be true for the leader only.` };
-    }
-    await sleep(POLL_MS);
-  }
-}
-
-/** Waits until all nodes report the same state. Returns null if the client has no `state`. */
-export async function checkState(
-  clients: Pick<ClientFactory, 'state'>,
-  nodes: readonly NodeAddress[],
-  timeoutMs: number,
-): Promise<ClientFinding | null> {
-  if (clients.state === undefined) return null;
-  const name = 'all nodes report the same state';
-  const untilMs = performance.now() + timeoutMs;
-  for (;;) {
-    const answers = await Promise.all(nodes.map((node) => clients.state?.(node) ?? null));
-    const texts = answers.map((answer) =>
-      answer === null ? 'no answer' : `${answer.stateHash} after ${answer.appliedIndex} changes`,
-    );
-    if (!answers.includes(null) && new Set(texts).size === 1) return { name, problem: null };
-    if (performance.now() > untilMs) {
-      const said = nodes.map((node, i) => `${node.name}: ${texts[i]}`).join(', ');
-      const rule = 'Nodes that applied the same changes must return the same hash';
-      return { name, problem: `state returned ${said}, while nobody wrote. ${rule}.` };
-    }
-    await sleep(POLL_MS);
-  }
-}
-
-/**
- * Checks that clients can connect to a node that is cut off. If they cannot, a run never finds
- * stale reads there.
- *
- * @param cutOff cuts `nodes[i]` off from all others. It stays cut off
- * @returns null if no node accepts connections even before
- */
-export async function checkConnect(
-  client: UserClient,
-  nodes: readonly ConnectOptions[],
-  cutOff: (i: number) => Promise<void>,
-  timeoutMs: number,
-): Promise<ClientFinding | null> {
-  const connections: Promise<Connection | undefined>[] = [];
-  const connect = async (node: ConnectOptions): Promise<string | null> => {
-    const connecting = (async () => client.connect?.(node))();
-    connections.push(connecting);
-    return await within(connecting, timeoutMs).then(() => null, errorText);
-  };
-  try {
-    for (const [i, node] of nodes.entries()) {
-      // Some clients connect only to the leader.
-      if ((await connect(node)) !== null) continue;
-      await cutOff(i);
-      return toConnectFinding(node, await connect(node));
-    }
-    return null;
-  } finally {
-    // Not earlier: a client that is a command would use the process of a closed connection again.
-    for (const each of connections)
-      each.then((connection) => connection?.close?.()).catch(() => {});
-  }
-}
-
-function toConnectFinding({ name }: ConnectOptions, error: string | null): ClientFinding {
-  const problem =
-    error &&
-    `connect failed on ${name} while it was cut off from the other nodes: ${error}. Clients could not read stale ` +
-      'data there, so such bugs would stay hidden. If connect creates a table or the like, do that in setup. If the ' +
-      'store itself refuses to connect, there is nothing to fix.';
-  return { name: 'the client connects to a node that is cut off', problem, isWarning: true };
-}
-
-/**
- * Catches socket errors that have no listener. Otherwise they would end the process.
- *
- * @returns a function that stops this and returns the finding
- */
-export function catchStrayErrors(): () => ClientFinding {
-  let first: string | null = null;
-  process.setUncaughtExceptionCaptureCallback((error: unknown) => {
-    if (isFromSocket(error)) first ??= messageOf(error);
-    else process.emit('uncaughtException', error as Error);
-  });
-  return () => {
-    process.setUncaughtExceptionCaptureCallback(null);
-    const problem =
-      first === null
-        ? null
-        : `the client lets the error '${first}' escape, which would end a run. ${STRAY_ERROR_FIX}`;
-    return { name: 'the client handles connection errors', problem };
-  };
 }

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
-import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-system.ts';
+import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
 
 const NODES = ['a', 'b'].map((name) => ({ name, host: '127.0.0.1', port: 1, settings: {} }));
 const CONNECTION = { read: async () => null, write: async () => {} };
