@@ -72,7 +72,8 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
     return await awaitConvergence(cluster, untilNs, stop, options.system.nodeNames, replicas);
   }
   if (options.system.hasOnlyDriver) {
-    const detail = 'the nodes were not compared, because the driver chooses which one it reads from';
+    const detail =
+      'the nodes were not compared, because the driver chooses which one it reads from';
     return { reached: true, diverged: false, detail };
   }
   const readsEndNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;

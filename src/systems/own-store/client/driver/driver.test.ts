@@ -59,17 +59,29 @@ test('a driver reaches a node by its advertised name, through the links of its o
   expect(requests.sort()).toEqual(['0 to 2', '0 to 2', '1 to 2']);
 });
 
-test('a name also works with port and host as arguments, from a timer, and in setup', async () => {
+test('a name also works with port and host as arguments, from a timer, in setup and in close', async () => {
   const dial = async () => {
     const socket = new Socket();
     await new Promise<void>((resolve) => setTimeout(() => socket.connect(5432, 'DB1', resolve)));
     await once(socket.destroy(), 'close');
   };
   const setup = vi.fn(dial);
-  const { open, listAddresses } = start({ setup, connectCluster: () => dial().then(() => WORKS) });
+  const lookups: string[] = [];
+  const close = () => {
+    const lookup = (host: string) => void lookups.push(host);
+    new Socket()
+      .on('error', () => {})
+      .connect({ host: 'db1', port: 5432, lookup })
+      .destroy();
+    lookups.push('closed');
+  };
+  const connectCluster = () => dial().then(() => ({ ...WORKS, close }));
+  const { open, listAddresses } = start({ setup, connectCluster });
   await factory.setUpStore(listAddresses(0), new AbortController().signal);
   expect(setup).toHaveBeenCalledOnce();
   expect((await open().invoke(READ)).type).toBe('ok');
+  await factory.close();
+  expect(lookups).toEqual(['closed']);
 });
 
 test('a driver that maps addresses itself gets those of all nodes with clients', async () => {

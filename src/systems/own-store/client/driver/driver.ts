@@ -22,6 +22,7 @@ export class Driver {
   #connection: Connection | null = null;
   /** The last operation, if the driver has not finished it. */
   #unfinished: Promise<void> | null = null;
+  #nodes: ClusterOptions['nodes'] = [];
   #isClosed = false;
 
   constructor(options: DriverOptions) {
@@ -31,11 +32,13 @@ export class Driver {
   async perform(operation: Invocation, timeoutMs: number): Promise<Completion> {
     const { client, connectMs } = this.#options;
     const cluster = await this.#options.cluster;
+    this.#nodes = cluster.nodes;
     if (this.#unfinished !== null) {
       await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
     }
-    const connect = () => withNames(cluster.nodes, () => client.connectCluster?.(cluster));
-    this.#connection ??= await openConnection(client, connect, operation, connectMs);
+    this.#connection ??= await withNames(cluster.nodes, () =>
+      openConnection(client, () => client.connectCluster?.(cluster), operation, connectMs),
+    );
     const connection = this.#connection;
     if (this.#isClosed) this.#disconnect();
     const outcome = withNames(cluster.nodes, () => perform(client, connection, operation));
@@ -52,7 +55,9 @@ export class Driver {
   }
 
   #disconnect(): void {
-    if (this.#connection !== null) void closeQuietly(this.#connection);
+    const connection = this.#connection;
+    // A driver may connect once more to say goodbye.
+    if (connection !== null) void withNames(this.#nodes, () => closeQuietly(connection));
     this.#connection = null;
     this.#unfinished = null;
   }
