@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
+import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
@@ -86,13 +87,14 @@ export function conclude(records: RunRecords): VerdictFile {
   const background = traces.story.length > 0 ? traces.story : leadersBefore(leaders, last?.time);
   const story = withAnswers(background, contradicting, alone, makeAnswerWording(records, check));
   const isOrder = last !== undefined && check?.verdict !== 'violation';
+  const answers = hideProxies(contradicting, config);
   const ofClients = isOrder
-    ? adviceOnOrder(contradicting, reads, config.system.nodeNames)
-    : adviceFor(history, contradicting, reads, { nodeNames: config.system.nodeNames });
+    ? adviceOnOrder(answers, reads, config.system.nodeNames)
+    : adviceFor(hideProxies(history, config), answers, reads, {
+        nodeNames: config.system.nodeNames,
+      });
   const { nodeNames } = config.system;
-  const look = isOrder
-    ? null
-    : explainCutOffRead(history, contradicting, { faults, reads, nodeNames });
+  const look = isOrder ? null : explainCutOffRead(history, answers, { faults, reads, nodeNames });
   const clientAdvice =
     alone === null
       ? ofClients && { ...ofClients, ...(look !== null && { look }) }
@@ -313,4 +315,16 @@ function readTraces(
   });
   const told = { story: story.map(onRunClock), clues: clues.map(onRunClock), advice };
   return { invariants: { ...rest, findings }, ...told };
+}
+
+/** An answer that came through a proxy does not say which replica gave it. */
+function hideProxies(
+  events: readonly HistoryEvent[],
+  { system, nodes }: RunRecords['run']['config'],
+): readonly HistoryEvent[] {
+  const replicas = listReplicas(system, nodes);
+  if (replicas.length === nodes.length) return events;
+  return events.map(({ node, ...rest }) => {
+    return node !== undefined && replicas.includes(node) ? { ...rest, node } : rest;
+  });
 }
