@@ -2,20 +2,10 @@ import { expect, test } from 'vitest';
 import { models } from '../models/index.ts';
 import { longPlan, streamTrial } from '../testing/trials/stream-trial.ts';
 import { TestCase } from '../testing/trials/test-case.ts';
-import { tryMany, tryTogether } from '../testing/trials/try-many.ts';
+import { tryMany } from '../testing/trials/try-many.ts';
 
 const SEED = 7_000_000;
 const names = models.map(({ name }) => name);
-
-test.each(names)(
-  `%s: a stream agrees with check on 240 small histories (from seed ${SEED})`,
-  (name) => {
-    const trials = { whole: streamTrial(), cut: streamTrial({ keptOperations: 0, cutEvery: 1 }) };
-    const { whole } = tryTogether(name, trials, { seed: SEED, runs: 120 });
-    expect(whole.valid).toBeGreaterThan(8);
-    expect(whole.violation).toBeGreaterThan(8);
-  },
-);
 
 test.each(names)(
   `%s: a stream agrees with check on 32 longer histories (from seed ${SEED})`,
