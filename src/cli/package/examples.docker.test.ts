@@ -79,8 +79,10 @@ describe.skipIf(isSkipped)('the examples', () => {
     const options = ['--scenario', scenario, '--json'];
     const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);
     expect(stderr).toBe('');
-    const { sentence, effects, leaderChanges } = JSON.parse(stdout);
-    expect(sentence).toMatch(/^valid: /);
+    const { sentence, check, phases, effects, leaderChanges } = JSON.parse(stdout);
+    // On a busy machine, so short a run may have too few operations to be valid as a whole.
+    expect(check.verdict, sentence).toBe('valid');
+    expect(phases.at(-1).okReads).toBeGreaterThan(0);
     expect(effects.partition.effective).toBe(1);
     expect(leaderChanges.total).toBeGreaterThan(0);
   });

@@ -5,6 +5,8 @@ import { visible } from '../../../../checker/history/visible.ts';
 
 const LINES = 5;
 const MAX_LINE_LENGTH = 200;
+/** The runtime adds it to each line. */
+const TIMESTAMP = /^\d{4}-\S+Z /;
 
 /** The last lines of each log that a stopped cluster has saved, each on a new line. */
 export function describeLogs(nodesFolder: string, nodes: readonly string[]): string {
@@ -13,7 +15,10 @@ export function describeLogs(nodesFolder: string, nodes: readonly string[]): str
     if (!existsSync(file)) return [];
     const log = readFileSync(file, 'utf8').trim();
     if (log === '') return [`${name} printed nothing.`];
-    const lines = log.split('\n').slice(-LINES);
+    const lines = log
+      .split('\n')
+      .slice(-LINES)
+      .map((line) => line.replace(TIMESTAMP, ''));
     const shown = lines.map((line) => `  ${visible(line.slice(0, MAX_LINE_LENGTH))}`);
     return [`The end of ${name}'s log:`, ...shown];
   });
