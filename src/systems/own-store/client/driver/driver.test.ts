@@ -135,6 +135,19 @@ test('a driver that never finishes an operation is replaced', async () => {
   expect(connectCluster).toHaveBeenCalledTimes(2);
 });
 
+test('a driver that connects slowly is not started again for the next operation', async () => {
+  let finish = () => {};
+  const connectCluster = vi.fn(
+    () => new Promise<Connection>((done) => (finish = () => done(WORKS))),
+  );
+  const session = start({ connectCluster }, '300ms').open();
+  const failure = { type: 'fail', error: 'no connection: timeout' };
+  expect(await session.invoke(WRITE)).toMatchObject(failure);
+  finish();
+  expect((await session.invoke(WRITE)).type).toBe('ok');
+  expect(connectCluster).toHaveBeenCalledOnce();
+});
+
 test('a process that must use one node does so if it can, and only then names it', async () => {
   const both = start({ connect: () => WORKS, connectCluster: () => WORKS });
   expect((await both.open({ pinnedTo: 2 }).invoke(READ)).node).toBe(2);

@@ -1,9 +1,12 @@
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
-import { closeQuietly, openConnection } from '../session/attempt.ts';
+import { awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
 import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
 import { withNames } from './names.ts';
+
+/** So many operations in a row may wait in vain for one attempt to connect. */
+const MAX_WAITS = 10;
 
 export interface DriverOptions {
   readonly client: UserClient;
@@ -20,6 +23,7 @@ export interface DriverOptions {
 export class Driver {
   readonly #options: DriverOptions;
   #connection: Connection | null = null;
+  #connecting: Promise<Connection> | null = null;
   /** The last operation, if the driver has not finished it. */
   #unfinished: Promise<void> | null = null;
   #nodes: ClusterOptions['nodes'] = [];
@@ -36,11 +40,7 @@ export class Driver {
     if (this.#unfinished !== null) {
       await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
     }
-    this.#connection ??= await withNames(cluster.nodes, () =>
-      openConnection(client, () => client.connectCluster?.(cluster), operation, connectMs),
-    );
-    const connection = this.#connection;
-    if (this.#isClosed) this.#disconnect();
+    const connection = this.#connection ?? (await this.#awaitConnection(cluster, operation));
     const outcome = withNames(cluster.nodes, () => perform(client, connection, operation));
     const finish = () => {
       if (this.#connection === connection) this.#unfinished = null;
@@ -52,6 +52,25 @@ export class Driver {
   close(): void {
     this.#isClosed = true;
     this.#disconnect();
+  }
+
+  /**
+   * An attempt to connect goes on after its operation has failed. Otherwise, on a busy machine,
+   * drivers that start again and again would keep each other from ever finishing.
+   */
+  async #awaitConnection(cluster: ClusterOptions, operation: Invocation): Promise<Connection> {
+    const { client, connectMs } = this.#options;
+    const connect = async () => {
+      const open = () => client.connectCluster?.(cluster);
+      const connection = await openConnection(client, open, operation, MAX_WAITS * connectMs);
+      this.#connection = connection;
+      if (this.#isClosed) this.#disconnect();
+      return connection;
+    };
+    this.#connecting ??= withNames(cluster.nodes, connect).finally(() => {
+      this.#connecting = null;
+    });
+    return await awaitConnection(this.#connecting, connectMs);
   }
 
   #disconnect(): void {

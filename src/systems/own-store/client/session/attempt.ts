@@ -20,9 +20,21 @@ export async function openConnection(
 ): Promise<Connection> {
   const connecting = (async () => checkConnection(client, (await connect()) as Connection, f))();
   try {
-    return await within(connecting, timeoutMs);
+    return await awaitConnection(connecting, timeoutMs);
   } catch (error) {
     connecting.then(closeQuietly, () => {});
+    throw error;
+  }
+}
+
+/** Throws like `openConnection`, but leaves a connection open that comes too late. */
+export async function awaitConnection(
+  connecting: Promise<Connection>,
+  timeoutMs: number,
+): Promise<Connection> {
+  try {
+    return await within(connecting, timeoutMs);
+  } catch (error) {
     if (error instanceof UsageError) throw error;
     throw isDefinite(error) ? error : new NoConnectionError(errorText(error));
   }
