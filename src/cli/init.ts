@@ -1,8 +1,11 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { initSystem } from '../systems/compose/index.ts';
+import { describeRole, initSystem } from '../systems/compose/index.ts';
+import { initKubernetesSystem } from '../systems/kubernetes/init-system.ts';
 import { initProgram } from '../systems/maelstrom/index.ts';
+import type { NewStore } from '../systems/own-store/new-store.ts';
+import { initCronJob } from './init/cronjob/init-cronjob.ts';
 import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';
 import { BUDGET } from './init/workflow-text.ts';
@@ -12,10 +15,15 @@ import { describeOptions, introduce } from './usage/help.ts';
 interface InitArguments {
   readonly folder: string | undefined;
   readonly compose: string;
+  readonly kubernetes: string | undefined;
+  readonly context: string | undefined;
+  readonly namespace: string | undefined;
   readonly node: string | undefined;
   readonly lab: string | undefined;
   readonly build: string | undefined;
   readonly github: boolean;
+  readonly cronjob: boolean;
+  readonly image: string | undefined;
   readonly machines: number;
 }
 
@@ -24,13 +32,13 @@ export const initCommand: CommandModule<object, InitArguments> = {
     introduce(yargs, {
       usage: 'init [folder] [options]',
       about:
-        'Create splitbrain.yaml, which describes your own store, and client.mjs, a template for its client. Your compose file is not changed. With --node, only splitbrain.yaml is needed. With --lab, copy and compile the Raft of a lab. With --github, write a workflow that tests the store every night. Your own files are never overwritten.',
+        'Create splitbrain.yaml, which describes your own store, and client.mjs, a template for its client. Your compose file or cluster is not changed. With --node, only splitbrain.yaml is needed. With --lab, copy and compile the Raft of a lab. With --github, write a workflow that tests the store every night; with --cronjob, a Kubernetes CronJob that does. Your own files are never overwritten.',
       example: ['init', 'my-store', '--compose', 'compose.yaml'],
     })
       .positional('folder', {
         type: 'string',
         describe:
-          'New folder for both files; required without --github. With --github: the folder that has your splitbrain.yaml, if there are several',
+          'New folder for both files; required without --github or --cronjob. With these: the folder that has your splitbrain.yaml, if there are several',
       })
       .options(
         describeOptions({
@@ -39,6 +47,22 @@ export const initCommand: CommandModule<object, InitArguments> = {
             requiresArg: true,
             default: 'compose.yaml',
             describe: 'Compose file that starts the store',
+          },
+          kubernetes: {
+            type: 'string',
+            requiresArg: true,
+            describe:
+              'Instead of --compose: a StatefulSet that already runs, such as statefulset/etcd',
+          },
+          context: {
+            type: 'string',
+            requiresArg: true,
+            describe: 'With --kubernetes: the context of its cluster in your kubeconfig',
+          },
+          namespace: {
+            type: 'string',
+            requiresArg: true,
+            describe: 'With --kubernetes: its namespace',
           },
           node: {
             type: 'string',
@@ -63,23 +87,33 @@ export const initCommand: CommandModule<object, InitArguments> = {
             defaultDescription: 'found for Go, Rust and labs',
             describe: 'With --github: the command that builds your program before each night',
           },
+          cronjob: {
+            type: 'boolean',
+            default: false,
+            describe: 'Write nightly.yaml and nightly.Dockerfile instead, for nights on Kubernetes',
+          },
+          image: {
+            type: 'string',
+            requiresArg: true,
+            describe:
+              'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with sh and nft, which injects the faults',
+          },
           machines: {
             type: 'number',
             requiresArg: true,
             default: 1,
-            describe: 'With --github: how many machines share the work of a night',
+            describe: 'With --github or --cronjob: how many machines share the work of a night',
           },
         }),
       ),
-  handler: async ({ folder, compose, node, lab, github, machines, build }) => {
-    if (lab !== undefined && (github || node !== undefined)) {
-      throw new UsageError(
-        `--lab does not work with ${github ? '--github' : '--node'}. Run it alone first.`,
-      );
+  handler: async (args) => {
+    refuseMisplaced(args);
+    const { folder, compose, kubernetes, node, lab, machines, image } = args;
+    if (args.github) return showWorkflow(initGitHub('.', machines, folder, args.build));
+    if (args.cronjob) {
+      for (const line of initCronJob('.', { folder, machines, image })) print(line);
+      return;
     }
-    if (github) return showWorkflow(initGitHub('.', machines, folder, build));
-    if (build !== undefined)
-      throw new UsageError('--build works only with --github. Leave it out.');
     if (folder === undefined) {
       throw new UsageError(`init needs a new folder: ${forReader.command('init', 'my-store')}`);
     }
@@ -89,13 +123,53 @@ export const initCommand: CommandModule<object, InitArguments> = {
       print(`To test them, run: ${forReader.command('run', '--system', forReader.path(folder))}`);
       return;
     }
-    const { definitionFile, clientFile, nodes, port } = initSystem(folder, compose);
-    const where = port === null ? 'on a port that you have to fill in' : `on port ${port}`;
-    print(`${forReader.path(definitionFile)}: ${nodes.join(', ')} ${where}`);
-    print(`${forReader.path(clientFile)}: fill in how to read and write`);
+    if (kubernetes === undefined) {
+      const store = initSystem(folder, compose);
+      const roles = Object.entries(store.roles);
+      showStore(
+        store,
+        roles.map(([name, role]) => `  ${name}: ${describeRole(role)}`),
+      );
+    } else {
+      const store = await initKubernetesSystem(folder, { ...args, kubernetes });
+      showStore(store, [`  to allow tests in its namespace, run: ${store.labelCommand}`]);
+    }
     print(`To check both, run: ${forReader.command('doctor', '--system', forReader.path(folder))}`);
   },
 };
+
+type OptionName = keyof InitArguments;
+
+/** Each of these makes `init` write something else. */
+const MODES: readonly OptionName[] = ['cronjob', 'kubernetes', 'lab', 'github', 'node'];
+const MODES_OF_OPTIONS: readonly (readonly [OptionName, ...OptionName[]])[] = [
+  ['build', 'github'],
+  ['image', 'cronjob', 'kubernetes'],
+  ['context', 'kubernetes'],
+  ['namespace', 'kubernetes'],
+];
+
+function refuseMisplaced(args: InitArguments): void {
+  const [mode, other] = MODES.filter((name) => args[name]);
+  // Scripts may rely on --github ignoring --node.
+  if (other !== undefined && mode !== 'github') {
+    throw new UsageError(`--${mode} does not work with --${other}. Run it alone first.`);
+  }
+  for (const [option, ...modes] of MODES_OF_OPTIONS) {
+    if (args[option] === undefined || modes.some((name) => name === mode)) continue;
+    throw new UsageError(`--${option} works only with --${modes.join(' or --')}. Leave it out.`);
+  }
+}
+
+function showStore(
+  { definitionFile, clientFile, nodes, port }: NewStore,
+  details: readonly string[],
+): void {
+  const where = port === null ? 'on a port that you have to fill in' : `on port ${port}`;
+  print(`${forReader.path(definitionFile)}: ${nodes.join(', ')} ${where}`);
+  for (const line of details) print(line);
+  print(`${forReader.path(clientFile)}: fill in how to read and write`);
+}
 
 async function initLab(folder: string, lab: string): Promise<void> {
   const raft = prepareLab(folder, lab);

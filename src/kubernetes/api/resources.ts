@@ -54,6 +54,7 @@ export interface Pod {
 }
 
 export interface StatefulSet {
+  readonly metadata: { readonly name: string };
   readonly spec: {
     readonly replicas: number;
     readonly ordinals?: { readonly start?: number };

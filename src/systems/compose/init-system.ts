@@ -1,32 +1,15 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
-import { stringify } from 'yaml';
+import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import { DEFINITION_FILE } from '../definition-file.ts';
+import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
 import { readServices } from './compose-services.ts';
 import { type Guess, guessNodes } from './guess-nodes.ts';
 
-/** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
-const CLIENT_FILE = 'client.mjs';
-
-/** The files that were written, and what was guessed. */
-export interface NewSystem extends Guess {
-  readonly definitionFile: string;
-  readonly clientFile: string;
-}
-
 /**
- * Writes the `splitbrain.yaml` of a new system, and a client module for the user to complete.
+ * Describes the store of a compose file in a new folder.
  *
  * @throws UsageError if one of the files exists, or the compose file cannot be read
  */
-export function initSystem(folder: string, composeFile: string): NewSystem {
-  const definitionFile = join(folder, DEFINITION_FILE);
-  const clientFile = join(folder, CLIENT_FILE);
-  const existing = [definitionFile, clientFile].find((file) => existsSync(file));
-  if (existing !== undefined) {
-    throw new UsageError(`${existing} already exists. Choose another folder, or remove the file.`);
-  }
+export function initSystem(folder: string, composeFile: string): NewStore & Guess {
   const services = readServices(composeFile);
   if (services === null) {
     throw new UsageError(
@@ -34,23 +17,19 @@ export function initSystem(folder: string, composeFile: string): NewSystem {
     );
   }
   const guess = guessNodes(services);
-  const name = basename(resolve(folder)).replaceAll(/[^\w.-]/g, '-');
-  const compose = relative(folder, composeFile);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(definitionFile, formatDefinition({ name, compose, client: CLIENT_FILE, ...guess }));
-  writeFileSync(clientFile, formatClientTemplate());
-  return { definitionFile, clientFile, ...guess };
+  return { ...writeNewStore(folder, formatNodes(relative(folder, composeFile), guess)), ...guess };
 }
 
-interface DefinitionParts extends Guess {
-  readonly name: string;
-  readonly compose: string;
-  readonly client: string;
-}
+function formatNodes(compose: string, { nodes, port, roles }: Guess): string {
+  return `# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
+compose: ${inline(compose)}
 
-function inline(value: unknown): string {
-  const options = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const;
-  return stringify(value, options).trim();
+# The services under test. All other services start too, but faults do not affect them.
+nodes: ${inline(nodes)}
+# The port on which a node serves clients, inside its container.
+port: ${port ?? ''}
+
+${formatRoles(roles)}`;
 }
 
 function formatRoles(roles: Guess['roles']): string {
@@ -64,84 +43,4 @@ function formatRoles(roles: Guess['roles']): string {
   return `# Optional: nodes that differ. ${keys}
 # roles:
 #   proxies: {nodes: [proxy], port: 6432, disk: false}`;
-}
-
-/** A `splitbrain.yaml` with comments. */
-function formatDefinition({ name, compose, client, nodes, port, roles }: DefinitionParts): string {
-  return `name: ${inline(name)}
-# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
-compose: ${inline(compose)}
-
-# The services under test. All other services start too, but faults do not affect them.
-nodes: ${inline(nodes)}
-# The port on which a node serves clients, inside its container.
-port: ${port ?? ''}
-
-${formatRoles(roles)}
-
-# The module that reads and writes values.
-client: ${inline(client)}
-
-# Optional: how long nodes wait before they replace a lost leader. Faults last several times as long.
-# electionTimeout: 1s
-
-# Optional: settings that are passed to the client. The first value is the default. To choose another one, use
-# --set reads=local.
-# settings:
-#   reads: [quorum, local]
-
-# Optional: what your store promises, for the command nightly.
-# claims:
-#   - name: Quorum reads
-#     set: { reads: quorum }
-#     evidence: { operations: 20000, time: 10m, faults: { partition: 10, crash: 5 } }
-#   - name: Local reads
-#     set: { reads: local }
-#     expect: violation
-`;
-}
-
-/** A client module with comments, for the user to complete. */
-function formatClientTemplate(): string {
-  return `/**
- * Connects to one node of your store. Each of splitbrain's clients has its own connections, and opens a new one after
- * an error.
- *
- * You can trust the verdict only if this client handles errors correctly:
- * - Do not catch them. An error means that the write may or may not have happened.
- * - Look for errors in each answer, and throw them. Some stores report them with status 200.
- * - If the store certainly refused a write, say so: throw Object.assign(new Error('…'), { definite: true })
- * - Turn off automatic retries. A write that is sent twice can undo a later one.
- */
-export function connect({ host, port, settings }) {
-  return {
-    /** Returns the value of a key, or null if it has none. */
-    async read(key) {
-      throw new Error('fill in read');
-    },
-
-    /** Writes a value, which is a number. Returns when the store has confirmed it. */
-    async write(key, value) {
-      throw new Error('fill in write');
-    },
-
-    /**
-     * Compare-and-set: writes \`to\` if the value is \`from\`, in one atomic step, and returns whether it did.
-     * \`from\` is null for a key without a value. Remove this method if your store has no such operation.
-     */
-    async cas(key, from, to) {
-      throw new Error('fill in cas');
-    },
-
-    /** Closes the connection. */
-    async close() {},
-  };
-}
-
-/** Optional: creates what the client needs, such as a table. Called before the first \`connect\`. */
-// export async function setup({ host, port, settings }) {}
-
-/** Optional: returns whether a node is the leader, so that faults can be aimed at it. */
-// export async function leads({ host, port }) {}
-`;
 }

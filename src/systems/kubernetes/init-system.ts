@@ -1,0 +1,91 @@
+import { UsageError } from '../../base/errors.ts';
+import { suggest } from '../../base/suggest.ts';
+import { Kubectl, type Namespace } from '../../kubernetes/api/kubectl.ts';
+import type { PodSpec, StatefulSet } from '../../kubernetes/api/resources.ts';
+import { makeLabelCommand } from '../../kubernetes/survey.ts';
+import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
+import { isResourceName } from './read-definition.ts';
+
+/** A public image that has `sh` and `nft`. */
+const AGENT_IMAGE = 'nicolaka/netshoot:v0.13';
+
+/** The options of `init --kubernetes`. */
+export interface KubernetesChoice {
+  /** Such as `statefulset/etcd`. */
+  readonly kubernetes: string;
+  readonly context: string | undefined;
+  readonly namespace: string | undefined;
+  readonly image: string | undefined;
+}
+
+/**
+ * Describes the pods of a StatefulSet in a new folder. It changes nothing in the cluster.
+ *
+ * @throws UsageError if one of the files exists, or the StatefulSet does not
+ */
+export async function initKubernetesSystem(
+  folder: string,
+  choice: KubernetesChoice,
+): Promise<NewStore & { readonly labelCommand: string }> {
+  const { image = AGENT_IMAGE } = choice;
+  const name = parseStatefulSetName(choice.kubernetes);
+  const kubectl = new Kubectl(requireNamespace(choice));
+  const { replicas, ordinals, template } = (await findStatefulSet(kubectl, name)).spec;
+  if (replicas === 0)
+    throw new UsageError(`the StatefulSet ${name} has no replicas. Scale it up first.`);
+  const nodes = Array.from({ length: replicas }, (_, i) => `${name}-${(ordinals?.start ?? 0) + i}`);
+  const port = guessPort(template.spec);
+  const text = `kubernetes:
+  context: ${inline(kubectl.context)}
+  namespace: ${inline(kubectl.namespace)}
+  # Runs with faults add a container from this image to each pod. Any image with sh and nft will do.
+  image: ${inline(image)}
+  # Optional: clients use kubectl port-forward. Where the pods' addresses can be reached, direct is faster.
+  # connect: direct
+
+# The pods under test. No other pod is touched.
+nodes: ${inline(nodes)}
+# The port on which a pod serves clients.
+port: ${port ?? ''}`;
+  return { ...writeNewStore(folder, text), nodes, port, labelCommand: makeLabelCommand(kubectl) };
+}
+
+/** Accepts the forms that kubectl accepts, and the bare name. */
+function parseStatefulSetName(text: string): string {
+  const name = text.replace(/^(sts|statefulsets?)(\.apps)?\//i, '');
+  if (isResourceName(name)) return name;
+  throw new UsageError(
+    `--kubernetes: '${text}' is not a StatefulSet, such as statefulset/etcd. Only the pods of a StatefulSet keep their names when they are replaced.`,
+  );
+}
+
+function requireNamespace({ context, namespace }: KubernetesChoice): Namespace {
+  if (!context || !namespace) {
+    throw new UsageError(
+      '--kubernetes needs --context and --namespace, because the current ones may be those of production. To list the contexts, run: kubectl config get-contexts',
+    );
+  }
+  if (isResourceName(namespace)) return { context, namespace };
+  throw new UsageError(`--namespace: '${namespace}' is not the name of a namespace.`);
+}
+
+async function findStatefulSet(kubectl: Kubectl, name: string): Promise<StatefulSet> {
+  const path = kubectl.path('statefulsets', 'apis/apps/v1');
+  const { items } = await kubectl.request<{ items: readonly StatefulSet[] }>('get', path);
+  const found = items.find(({ metadata }) => metadata.name === name);
+  if (found !== undefined) return found;
+  const names = items.map(({ metadata }) => metadata.name);
+  const where = `the namespace ${kubectl.namespace} in the context ${kubectl.context}`;
+  throw new UsageError(
+    `${where} has no StatefulSet '${name}'.${suggest(name, names)} It has: ${names.join(', ') || 'none'}`,
+  );
+}
+
+/** The port that is named for clients, or else the first that is not named for something else. */
+function guessPort({ containers }: PodSpec): number | null {
+  const ports = containers.flatMap((container) => container.ports ?? []);
+  const port =
+    ports.find(({ name = '' }) => name.includes('client')) ??
+    ports.find(({ name = '' }) => !/peer|raft|gossip|election|metrics|admin/.test(name));
+  return port?.containerPort ?? null;
+}
