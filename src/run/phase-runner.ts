@@ -101,7 +101,7 @@ export class PhaseRunner {
       { length: concurrency },
       (_, i) => new Client(this.#context, i, random.fork(`worker ${i}`)),
     );
-    this.#watch = new Watch(cluster, startNs, (seen) => recorder.observe(seen));
+    this.#watch = new Watch(cluster, startNs, (seen) => recorder.observe(seen), getTraits(config));
   }
 
   get isComplete(): boolean {

@@ -7,17 +7,25 @@ import type { LeaderRecord } from './records/results.ts';
 const INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
 
-/** Observes the nodes at intervals, and records who leads and what their clocks show. */
+/** Observes the nodes at intervals, and records who leads, who restarts and what their clocks show. */
 export class Watch {
   readonly #cluster: Cluster;
   readonly #startNs: number;
   readonly #observe: (observation: RunObservation) => void;
   #leader: LeaderRecord | null = null;
   readonly #last = new Map<NodeId, Observation>();
+  /** When each node last answered, and its incarnation then. Null if restarts are not recorded. */
+  readonly #lastSeen: Map<NodeId, { readonly atNs: number; readonly incarnation: number }> | null;
   #lastClocksNs = Number.NEGATIVE_INFINITY;
 
   /** @param startNs the run's start on the cluster's clock */
-  constructor(cluster: Cluster, startNs: number, observe: (observation: RunObservation) => void) {
+  constructor(
+    cluster: Cluster,
+    startNs: number,
+    observe: (observation: RunObservation) => void,
+    { isShared = false }: { readonly isShared?: boolean } = {},
+  ) {
+    this.#lastSeen = isShared ? new Map() : null;
     this.#cluster = cluster;
     this.#startNs = startNs;
     this.#observe = observe;
@@ -40,6 +48,7 @@ export class Watch {
 
   #note(observations: readonly Observation[]): void {
     this.#noteLeader(observations);
+    for (const observation of observations) this.#noteRestart(observation);
     const nowNs = this.#cluster.clock.nowNs();
     if (nowNs - this.#lastClocksNs < CLOCK_INTERVAL_NS) return;
     this.#lastClocksNs = nowNs;
@@ -62,6 +71,20 @@ export class Watch {
       ...(former !== undefined && { former: claimOf(former) }),
     };
     this.#observe({ type: 'leader', ...this.#leader });
+  }
+
+  #noteRestart({ node, atNs, status }: Observation): void {
+    // A node that does not say whether it leads may already be shutting down, or still be starting.
+    if (this.#lastSeen === null || status === null || status.role === 'unknown') return;
+    const last = this.#lastSeen.get(node);
+    this.#lastSeen.set(node, { atNs, incarnation: status.incarnation });
+    if (last === undefined || last.incarnation === status.incarnation) return;
+    this.#observe({
+      type: 'restart',
+      node,
+      startNs: last.atNs - this.#startNs,
+      endNs: atNs - this.#startNs,
+    });
   }
 
   #noteClock(observation: Observation): void {

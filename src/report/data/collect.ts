@@ -1,4 +1,5 @@
 import { visible } from '../../../checker/history/visible.ts';
+import { type NodeNames, nodeName } from '../../base/network.ts';
 import { promiseOf } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationText, phaseName } from '../format.ts';
@@ -37,8 +38,19 @@ function endOf(verdict: Judged, notes: PageData['moments'], ops: readonly Report
   );
 }
 
+/** A fault, or something else that the timeline shows like one. */
+type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect'> &
+  Pick<VerdictFile['faults'][number], 'startNs' | 'endNs'>;
+
+function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
+  return restarts.map(({ node, ...times }, i) => {
+    const what = `${visible(nodeName(node, names))}, not by splitbrain`;
+    return { id: `r${i + 1}`, kind: 'restart', what, hadEffect: true, ...times };
+  });
+}
+
 /** Puts each fault on the first row that is free at its start. */
-export function bandsOf(faults: VerdictFile['faults'], endNs: number): Band[] {
+export function bandsOf(faults: readonly Span[], endNs: number): Band[] {
   const rowsEndNs: number[] = [];
   const started = faults.flatMap((fault) => {
     if (fault.startNs === null) return [];
@@ -92,7 +104,7 @@ export interface Scene extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents
 
 type Judged = Pick<
   VerdictFile,
-  'check' | 'faults' | 'phases' | 'invariants' | 'leaders' | 'clocks'
+  'check' | 'faults' | 'restarts' | 'phases' | 'invariants' | 'leaders' | 'clocks'
 >;
 
 /** An empty column if nothing is known. */
@@ -162,7 +174,7 @@ export function pageDataOf(
     errors: errors.list.map(visible),
     laneCount: Math.max(...lanes.values()) + 1,
     operations: columns,
-    bands: bandsOf(verdict.faults, endNs),
+    bands: bandsOf([...verdict.faults, ...listRestartSpans(verdict, nodeNames)], endNs),
     moments: [...momentsOf(verdict), ...notes].sort((a, b) => a.atNs - b.atNs),
     leaders: verdict.leaders,
     nodes,

@@ -1,3 +1,4 @@
+import { nodeName } from '../../base/network.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { count, duration, moment, phaseName } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -44,6 +45,26 @@ function faultTable({ faults, leaderChanges }: VerdictFile): Html {
   const inOrder = faults.toSorted((a, b) => startOf(a) - startOf(b));
   const rows = inOrder.map((fault) => faultRow(fault, hasLeaders));
   return table('Injected faults', columns, rows);
+}
+
+function restartTable({ config }: RunFile, restarts: NonNullable<VerdictFile['restarts']>): Html {
+  const times = ['Last seen', 'Back after'].map((title) => ({ title, isNumber: true }));
+  const rows = restarts.map(({ node, startNs, endNs }, i) => ({
+    cells: [
+      `r${i + 1}`,
+      nodeName(node, config.system.nodeNames),
+      moment(startNs),
+      duration(endNs - startNs),
+    ],
+  }));
+  return [
+    h('p', null, 'Something else restarted these nodes, such as an upgrade or a failed probe.'),
+    table(
+      'Restarts that splitbrain did not cause',
+      [{ title: 'Restart' }, { title: 'Node' }, ...times],
+      rows,
+    ),
+  ];
 }
 
 function phases(verdict: VerdictFile): Html {
@@ -124,6 +145,7 @@ export function faultsSection(run: RunFile, verdict: VerdictFile): Html {
     verdict.faults.length === 0
       ? h('p', null, 'No fault was injected.')
       : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict)],
+    verdict.restarts && restartTable(run, verdict.restarts),
     facts(nodeFacts(run, verdict)),
     verdict.phases.length > 0 && details('Operations by phase', phases(verdict)),
   );

@@ -6,7 +6,7 @@ import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { NodeRoles } from '../verdict/service.ts';
-import type { ClockRecord, LeaderRecord, RunFile, StreamRecord } from './results.ts';
+import type { ClockRecord, LeaderRecord, RestartRecord, RunFile, StreamRecord } from './results.ts';
 
 /**
  * Everything that a run recorded. The verdict depends on nothing else, so it is the same at the end
@@ -31,6 +31,8 @@ export type RunObservation =
   | { readonly type: 'start'; readonly traceNs: number }
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'clock' } & ClockRecord)
+  /** A node has a new process, for whatever reason. Only where others can restart nodes too. */
+  | ({ readonly type: 'restart' } & RestartRecord)
   /** A fault was skipped, started, ended or measured. The last record of a fault counts. */
   | { readonly type: 'fault'; readonly fault: FaultRecord }
   /** A round of the scenario is over. */

@@ -97,6 +97,14 @@ export interface LeaderRecord {
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
+/** A node started again, although no fault of the run had stopped it. */
+export interface RestartRecord {
+  readonly node: number;
+  /** When its old process was last seen, and when the new one was first seen. */
+  readonly startNs: number;
+  readonly endNs: number;
+}
+
 export interface ClockRecord {
   readonly atNs: number;
   readonly node: number;
@@ -163,6 +171,8 @@ export interface VerdictFile {
   };
   /** Each fault with its measured effect. */
   readonly faults: readonly FaultRecord[];
+  /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
+  readonly restarts?: readonly RestartRecord[];
   /** For each kind, how many faults were injected, and how many had an effect. */
   readonly effects: Readonly<
     Partial<Record<FaultKind, { readonly injected: number; readonly effective: number }>>

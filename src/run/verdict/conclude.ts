@@ -12,21 +12,23 @@ import { latestRecords } from '../../nemesis/nemesis.ts';
 import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../findings/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
+import type { RunConfig } from '../plan/config.ts';
 import { phasesOf } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import type {
   ClueLine,
   Ending,
   InvariantsRecord,
+  RestartRecord,
   StoryLine,
   VerdictFile,
 } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
 import { checkEvents, checkGuarantee, checkOwnEvents, wordOperations } from './check-history.ts';
-import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
+import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import {
@@ -53,6 +55,10 @@ export function conclude(records: RunRecords): VerdictFile {
   const { faults, failedRestarts } = explainFailedRestarts(
     ofType(observations, 'failed restart'),
     measured,
+  );
+  const restarts = findOtherRestarts(
+    ofType(observations, 'restart').map(({ type, ...restart }) => restart),
+    faults,
   );
   const rounds = countRounds(ofType(observations, 'round'));
   const workload = describeWorkload(config.workload, run.operations?.read);
@@ -116,9 +122,12 @@ export function conclude(records: RunRecords): VerdictFile {
           electionTimeoutMs: config.electionTimeoutMs,
           nodeNames: config.system.nodeNames,
         })
-      : endlessOutage({ history, phases }, config.electionTimeoutMs),
+      : isHarmedByOthers(config, restarts)
+        ? []
+        : endlessOutage({ history, phases }, config.electionTimeoutMs),
     failedRestarts,
     timeouts: config.system.canSetTimeouts ? findTimeouts(history) : null,
+    otherRestarts: restarts.length,
     evidence: config.system.evidence,
     nodeNames: config.system.nodeNames,
     check,
@@ -152,6 +161,7 @@ export function conclude(records: RunRecords): VerdictFile {
     phases,
     rounds,
     faults,
+    ...(restarts.length === 0 ? {} : { restarts }),
     leaderChanges: config.system.evidence.includes('leader')
       ? {
           total: leaderChanges(leaders, () => true),
@@ -201,6 +211,11 @@ function isJudgedByService({ run, observations }: RunRecords): boolean {
   const { system } = run.config;
   const machine = ofType(observations, 'machine').at(-1);
   return system.evidence.includes('state') && machine !== undefined && wasIdleEnough(machine);
+}
+
+/** Whether faults that are not the run's own may still have been in force at its end. */
+function isHarmedByOthers(config: RunConfig, restarts: readonly RestartRecord[]): boolean {
+  return getTraits(config).isShared && (config.faults.length === 0 || restarts.length > 0);
 }
 
 type OfType<T extends RunObservation['type']> = Extract<RunObservation, { readonly type: T }>;

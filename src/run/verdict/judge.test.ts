@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { explainFailedRestarts } from './failed-restarts.ts';
 import { judge, type RunFacts } from './judge.ts';
+import { explainFailedRestarts } from './restarts.ts';
 import { findTimeouts } from './timeouts.ts';
 
 const CHECK = {

@@ -24,7 +24,7 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
-import { takesDown } from './failed-restarts.ts';
+import { takesDown } from './restarts.ts';
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
 const MIN_OK = 5;
@@ -48,6 +48,8 @@ export interface RunFacts {
    * What each node did that could not start again after a fault, with the last lines of its log.
    */
   readonly failedRestarts: readonly string[];
+  /** How often something else restarted a node. Default: never */
+  readonly otherRestarts?: number;
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
   readonly ending: Ending;
@@ -268,12 +270,13 @@ function findMissingEffects({ areKindsDrawn, faults }: RunFacts, effects: Effect
   });
 }
 
-function describeValidRun({ check, faults }: RunFacts): string {
+function describeValidRun({ check, faults, otherRestarts = 0 }: RunFacts): string {
   const effective = faults.filter((fault) => fault.hadEffect).length;
-  const under =
-    faults.length === 0
-      ? 'without any fault'
-      : `while ${plural(effective, 'fault')} hit the cluster`;
+  const events = [
+    ...(faults.length === 0 ? [] : [`${plural(effective, 'fault')} hit the cluster`]),
+    ...(otherRestarts === 0 ? [] : [`something else caused ${plural(otherRestarts, 'restart')}`]),
+  ];
+  const under = events.length === 0 ? 'without any fault' : `while ${events.join(', and ')}`;
   const { operations, partitions, guarantee } = check ?? { operations: 0, partitions: 0 };
   if (guarantee !== undefined) {
     return `${guarantee}, after ${plural(operations, 'operation')} ${under}`;

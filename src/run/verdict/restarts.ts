@@ -1,6 +1,7 @@
 import { inflect } from '../../../checker/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
+import type { RestartRecord } from '../records/results.ts';
 
 interface FailedRestart {
   readonly node: number;
@@ -39,4 +40,20 @@ function findCauses(node: number, faults: readonly FaultRecord[]): readonly Faul
 
 export function takesDown({ kind, state }: FaultRecord): boolean {
   return state === 'done' && getFaultType({ kind }).restartsNodes !== undefined;
+}
+
+/** The restarts during which no fault of the run took that node down. */
+export function findOtherRestarts(
+  restarts: readonly RestartRecord[],
+  faults: readonly FaultRecord[],
+): readonly RestartRecord[] {
+  const outages = faults.filter(takesDown);
+  const isOurs = ({ node, startNs, endNs }: RestartRecord) =>
+    outages.some(
+      (fault) =>
+        fault.nodes.includes(node) &&
+        (fault.startNs ?? endNs) < endNs &&
+        (fault.endNs ?? endNs) > startNs,
+    );
+  return restarts.filter((restart) => !isOurs(restart));
 }

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import type { Pod, PodSpec, StatefulSet } from './api/resources.ts';
+import { findObstacles } from './survey.ts';
+
+const CONTAINER = { name: 'db', image: 'db', volumeMounts: [{ name: 'data' }], readinessProbe: {} };
+const SPEC: PodSpec = {
+  containers: [CONTAINER],
+  volumes: [{ name: 'data', persistentVolumeClaim: {} }],
+  shareProcessNamespace: true,
+};
+
+interface Changes {
+  spec?: Partial<PodSpec>;
+  kind?: string;
+  policy?: string;
+  revision?: string;
+  disk?: boolean;
+}
+
+function survey({
+  spec,
+  kind = 'StatefulSet',
+  policy = 'Parallel',
+  revision = 'v1',
+  disk = true,
+}: Changes) {
+  const labels = { 'controller-revision-hash': 'v1' };
+  const metadata = { name: 'db-0', uid: '1', labels, ownerReferences: [{ kind, name: 'db' }] };
+  const pod: Pod = { metadata, spec: { ...SPEC, ...spec }, status: {} };
+  const set: StatefulSet = {
+    metadata: { name: 'db' },
+    spec: { replicas: 3, podManagementPolicy: policy, template: { spec: SPEC } },
+    status: { updateRevision: revision },
+  };
+  const kubectl = { path: (path: string) => path, find: async <T>() => set as T };
+  return findObstacles(kubectl, { port: 80, roles: { some: { nodes: [1], disk } } }, [pod]);
+}
+
+test.each<[string, Changes]>([
+  ['has a claim and shares its processes', {}],
+  [
+    'starts in order, but has no probe',
+    {
+      policy: 'OrderedReady',
+      spec: { containers: [{ name: 'db', image: 'db', volumeMounts: [{ name: 'data' }] }] },
+    },
+  ],
+  ['has no claim, but is declared to keep no data', { spec: { volumes: [] }, disk: false }],
+])('a pod that %s gets all faults', async (_, changes) => {
+  expect(await survey(changes)).toEqual({});
+});
+
+test.each<[string, Changes, string]>([
+  [
+    'keeps its data in an emptyDir',
+    { spec: { volumes: [{ name: 'data' }] } },
+    'would lose its data',
+  ],
+  [
+    'has a claim only for its sidecar',
+    {
+      spec: {
+        containers: [CONTAINER, { name: 'store', image: 'db', ports: [{ containerPort: 80 }] }],
+      },
+    },
+    'would lose its data',
+  ],
+  ['belongs to a Job', { kind: 'Job' }, 'might not come back'],
+  ['waits for the pods before it', { policy: 'OrderedReady' }, 'podManagementPolicy: Parallel'],
+  ['would be upgraded', { revision: 'v2' }, 'update pending'],
+])('a pod that %s is never deleted', async (_, changes, reason) => {
+  expect(await survey(changes)).toEqual({ crash: expect.stringContaining(reason) });
+});
+
+test('a pause needs a shared process namespace, and the network of the machine allows nothing', async () => {
+  const pause = 'db-0 needs shareProcessNamespace: true';
+  expect(await survey({ spec: { shareProcessNamespace: false } })).toEqual({ pause });
+  const onHost = await survey({ spec: { hostNetwork: true } });
+  expect(Object.keys(onHost)).toEqual(['partition', 'crash', 'pause']);
+});

@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { packageFolder } from '../../../base/package-folder.ts';
+import { importImages, type TestNamespace } from '../../../cli/testing/kubernetes.ts';
+import { buildImage } from '../../../containers/engine/images.ts';
+import type { Pod } from '../../../kubernetes/api/resources.ts';
+
+export const AGENT_IMAGE = 'splitbrain-agent:test';
+export const PODS: readonly string[] = ['etcd-0', 'etcd-1', 'etcd-2'];
+
+/** The example's StatefulSet, which the tests reach without splitbrain. */
+export class Etcd {
+  readonly #kubectl: TestNamespace['kubectl'];
+
+  constructor({ kubectl }: TestNamespace) {
+    this.#kubectl = kubectl;
+  }
+
+  async deploy(): Promise<void> {
+    const docker = join(packageFolder(), 'docker');
+    await buildImage(
+      AGENT_IMAGE,
+      join(docker, 'agent.Dockerfile'),
+      docker,
+      new AbortController().signal,
+    );
+    const manifest = readFileSync(
+      join(packageFolder(), 'examples/etcd-kubernetes/etcd.yaml'),
+      'utf8',
+    );
+    await importImages(AGENT_IMAGE, /image: (\S+)/.exec(manifest)?.[1] ?? '');
+    await this.#kubectl(['apply', '--filename', '-'], manifest);
+    await this.#kubectl(['rollout', 'status', 'statefulset/etcd', '--timeout', '5m']);
+    await this.waitUntilWhole(300_000);
+  }
+
+  async getPods(): Promise<readonly Pod[]> {
+    return JSON.parse(await this.#kubectl(['get', 'pods', '--output', 'json'])).items;
+  }
+
+  /** The answer of each pod; null if it gave none within 2 s. */
+  async ask(path: string, body: object): Promise<readonly (Record<string, unknown> | null)[]> {
+    const post = async ({ status }: Pod) => {
+      const request = {
+        method: 'POST',
+        body: JSON.stringify(body),
+        signal: AbortSignal.timeout(2000),
+      };
+      const address = status.podIPs?.[0]?.ip;
+      if (address === undefined) return null;
+      const response = await fetch(`http://${address}:2379/v3/${path}`, request);
+      return response.ok ? ((await response.json()) as Record<string, unknown>) : null;
+    };
+    return await Promise.all((await this.getPods()).map((pod) => post(pod).catch(() => null)));
+  }
+
+  /** For each pod, whether it can write, which needs a majority. */
+  async canWrite(): Promise<readonly boolean[]> {
+    const answers = await this.ask('kv/put', { key: btoa('probe'), value: btoa('1') });
+    return answers.map((answer) => answer !== null);
+  }
+
+  async waitUntilWhole(limitMs: number): Promise<void> {
+    const untilMs = performance.now() + limitMs;
+    for (; ; await sleep(500)) {
+      const answers = await this.canWrite();
+      if (answers.filter(Boolean).length === PODS.length) return;
+      if (performance.now() > untilMs) throw new Error(`etcd is not whole: ${answers}`);
+    }
+  }
+}
