@@ -89,6 +89,18 @@ export function problemIn(
   if (issue === undefined || key === undefined) {
     return yaml.error([], 'expected keys and values, such as name: etcd');
   }
+  const misspelled = issues.find((each) => each.code === 'unrecognized_keys');
+  if (misspelled !== undefined) {
+    const {
+      path,
+      keys: [name = ''],
+      message,
+    } = misspelled;
+    return yaml.error(
+      [...path, name],
+      `${path.join('.')}: there is no key '${name}'. Expected ${message}`,
+    );
+  }
   if (issue.input === undefined) {
     return yaml.error(
       issue.path.slice(0, -1),

@@ -16,9 +16,14 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'history.jsonl': 'What the clients saw, with one {HistoryEvent} per line.',
   'observations.jsonl':
     'What splitbrain saw: faults and their effects, leaders, clocks, and how the run ended. Each line is a {RunObservation}.',
+  'operations.mjs':
+    'A copy of the module with [your own operations](../own-operations.md), if the run had them.',
+  'words.json': 'How the model of that module words each operation, for the report.',
   'nodes/<n>.jsonl':
     'The trace of a node of the bundled store: roles, votes, log entries, commits and state hashes, with the message that caused each (`cause`).',
   'nodes/<n>.log': 'What a node of your own store printed, if anything.',
+  'nodes/kubernetes.json':
+    'On Kubernetes: the context, the namespace, and the prefix of all keys of the run.',
   'nodes/messages.jsonl': 'The messages between [programs that run as nodes](../test-a-node.md).',
   'nodes/raft.jsonl':
     'The [events of Raft](../check-raft-rules.md#the-events) that were observed in your own store.',

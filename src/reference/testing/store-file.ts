@@ -12,18 +12,31 @@ const SHARED = {
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
 };
 
-const COMPOSE = {
-  compose: 'The path of the compose file.',
-  nodes: 'The services under test: `[etcd1, etcd2, etcd3]`.',
+const STORE = {
+  compose:
+    'The path of the compose file. A store on Kubernetes has [`kubernetes`](#kubernetes) instead.',
+  nodes: 'The services or pods under test: `[etcd1, etcd2, etcd3]`.',
+  roles:
+    'Named groups of `nodes`, which scenarios can use. Each [role](../roles.md) can have its own `port` (or `none`), `clients: false` and `disk: false`.',
   port: 'The port on which a node serves clients.',
   client:
     'The path of the [client module](../test-your-store.md#2-write-the-client). Either `client` or `command` is required.',
   command:
     'A command that starts a [client in another language](../test-your-store.md#clients-in-other-languages): `python3 client.py`.',
-  operations: 'The path of a module with your own operations.',
-  timeouts: 'How long splitbrain waits for the store.',
+  operations:
+    'The path of a module with a generator and a model. Clients then do [your own operations](../own-operations.md), as the workload `own`.',
+  timeouts:
+    'Durations for some of `operation`, `connect`, `setup`, `start` and `restart`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
   offers:
-    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember` and `removeMember`.',
+    'Only with `command`: the optional requests that it answers, from `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember` and `connectCluster`.',
+};
+
+const KUBERNETES = {
+  context: 'A context of your kubeconfig. The current one is never used.',
+  namespace: 'The namespace of the pods. It must have the label `splitbrain=allowed`.',
+  image: 'An image with `sh` and `nft`, for the container that injects faults into a pod.',
+  connect:
+    'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
 };
 
 const PROGRAM = {
@@ -64,12 +77,15 @@ export function renderStoreFile(source: Source): string {
     new Map([...keys].filter(([key]) => key in SHARED === isShared));
   return renderPage('`splitbrain.yaml`', [
     'This file describes a store. `splitbrain init` writes it, and `--system` names it or its folder. Paths in it are relative to the file, and commands run in its folder. Unknown keys are errors.',
-    'A file with `compose` describes a store in containers, and a file with `node` describes a program. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
+    'A file with `compose` describes a store in containers, one with `kubernetes` a store on Kubernetes, and one with `node` a program. To make your own claims about the bundled store, write only `name: raft-kv` and `claims`.',
     '## Every store',
     renderKeys('splitbrain.yaml', select(compose, true), SHARED),
-    '## A store in containers',
+    '## A store in containers or on Kubernetes',
     'See [Test your store](../test-your-store.md) for a tutorial.',
-    renderKeys('splitbrain.yaml with compose', select(compose, false), COMPOSE),
+    renderKeys('splitbrain.yaml with compose', select(compose, false), STORE),
+    '### Kubernetes',
+    'The keys under `kubernetes`. See [Test a store on Kubernetes](../test-on-kubernetes.md) for a tutorial.',
+    renderKeys('kubernetes', source.findSchemaKeys('connect', 'image'), KUBERNETES),
     '## A program that runs as a node',
     'See [Test a node](../test-a-node.md) for a tutorial.',
     renderKeys('splitbrain.yaml with node', select(program, false), PROGRAM),

@@ -89,7 +89,7 @@ describe('splitbrain.yaml', () => {
     ['leader: { nodes: [db1] }', "'leader' already has a meaning in scenarios"],
     ['db2: { nodes: [db1] }', "'db2' already has a meaning in scenarios"],
     ['a: { nodes: [db1], disk: no }', "roles.a.disk: expected true or false, got 'no'"],
-    ['a: { nodes: [db1], client: false }', 'roles.a: expected nodes and some of port, clients'],
+    ['a: { nodes: [db1], client: false }', "roles.a: there is no key 'client'"],
     ['a: { port: 1 }', "'roles.a.nodes' is missing. Add the nodes that"],
     ['a: { nodes: [db1, db2], clients: false }', 'no node has clients'],
     ['a: { nodes: [db1], port: none, clients: true }', 'without a port cannot have clients'],

@@ -203,7 +203,9 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     const { check, restarts } = readVerdict(5);
     expect(check?.verdict).toBe('valid');
     expect(restarts).toMatchObject([{ node: 2 }]);
-    expect(readText(join(getFolder(5), 'report.html'))).toContain('Restarts that splitbrain did not cause');
+    expect(readText(join(getFolder(5), 'report.html'))).toContain(
+      'Restarts that splitbrain did not cause',
+    );
     expect((await etcd.getPods())[1]?.spec.ephemeralContainers).toBeUndefined();
   });
 });

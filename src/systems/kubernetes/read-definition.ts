@@ -10,7 +10,7 @@ export type KubernetesDefinition = StoreDefinition & KubernetesStore;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
-  kubernetes: 'the keys context, namespace and image',
+  kubernetes: 'the keys context, namespace, image and, optionally, connect',
   context: "the name of a context from 'kubectl config get-contexts'",
   namespace: 'the name of the namespace in which the pods run',
   image: 'an image that has sh and nft',
@@ -24,17 +24,19 @@ export function isResourceName(text: string): boolean {
 
 const { name, ...sharedFields } = SHARED_FIELDS;
 
+const cluster = z.strictObject(
+  {
+    context: textField(EXPECTED.context),
+    namespace: textField(EXPECTED.namespace, isResourceName),
+    image: textField(EXPECTED.image),
+    connect: z.enum(['forward', 'direct'], EXPECTED.connect).default('forward'),
+  },
+  EXPECTED.kubernetes,
+);
+
 const file = z.strictObject({
   name,
-  kubernetes: z.strictObject(
-    {
-      context: textField(EXPECTED.context),
-      namespace: textField(EXPECTED.namespace, isResourceName),
-      image: textField(EXPECTED.image),
-      connect: z.enum(['forward', 'direct'], EXPECTED.connect).default('forward'),
-    },
-    EXPECTED.kubernetes,
-  ),
+  kubernetes: cluster,
   ...STORE_FIELDS,
   ...sharedFields,
 });
