@@ -24,6 +24,10 @@ test('names the failed operation that explains the violation, not mismatches bef
   expect(hintFor(...before, 'read 4')).toBeUndefined();
 });
 
+test('does not suspect an operation that was never sent', () => {
+  expect(hintFor('write 0', 'write 4 fail no connection: timeout', 'read 4')).toBeUndefined();
+});
+
 test('of several that explain it, names the last one', () => {
   const history = ['write 4 fail timeout', 'write 4 fail timeout', 'write 0', 'read 0', 'read 4'];
   expect(hintFor(...history)).toContain('write(4) by process 1 took effect');

@@ -110,6 +110,8 @@ function minimizeLost(
 
 /** True if the operation's `fail` may really be a timeout, which can still take effect. */
 function isLost({ f, outcome, error }: Operation): boolean {
+  // Runs record this only if they never passed the operation to the client.
+  if (typeof error === 'string' && error.startsWith('no connection: ')) return false;
   return outcome === 'fail' && (f !== 'cas' || error !== undefined);
 }
 
