@@ -32,6 +32,13 @@ it('accepts a node that refuses reads, because replicas of some stores do', asyn
   );
 });
 
+it('reads through no single node if the driver chooses the nodes, and says so', async () => {
+  const system = { ...withNode2({}), hasOnlyDriver: true };
+  const { verdict } = await run({ seed: 1, system, faults: [] });
+  expect(verdict.sentence).toMatch(/^valid: /);
+  expect(verdict.convergence.detail).toContain('the nodes were not compared');
+});
+
 it('does not accept a node that fails reads without refusing them', async () => {
   const { verdict } = await run({ seed: 1, system: withNode2({}), faults: [] });
   expect(verdict.sentence).toMatch(
