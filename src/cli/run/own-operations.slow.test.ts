@@ -6,6 +6,7 @@ import type { System } from '../../contract/system.ts';
 import { conditionsOf, DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { runNight } from '../../nightly/night.ts';
+import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
@@ -82,6 +83,11 @@ describe("a run of the user's own operations", () => {
     const copy = join(folder, 'operations.mjs');
     expect((await commandHere('report', folder, '--model', copy)).stderr).toMatch(/^violation: /);
     expect((await commandHere('check', folder, '--model', copy, '--json')).exitCode).toBe(1);
+  });
+
+  it("finds a night's planted bug", async () => {
+    const system = withPlantedBug(await storeWith(writeModule(results)));
+    expect((await run(system, { stopOnViolation: true })).verdict.verdict).toBe('violation');
   });
 
   it('can be shrunk', async () => {

@@ -1,6 +1,5 @@
 import { dirname, resolve } from 'node:path';
 import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
-import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { asWritten } from '../../base/yaml/as-written.ts';
@@ -12,7 +11,7 @@ import { possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs } from '../../run/plan/duration.ts';
 import { planPhases } from '../../run/plan/phases.ts';
-import { describeGuarantee, planRun, type RunOptions } from '../../run/plan/plan.ts';
+import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
   type Claim,
   DEFAULT_CLAIM,
@@ -34,7 +33,7 @@ const TEXT_KEYS = { names: ['name', 'scenario'], settings: 'set' };
 export function readClaims(file: string, system: System): readonly Claim[] {
   const operations = system.ownOperations?.digest;
   const isOwn = ({ workload = system.workloads[0], consistency }: Claim) =>
-    workload === OWN_WORKLOAD && consistency === undefined;
+    isOwnWorkload(workload) && consistency === undefined;
   return listClaims(file, system).map((claim) =>
     operations !== undefined && isOwn(claim) ? { ...claim, operations } : claim,
   );

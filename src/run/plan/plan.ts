@@ -5,6 +5,7 @@ import {
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
 import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
+import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
@@ -267,6 +268,10 @@ function refuseImpossible(kinds: readonly FaultKind[], system: System): void {
 /** What a workload checks instead of linearizability: `all ids are unique`. */
 export function describeGuarantee(workload: string): string | undefined {
   return describeWorkload(workload).guarantee?.describe;
+}
+
+export function isOwnWorkload(workload: string | undefined): boolean {
+  return workload === OWN_WORKLOAD;
 }
 
 function hasTransactions(workload: string): boolean {
