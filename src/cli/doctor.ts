@@ -18,7 +18,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Check that this machine can run clusters in Docker, and show how to fix what is missing. With --system, start your own store and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
+        'Check that this machine can run clusters in Docker, and show how to fix what is missing. With --system, start your own store, or list what runs would do to its pods on Kubernetes, and look for mistakes in its client that would cause false alarms. The exit code is 3 if anything is wrong.',
       example: ['doctor'],
     }).options(
       describeOptions({
@@ -62,7 +62,7 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
   };
   const onCluster = (cluster: Cluster) => {
     stopOnSignal(cluster);
-    say('Starting the store, which may take a minute.');
+    say('Waiting for the store, which may take a minute.');
   };
   const findings = await checkSystem(system, settings, onCluster, (reason) => say(`${reason} ...`));
   if (json) printJson(findings);
@@ -70,7 +70,7 @@ async function reportClient(system: string, settings: Settings, json: boolean): 
     for (const { name, problem, isWarning, detail } of findings) {
       const word = problem === null ? 'ok' : isWarning ? 'warning' : 'FAILED';
       print(`${word.padEnd(7)} ${name}`);
-      if (problem ?? detail) print(`        ${problem ?? detail}`);
+      for (const line of (problem ?? detail)?.split('\n') ?? []) print(`        ${line}`);
     }
   }
   return findings.every(({ problem, isWarning }) => problem === null || isWarning);

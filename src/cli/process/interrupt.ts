@@ -14,7 +14,7 @@ import { watchNpm } from './npm-parent.ts';
 export function stopOnSignal(cluster: Cluster): void {
   setLastAction(() => cluster.stop());
   const stop = () => {
-    tell('Stopping: removing the containers.');
+    tell('Stopping: cleaning up.');
     cluster.stop().finally(() => process.exit(EXIT_CODES.error));
   };
   process.once('SIGINT', stop);

@@ -32,7 +32,7 @@ export const TARGET_OPTIONS: Readonly<Record<keyof TargetArguments, Options>> = 
     type: 'string',
     requiresArg: true,
     defaultDescription: 'the bundled Raft store',
-    describe: 'Folder with the splitbrain.yaml of your own store, which runs in Docker',
+    describe: 'Folder with the splitbrain.yaml of your own store',
   },
   node: {
     type: 'string',
