@@ -216,8 +216,10 @@ export class KubernetesCluster implements Cluster {
       const problem = `${pod.name} ${pod.describeProblem()}${isListening && leadsError ? ` (${leadsError})` : ''}`;
       const waitedMs = performance.now() - beganMs;
       if (waitedMs > this.#store.timeouts.startMs + (pod.isStarting ? POD_START_MS : 0)) {
-        const fix =
-          "Check 'port' in splitbrain.yaml. If the store needs longer, raise timeouts.start";
+        const check = pod.isStarting
+          ? "Look at the pod's events"
+          : "Check 'port' in splitbrain.yaml";
+        const fix = `${check}, or raise timeouts.start`;
         throw new HarnessError(`${problem}. ${fix}. ${pod.log.describe()}`);
       }
       if (waitedMs < DELAY_MS || problem === reported) continue;

@@ -7,7 +7,8 @@ import { WATCHDOG } from './scripts.ts';
 const PREFIX = 'splitbrain-';
 const COMMAND = ['sh', '-c', WATCHDOG];
 const POLL_MS = 100;
-const IMAGE_PROBLEMS = ['ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName'];
+/** A container that waits for one of these reasons will not start. A first failed pull is retried. */
+const HOPELESS = /BackOff|NeverPull|InvalidImageName|Error$/;
 const IMAGE_FIX = "Set 'kubernetes.image' in splitbrain.yaml to an image that has sh and nft.";
 
 /** Not privileged: it may change the pod's own network, and signal the pod's own processes. */
@@ -79,14 +80,12 @@ export async function startAgent(
     const { running, waiting, terminated } = findStatus(pod, name)?.state ?? {};
     if (running !== undefined) return name;
     const where = `the agent in ${pod.metadata.name}`;
-    if (IMAGE_PROBLEMS.includes(waiting?.reason ?? '')) {
-      throw new UsageError(`${where} cannot get the image ${image}. ${IMAGE_FIX}`);
+    const { reason = '', message = reason } = waiting ?? terminated ?? {};
+    if (reason === 'StartError' || (waiting !== undefined && HOPELESS.test(reason))) {
+      throw new UsageError(`${where} cannot start from ${image}: ${message}. ${IMAGE_FIX}`);
     }
     if (terminated === undefined) continue;
-    const problem = `${where} ended: ${terminated.message ?? `code ${terminated.exitCode}`}`;
-    throw terminated.reason === 'StartError'
-      ? new UsageError(`${problem}. ${IMAGE_FIX}`)
-      : new HarnessError(problem);
+    throw new HarnessError(`${where} ended with code ${terminated.exitCode}`);
   }
 }
 
