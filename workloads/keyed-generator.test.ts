@@ -171,3 +171,23 @@ describe('the kv workload', () => {
     expect(operations.some(({ f }) => f === 'delete')).toBe(true);
   });
 });
+
+test('the stretch of reads ends after its usual time if the store is slow', () => {
+  const countReadsInARow = (nsPerOperation: number) => {
+    let calls = 0;
+    const options = { keys: 5, rate: 100, nowNs: () => calls * nsPerOperation };
+    const generator = register.generator(new Random(1), options);
+    const kinds = Array.from({ length: 600 }, () => {
+      calls += 1;
+      return draw(generator, 1)[0]?.f === 'read' ? 'r' : ' ';
+    });
+    return Math.max(
+      ...kinds
+        .join('')
+        .split(' ')
+        .map(({ length }) => length),
+    );
+  };
+  expect(countReadsInARow(1e7)).toBeGreaterThanOrEqual(149);
+  expect(countReadsInARow(1e8)).toBeLessThan(30);
+});

@@ -76,11 +76,21 @@ export class KeyedGenerator implements Generator {
   /** The `f`s that the store does not support. */
   readonly #unsupported = new Set<string>();
   readonly #rest: number;
+  /** How long the reads of a rest take at the run's rate. */
+  readonly #restNs: number;
+  readonly #nowNs: () => number;
+  #restEndNs = 0;
   #operations = 0;
   #keysMade = 0;
   #changes = 0;
 
-  constructor(random: Random, { keys, rate = MIN_RESTING_RATE }: GeneratorOptions, mix: Mix) {
+  constructor(
+    random: Random,
+    { keys, rate = MIN_RESTING_RATE, nowNs = () => 0 }: GeneratorOptions,
+    mix: Mix,
+  ) {
+    this.#restNs = (CYCLE.rest / rate) * 1e9;
+    this.#nowNs = nowNs;
     this.#rest = rate < MIN_RESTING_RATE ? 0 : CYCLE.rest;
     this.#random = random;
     this.#mix = mix;
@@ -124,7 +134,7 @@ export class KeyedGenerator implements Generator {
   /** Returns a read if too many writes to this key could have unknown outcomes. */
   #operationOn(key: LiveKey, process: number, only?: 'reads' | 'writes'): Invocation {
     this.#operations += 1;
-    const isResting = this.#operations % CYCLE.operations > CYCLE.operations - this.#rest;
+    const isResting = this.#isResting();
     const isRead =
       only === undefined ? isResting || this.#random.chance(READ_PERCENT) : only === 'reads';
     if (isRead || !mayChange(key)) return this.#readOf(key.name);
@@ -134,6 +144,13 @@ export class KeyedGenerator implements Generator {
       if (!this.#unsupported.has(change.f)) return change;
     }
     return this.#readOf(key.name);
+  }
+
+  /** A rest also ends by the clock. Otherwise, that of a slow store could fill a whole phase. */
+  #isResting(): boolean {
+    const done = (this.#operations % CYCLE.operations) - (CYCLE.operations - this.#rest);
+    if (done === 1) this.#restEndNs = this.#nowNs() + this.#restNs;
+    return done > 0 && this.#nowNs() < this.#restEndNs;
   }
 
   #readOf(key: string): Invocation {

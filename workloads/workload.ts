@@ -95,6 +95,8 @@ export interface GeneratorOptions {
   readonly keys: number;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
+  /** For a store that may be too slow for that rate: the time in ns. */
+  readonly nowNs?: (() => number) | undefined;
 }
 
 /** What clients do, and the model that the history must satisfy. */

@@ -83,7 +83,8 @@ export class PhaseRunner {
     this.#plan = planPhases(config.durationMs);
     const { concurrency, operationTimeoutMs, rate, keys } = config;
     const random = new Random(config.seed).fork('workload');
-    const generator = workload.generator(random.fork('generator'), { keys, rate });
+    const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
+    const generator = workload.generator(random.fork('generator'), { keys, rate, nowNs });
     const ordersEndNs = startNs + (this.#plan.warmUpMs + this.#plan.faultsMs) * NS_PER_MS;
     const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });
     this.#steering = steering;

@@ -26,7 +26,7 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
   const path = (...names: string[]) => join(folder.path, ...names);
   const readText = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '');
   const runArgs = (seed: number, ...more: string[]) => [
-    ...['run', '--system', path('store'), '--results', path('results'), '--rate', '50'],
+    ...['run', '--system', path('store'), '--results', path('results'), '--rate', '40'],
     ...['--seed', `${seed}`, ...more],
   ];
   const getFolder = (seed: number) => runFolder(path('results'), `seed${seed}`);
