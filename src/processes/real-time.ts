@@ -43,7 +43,7 @@ export class RealTime implements Scheduler {
 
   sleep(durationMs: number): Promise<void> {
     return new Promise((resolve) => {
-      setTimeout(resolve, durationMs);
+      setTimeout(resolve, Math.max(0, durationMs));
     });
   }
 
@@ -60,7 +60,7 @@ export class RealTime implements Scheduler {
   #wakeBy(timeNs: number): void {
     if (this.#next !== null && this.#next.timeNs <= timeNs) return;
     clearTimeout(this.#next?.timer);
-    const timer = setTimeout(() => this.#run(), (timeNs - this.nowNs()) / NS_PER_MS);
+    const timer = setTimeout(() => this.#run(), Math.max(0, timeNs - this.nowNs()) / NS_PER_MS);
     this.#next = { timeNs, timer };
   }
 
