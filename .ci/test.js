@@ -4,7 +4,7 @@
  * Runs in containers mostly wait for real time to pass, so the other tests run beside them. These
  * get the lowest priority, because containers that are short of CPU time look like a broken cluster.
  * Their output follows when they are done. Failures in containers are printed again after it, so
- * that the end of a log shows why it is red. The long tests also run those in Kubernetes, in one cluster.
+ * that the end of a log shows why it is red. The long tests then run those in Kubernetes, in one cluster.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -90,11 +90,11 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();
-const [kubernetes, slow, docker] = await Promise.all([
-  IS_LONG ? runKubernetesTests() : { code: 0, output: '' },
-  run([...VITEST, ...OTHER_TESTS], { isHeld: true, isLowPriority: true }),
-  runDockerTests(),
-]);
+const otherTests = run([...VITEST, ...OTHER_TESTS], { isHeld: true, isLowPriority: true });
+const docker = await runDockerTests();
+// Not beside the containers: on two cores, the pods would leave them too little CPU time.
+const kubernetes = IS_LONG ? await runKubernetesTests() : { code: 0, output: '' };
+const slow = await otherTests;
 for (const { output } of [slow, kubernetes].sort((a, b) => a.code - b.code)) {
   process.stdout.write(output);
 }
