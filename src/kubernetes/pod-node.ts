@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { Socket } from 'node:net';
 import { HarnessError } from '../base/errors.ts';
 import { mentionsFullDisk, RestartError } from '../base/failed-restart.ts';
 import { getPort } from '../base/roles.ts';
@@ -17,6 +17,13 @@ import {
 import { PortForward } from './clients/port-forward.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 import { PodLog } from './pod-log.ts';
+
+/** Taken before `doctor` wraps it. It would report our own connections to pods as the client's. */
+const { connect } = Socket.prototype;
+
+function connectUnwatched(host: string, port: number): Socket {
+  return Reflect.apply(connect, new Socket(), [{ host, port }]).setNoDelay();
+}
 
 export interface PodNodeOptions {
   readonly kubectl: Kubectl;
@@ -118,7 +125,7 @@ export class PodNode {
     const [{ port }, [host]] = [this, this.addresses];
     if (port === null || host === undefined || this.state === 'down') return null;
     if (owner !== null && this.state === 'silent' && !this.#isPaused) return null;
-    if (store.kubernetes.connect === 'direct') return connect({ host, port, noDelay: true });
+    if (store.kubernetes.connect === 'direct') return connectUnwatched(host, port);
     this.#forward ??= new PortForward({ kubectl, pod: this.name, port, fail });
     return await this.#forward.connect();
   }
