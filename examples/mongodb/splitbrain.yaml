@@ -13,7 +13,7 @@ claims:
   - name: With w=majority, MongoDB is linearizable
     set: { w: majority }
     faults: [partition, crash]
-    evidence: { operations: 1000, time: 1m, faults: { partition: 1, crash: 1 } }
+    evidence: { operations: 2000, faults: { partition: 3, crash: 2 } }
   - name: With w=1, MongoDB is linearizable
     set: { w: '1' }
     faults: [partition]
