@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FAULTS, validRun } from '../testing/runs.ts';
 import { bucketsOf, percentile } from './buckets.ts';
 import { clockSeriesOf } from './clocks.ts';
-import { bandsOf } from './collect.ts';
+import { arrangeBands } from './collect.ts';
 import { operationsOf } from './operations.ts';
 
 test('a percentile is always one of the measured values', () => {
@@ -22,7 +22,7 @@ test('throughput counts every answered operation once', () => {
 });
 
 test('overlapping faults are on different rows, and skipped ones on none', () => {
-  const bands = bandsOf(FAULTS, 61e9);
+  const bands = arrangeBands(FAULTS, 61e9);
   expect(bands.map((band) => [band.id, band.row])).toEqual([
     ['f1', 0],
     ['f2', 1],

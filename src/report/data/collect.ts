@@ -50,7 +50,7 @@ function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly
 }
 
 /** Puts each fault on the first row that is free at its start. */
-export function bandsOf(faults: readonly Span[], endNs: number): Band[] {
+export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
   const rowsEndNs: number[] = [];
   const started = faults.flatMap((fault) => {
     if (fault.startNs === null) return [];
@@ -174,7 +174,7 @@ export function pageDataOf(
     errors: errors.list.map(visible),
     laneCount: Math.max(...lanes.values()) + 1,
     operations: columns,
-    bands: bandsOf([...verdict.faults, ...listRestartSpans(verdict, nodeNames)], endNs),
+    bands: arrangeBands([...verdict.faults, ...listRestartSpans(verdict, nodeNames)], endNs),
     moments: [...momentsOf(verdict), ...notes].sort((a, b) => a.atNs - b.atNs),
     leaders: verdict.leaders,
     nodes,

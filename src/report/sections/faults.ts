@@ -108,18 +108,23 @@ function leaderChangesFact({ leaderChanges }: VerdictFile): Fact[] {
   return [['Leader changes seen', `${count(total)} (${count(duringFaults)} during faults)`]];
 }
 
+function describeAgreement(
+  { evidence, hasOnlyDriver }: RunFile['config']['system'],
+  verdict: VerdictFile,
+): Fact {
+  const phrase = convergencePhrase(verdict);
+  if (verdict.check?.guarantee !== undefined) return ['All nodes asked after the run', phrase];
+  if (evidence.includes('state')) return ['Same state on all nodes after the run', phrase];
+  const title = 'All keys read through all nodes after the run';
+  return [title, hasOnlyDriver ? `${NOT_MEASURED}: ${verdict.convergence.detail}` : phrase];
+}
+
 /** What the nodes showed, as far as the system can report it. */
 function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
   const { evidence } = config.system;
-  const agreement =
-    verdict.check?.guarantee !== undefined
-      ? 'All nodes asked after the run'
-      : evidence.includes('state')
-        ? 'Same state on all nodes after the run'
-        : 'All keys read through all nodes after the run';
   return [
     ...leaderChangesFact(verdict),
-    [agreement, convergencePhrase(verdict)],
+    describeAgreement(config.system, verdict),
     ...(evidence.includes('traces')
       ? [
           [

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { renderRun } from '../report.ts';
+import { textsOf } from '../testing/html.ts';
+import { syntheticRun, validRun } from '../testing/runs.ts';
+
+test.each([
+  [true, /^not measured: some detail$/],
+  [false, /yes: some detail$/],
+])('with hasOnlyDriver: %s, the reads through all nodes are %s', (hasOnlyDriver, text) => {
+  const input = validRun();
+  const run = syntheticRun({ system: { name: 'db', abilities: [], evidence: [], hasOnlyDriver } });
+  const convergence = { reached: true, detail: 'some detail' };
+  const html = renderRun({ ...input, run, verdict: { ...input.verdict, convergence } });
+  expect(textsOf(html, 'dd').find((each) => each.includes('some detail'))).toMatch(text);
+});
