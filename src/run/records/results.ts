@@ -97,7 +97,7 @@ export interface LeaderRecord {
   readonly former?: 'leads' | 'follows' | 'unknown';
 }
 
-/** A node started again, although no fault of the run had stopped it. */
+/** A node got a new process. */
 export interface RestartRecord {
   readonly node: number;
   /** When its old process was last seen, and when the new one was first seen. */

@@ -38,9 +38,9 @@ export async function initKubernetesSystem(
   const text = `kubernetes:
   context: ${inline(kubectl.context)}
   namespace: ${inline(kubectl.namespace)}
-  # Runs with faults add a container from this image to each pod. Any image with sh and nft will do.
+  # Runs with faults add a container from this image to each pod. It needs nft and a shell with the usual tools.
   image: ${inline(image)}
-  # Optional: clients use kubectl port-forward. Where the pods' addresses can be reached, direct is faster.
+  # Optional: clients use kubectl port-forward. If this machine can reach the pods, they can connect directly.
   # connect: direct
 
 # The pods under test. No other pod is touched.
