@@ -5,7 +5,7 @@ import { syntheticRun, validRun } from '../testing/runs.ts';
 
 test.each([
   [true, /^not measured: some detail$/],
-  [false, /yes: some detail$/],
+  [false, /✓ yes<\/span>: some detail$/],
 ])('with hasOnlyDriver: %s, the reads through all nodes are %s', (hasOnlyDriver, text) => {
   const input = validRun();
   const run = syntheticRun({ system: { name: 'db', abilities: [], evidence: [], hasOnlyDriver } });
