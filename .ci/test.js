@@ -12,7 +12,12 @@ import { constants, setPriority } from 'node:os';
 import { endWhenSilent } from './end-when-silent.js';
 
 const IS_LONG = process.argv[2] === 'long';
-const OTHER_TESTS = ['--project', 'random', ...(IS_LONG ? ['--project', 'slow'] : [])];
+/** Without a new seed, the long tests leave the random cases to `npm test`. */
+const HAS_RANDOM_TESTS = !IS_LONG || process.env.SPLITBRAIN_TEST_SEED !== undefined;
+const OTHER_TESTS = [
+  ...(HAS_RANDOM_TESTS ? ['--project', 'random'] : []),
+  ...(IS_LONG ? ['--project', 'slow'] : []),
+];
 const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 

@@ -1,23 +1,13 @@
 import { env } from 'node:process';
 
-/** True under `npm run test:long`, which tries more random cases. */
-const IS_LONG = env.SPLITBRAIN_TEST_LONG === '1';
+/** `npm test` tries a tenth of the cases, and `npm run test:long` all of them. */
+const TENTHS = env.SPLITBRAIN_TEST_LONG === '1' ? 10 : 1;
 
 /** Added to the seeds, so that a nightly run tries new cases. */
 const SEED_OFFSET = Number(env.SPLITBRAIN_TEST_SEED ?? 0);
 if (!Number.isInteger(SEED_OFFSET) || SEED_OFFSET < 0 || SEED_OFFSET >= 2 ** 30) {
   throw new Error('SPLITBRAIN_TEST_SEED must be a whole number from 0 to below 2^30');
 }
-
-/**
- * Which cases to try, in tenths of all. A long run skips those of `npm test`, unless a seed offset
- * makes them new.
- */
-const TENTHS = !IS_LONG
-  ? { skipped: 0, tried: 1 }
-  : SEED_OFFSET > 0
-    ? { skipped: 0, tried: 10 }
-    : { skipped: 1, tried: 2 };
 
 /** The random cases that a `*.random.test.ts` file tries. */
 export interface RandomCases {
@@ -37,8 +27,7 @@ export interface RandomCases {
  * @param allRuns the number of cases in the nightly workflow. `npm test` tries a tenth.
  */
 export function randomCases(allRuns: number, firstSeed: number): RandomCases {
-  const tenth = Math.ceil(allRuns / 10);
-  const runs = TENTHS.tried * tenth;
-  const seed = firstSeed + SEED_OFFSET + TENTHS.skipped * tenth;
+  const runs = TENTHS * Math.ceil(allRuns / 10);
+  const seed = firstSeed + SEED_OFFSET;
   return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
 }
