@@ -6,6 +6,9 @@ import { join } from 'node:path';
 /** npm makes this folder from Node 22 on. */
 const NOT_OURS = 'node-compile-cache';
 
+/** If all tests of a file are skipped, so is the hook that removes its folder. What is in the folder still counts. */
+const TEST_FOLDER = /^test-folder-\w+$/;
+
 /** Where `check` writes its page, unless it runs in another folder. */
 const PAGES = 'results/checks';
 
@@ -17,7 +20,9 @@ export default function setUp() {
   const pagesBefore = new Set(listPages());
   return () => {
     const leftovers = [
-      ...readdirSync(folder, { recursive: true }).filter((path) => !path.startsWith(NOT_OURS)),
+      ...readdirSync(folder, { recursive: true }).filter(
+        (path) => !path.startsWith(NOT_OURS) && !TEST_FOLDER.test(path),
+      ),
       ...listPages()
         .filter((path) => !pagesBefore.has(path))
         .map((path) => join(PAGES, path)),

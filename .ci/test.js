@@ -67,7 +67,7 @@ function findProblem(variable, program, ...args) {
   return status === 0 ? null : (error?.message ?? stdout + stderr);
 }
 
-/** Vitest is not even started: it would collect skipped tests, and run none of the hooks that remove their folders. */
+/** Says it once, instead of once for each file. */
 function skip(what, problem) {
   return { code: 0, output: `\nSKIPPED, NOT TESTED: ${what}\n${problem}\n`, isSkipped: true };
 }

@@ -60,7 +60,7 @@ console.log('ready');
 `;
 
 describe.skipIf(!hasCompiler)('clock.so', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-clock-'));
+  const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
   const library = join(folder, 'clock.so');
 
   beforeAll(async () => {

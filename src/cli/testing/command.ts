@@ -78,7 +78,7 @@ export async function commandFed(input: string, ...args: readonly string[]): Pro
 
 /** Creates a temporary folder. The caller must call `remove`. */
 export function temporaryFolder(): { readonly path: string; readonly remove: () => void } {
-  const path = mkdtempSync(join(tmpdir(), 'splitbrain-'));
+  const path = mkdtempSync(join(tmpdir(), 'test-folder-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }
 

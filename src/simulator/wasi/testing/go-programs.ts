@@ -32,6 +32,6 @@ export function buildGo(
 }
 
 export function temporaryFolder(): { readonly folder: string; readonly remove: () => void } {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-wasi-'));
+  const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
   return { folder, remove: () => rmSync(folder, { recursive: true }) };
 }
