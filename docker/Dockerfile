@@ -9,12 +9,13 @@ FROM ${BASE} AS build
 LABEL splitbrain.image=build
 WORKDIR /splitbrain
 COPY package.json package-lock.json .npmrc ./
+RUN npm ci --ignore-scripts
 COPY tsconfig.json tsconfig.build.json ./
 COPY bin ./bin
 COPY checker ./checker
 COPY workloads ./workloads
 COPY src ./src
-RUN npm ci --ignore-scripts && npm run build -- --noCheck && npm prune --omit=dev --ignore-scripts
+RUN npm run build -- --noCheck && npm prune --omit=dev --ignore-scripts
 
 FROM ${BASE}
 LABEL org.opencontainers.image.title=splitbrain \
