@@ -91,7 +91,7 @@ export async function observeAfter(
     const now = await Snapshot.of(cluster);
     const shown = plan.hasShown(before, now);
     if (shown === 'yes') return now;
-    // Another fault keeps the node down, so its restart has not begun.
+    // Another fault keeps the node down, or is still restarting it.
     if (shown === 'held' && !stop.stopped) sinceNs = clock.nowNs();
     const waitMs = stop.stopped ? STOPPED_RESTART_TIMEOUT_MS : RESTART_TIMEOUT_MS;
     if (clock.nowNs() - sinceNs >= waitMs * NS_PER_MS) return now;

@@ -22,6 +22,8 @@ export class Changes {
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
   readonly #down = new Overlaps<NodeId, 'crash' | 'powerCut'>(String);
+  /** For each node, the number of its restarts that have not returned yet. */
+  readonly #restarts = new Map<NodeId, number>();
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
   /** The latest skew of a node counts. */
   readonly #skews = new Overlaps<NodeId, Skew>(String);
@@ -54,7 +56,12 @@ export class Changes {
 
   async bringUp(fault: string): Promise<void> {
     const freed = this.#down.free(fault);
-    await this.#each('life', freed, (node) => this.#cluster.restart(node));
+    const count = (node: NodeId, change: number) =>
+      this.#restarts.set(node, (this.#restarts.get(node) ?? 0) + change);
+    for (const node of freed) count(node, 1);
+    await this.#each('life', freed, (node) =>
+      this.#cluster.restart(node).finally(() => count(node, -1)),
+    );
   }
 
   /** Starts nodes that stopped by themselves, except those that a fault keeps down. */
@@ -66,6 +73,11 @@ export class Changes {
 
   isDown(node: NodeId): boolean {
     return this.#down.isAffected(node);
+  }
+
+  /** A restart can take minutes, for example if a pod has to be replaced. */
+  isRestarting(node: NodeId): boolean {
+    return (this.#restarts.get(node) ?? 0) > 0;
   }
 
   async pause(fault: string, nodes: readonly NodeId[]): Promise<void> {

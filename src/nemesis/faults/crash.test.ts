@@ -56,8 +56,22 @@ describe('a crash', () => {
     ]);
     expect(cluster.calls).toEqual(['crash 2', 'restart 2']);
     expect(records[0]).toMatchObject({ hadEffect: true });
-    expect(records[1]).toMatchObject({ hadEffect: false, evidence: 'all nodes were already down' });
+    expect(records[1]).toMatchObject({
+      hadEffect: false,
+      evidence: 'another fault had already taken down n2',
+    });
     expect(records[0]?.endNs).toBe(1500e6);
+  });
+
+  test('had an effect, however long the restart at the end of another crash takes', async () => {
+    const { records } = await runFaults(
+      [
+        { ...at(500, 1000, 'f1'), ...crash(2) },
+        { ...at(1000, 2000, 'f2'), ...crash(2) },
+      ],
+      { flaws: { slowToStartMs: 15_000 } },
+    );
+    expect(records[0]).toMatchObject({ hadEffect: true });
   });
 
   test('of a node that is just starting cannot be measured, and nobody waits for that', async () => {

@@ -31,14 +31,19 @@ export function planOutage(
     unseatsLeader: fault.target === 'leader',
     apply: () => changes.takeDown(fault.id, nodes, how),
     heal: () => changes.bringUp(fault.id),
-    effect: ({ before, after }) => outageEffect(running, before, after, scene.nodeNames),
+    effect: ({ before, after }) => {
+      if (running.length > 0) return outageEffect(running, before, after, scene.nodeNames);
+      const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
+      return { hadEffect: false, evidence };
+    },
     hasShown: (before, now) => {
       // If a node did not answer before, nobody can tell whether it restarted. There is nothing to
       // wait for.
       const isBack = (node: NodeId) =>
         before.status(node) === null || hasRestarted(node, before, now);
       if (running.every(isBack)) return 'yes';
-      return running.some((node) => changes.isDown(node)) ? 'held' : 'no';
+      const isHeld = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);
+      return running.some(isHeld) ? 'held' : 'no';
     },
   };
 }
@@ -55,7 +60,6 @@ function outageEffect(
   after: Snapshot | null,
   names: NodeNames,
 ): Effect {
-  if (running.length === 0) return { hadEffect: false, evidence: 'all nodes were already down' };
   const restarted = running.filter((node) => after !== null && hasRestarted(node, before, after));
   const unknown = running.filter((node) => before.status(node) === null);
   const missing = running.filter((node) => !restarted.includes(node) && !unknown.includes(node));
