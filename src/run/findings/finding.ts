@@ -90,6 +90,8 @@ export interface TimeoutsFinding {
   readonly timeout: 'operation' | 'connect';
   readonly timedOut: number;
   readonly operations: number;
+  /** Set if the numbers are only those of this phase. */
+  readonly phase?: 'warm-up';
 }
 
 interface PartialCheck {

@@ -62,9 +62,10 @@ export function describeFinding(finding: Finding): string {
       return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each`;
     }
     case 'mostly timed out': {
-      const { timeout, timedOut, operations } = finding;
+      const { timeout, timedOut, operations, phase } = finding;
+      const which = phase === undefined ? '' : ` of the ${phase}`;
       const when = timeout === 'connect' ? ' while connecting' : '';
-      return `most operations timed out${when} (${timedOut} of ${operations}); if the store needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
+      return `most operations${which} timed out${when} (${timedOut} of ${operations}); if the store or its client needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
     }
     case 'scenario missed':
       return `the scenario did not happen in ${plural(finding.rounds, 'round')}: ${finding.detail}`;

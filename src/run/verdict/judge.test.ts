@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { HistoryEvent } from '../../../checker/index.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { judge, type RunFacts } from './judge.ts';
@@ -76,6 +77,18 @@ describe('the sentence of a run', () => {
     expect(judgeErrors(1, 'no connection: timeout')).toContain("raise 'timeouts.connect'");
     expect(judgeErrors(1, 'timeout', 'no')).not.toContain('timed out');
     expect(judgeErrors(0, 'timeout')).toMatch(/^valid/);
+  });
+
+  it('also does that if only the warm-up timed out', () => {
+    const note = (value: string) => ({ process: 'nemesis', type: 'info', f: 'phase', value });
+    const late = { process: 0, type: 'fail', f: 'read', error: 'no connection: timeout' };
+    const ok = { process: 0, type: 'ok', f: 'read' };
+    const find = (...events: object[]) => findTimeouts(events as HistoryEvent[]);
+    const timeouts = find(note('warm-up'), late, note('faults'), ok, ok);
+    expect(judge(facts({ unreadKeys: 1, timeouts })).sentence).toContain(
+      'most operations of the warm-up timed out while connecting (1 of 1)',
+    );
+    expect(find(note('warm-up'), ok, ok, note('faults'), late)).toBeNull();
   });
 
   it('is the first broken rule of an observed Raft, even after a wrong answer', () => {
