@@ -37,7 +37,6 @@ describe.skipIf(isSkipped)('clocks of a cluster', () => {
   const clients: ClientFactory = {
     session: () => ({ invoke: async () => ({ type: 'fail', value: null }) }),
     leads: async (control) => void addresses.set(control.name, control),
-    lead: async () => false,
     close: async () => {},
   };
   let cluster: ComposeCluster;

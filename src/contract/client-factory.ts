@@ -51,8 +51,8 @@ export interface ClientFactory {
   leads?(control: NodeAddress): Promise<boolean | null | undefined>;
   /** Why `leads` last returned null. */
   readonly leadsError?: string | null;
-  /** Makes this node the leader. Returns false if that fails. */
-  lead?(control: NodeAddress): Promise<boolean>;
+  /** Makes this node the successor of `leader`. */
+  lead?(control: NodeAddress, leader: NodeAddress): Promise<OrderReply>;
   /** Replaces `leads` if the store reports more. Null if the node does not answer in time. */
   status?(control: NodeAddress): Promise<NodeReport | null>;
   /** Its `appliedIndex` and `stateHash`. Computing them can take longer than a status. */

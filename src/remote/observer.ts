@@ -126,18 +126,15 @@ export class Observer {
     const { probe, clients, control } = this.#options;
     const find = (each: NodeId) =>
       probe.getState(each) === 'listening' ? control.get(each) : undefined;
-    if (clients.order !== undefined) {
-      const address = find(node);
-      const reply = address === undefined ? null : await clients.order(address, order);
-      if (reply !== undefined) return reply;
-    }
-    if (order.type !== 'transfer' || order.to === null) {
+    const address = find(node);
+    if (address === undefined) return null;
+    const reply = await clients.order?.(address, order);
+    if (reply !== undefined) return reply;
+    if (order.type !== 'transfer' || order.to === null || clients.lead === undefined) {
       return { ok: false, error: 'this store does not know this order' };
     }
     const successor = find(order.to);
-    if (successor === undefined) return null;
-    const isAccepted = await clients.lead?.(successor);
-    return isAccepted ? { ok: true } : { ok: false, error: 'the node did not take over' };
+    return successor === undefined ? null : await clients.lead(successor, address);
   }
 
   async #observeNode(

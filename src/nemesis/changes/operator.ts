@@ -45,6 +45,9 @@ export function patienceMsFor(forMs: number, isOpenEnded = false): number {
   return Math.min(Math.max(forMs, PATIENCE_MS.least), PATIENCE_MS.most);
 }
 
+/** A store may word each refusal differently, for example with the number of the request. */
+const SHOWN_REASONS = 5;
+
 /** The outcome of an operator's attempt to reach a goal. */
 export class Attempt {
   /** The evidence that the goal was reached; null if it was not. */
@@ -73,7 +76,8 @@ export class Attempt {
   /** `2 requests accepted, 3 refused: not caught up`. */
   toString(): string {
     const failures = [...this.#failures].map(([why, times]) => `${times} ${why}`);
-    return [this.#acceptedPhrase, ...failures].join(', ');
+    const more = failures.length > SHOWN_REASONS ? ['and others'] : [];
+    return [this.#acceptedPhrase, ...failures.slice(0, SHOWN_REASONS), ...more].join(', ');
   }
 
   get #acceptedPhrase(): string {

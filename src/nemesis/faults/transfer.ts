@@ -126,15 +126,15 @@ function handOver(to: NodeId): Goal {
   };
 }
 
-/** Transfers leadership to a node. False if that did not work in time. */
+/** Transfers leadership to a node. Returns null, or what became of the requests if the time ran out. */
 export async function makeLead(
   cluster: Cluster,
   node: NodeId,
   untilNs: number,
   stop: StopSignal,
-): Promise<boolean> {
-  if ((await Snapshot.of(cluster)).leader?.node === node) return true;
+): Promise<string | null> {
+  if ((await Snapshot.of(cluster)).leader?.node === node) return null;
   const operator = new Operator(cluster, { endNs: untilNs, stop });
   const attempt = await operator.pursue(handOver(node), Number.POSITIVE_INFINITY, 0);
-  return attempt.isDone;
+  return attempt.isDone ? null : String(attempt);
 }

@@ -101,11 +101,13 @@ async function readThroughEachLeader(client: Client, options: EachNodeOptions): 
   const problems: string[] = [];
   const [front = 1] = listNodesWithClients(system, cluster.nodes);
   for (const node of listReplicas(system, cluster.nodes)) {
-    if (await makeLead(cluster, node, untilNs, stop)) {
-      problems.push(
-        ...(await readThrough(hasClients(system, node) ? node : front, client, options)),
-      );
-    } else problems.push(`${nodeName(node, system.nodeNames)} could not be made the leader`);
+    const failure = await makeLead(cluster, node, untilNs, stop);
+    if (failure !== null) {
+      // No time is left for the other nodes.
+      const name = nodeName(node, system.nodeNames);
+      return [...problems, `${name} could not be made the leader (${failure})`];
+    }
+    problems.push(...(await readThrough(hasClients(system, node) ? node : front, client, options)));
   }
   return problems;
 }

@@ -38,10 +38,11 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   const obstacles = await findObstacles(kubectl, definition, pods);
   const possible = POD_FAULTS.filter((kind) => obstacles[kind] === undefined);
   const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
+  const store = await describeStore(definition, client, { abilities, evidence: new Set() });
   return {
-    ...(await describeStore(definition, client, { abilities, evidence: new Set() })),
+    ...store,
     cluster: 'kubernetes',
-    obstacles,
+    obstacles: { ...store.obstacles, ...obstacles },
     remarks: Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),

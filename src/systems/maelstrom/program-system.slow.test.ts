@@ -152,7 +152,7 @@ describe('a program that speaks the protocol', () => {
     const system = await load('leads yields');
     expect(drawableFaults(system)).toContain('transfer');
     const cluster = await start(system);
-    expect(await makeLead(cluster, 3, cluster.clock.nowNs() + 5e9, { stopped: false })).toBe(true);
+    expect(await makeLead(cluster, 3, cluster.clock.nowNs() + 5e9, { stopped: false })).toBeNull();
     expect((await cluster.observe()).map(({ status }) => status?.role)).toEqual([
       ...['follower', 'follower', 'leader'],
     ]);

@@ -33,6 +33,7 @@ export async function describeStore(
     hasOnlyDriver: client.connect === undefined,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     ...listClientCapabilities(client, runtime),
+    obstacles: client.lead ? {} : { transfer: "its client has no 'lead'" },
     ...(client.raftEvent && {
       raft: 'its client finds the events in the logs, so its rules are checked',
       checkTraces: (nodesFolder, context) =>

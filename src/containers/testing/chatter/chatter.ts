@@ -56,6 +56,5 @@ export const chatterClients: ClientFactory = {
     },
   }),
   leads: async (control) => (await askNode(control))?.leads ?? null,
-  lead: async () => false,
   close: async () => {},
 };

@@ -43,9 +43,13 @@ describe('UserClientFactory', () => {
 
   test('makes a node the leader, if the client has lead', async () => {
     const asked: unknown[] = [];
-    expect(await start({}).lead(ADDRESS)).toBe(false);
-    expect(await start({ lead: async (address) => asked.push(address) }).lead(ADDRESS)).toBe(true);
-    expect(asked).toEqual([{ ...ADDRESS, settings: { reads: 'x' } }]);
+    const leader = { ...ADDRESS, name: 'n2', port: 8 };
+    const transfer = (client: Partial<UserClient>) => start(client).lead(ADDRESS, leader);
+    expect(await transfer({})).toMatchObject({ ok: false });
+    expect(await transfer({ lead: async (address) => asked.push(address) })).toEqual({ ok: true });
+    expect(asked).toEqual([{ ...ADDRESS, leader, settings: { reads: 'x' } }]);
+    const lead = () => Promise.reject(new Error('not leader'));
+    expect(await transfer({ lead })).toEqual({ ok: false, error: 'not leader' });
   });
 
   test('reports what a node knows about itself, if the client has status or state', async () => {

@@ -113,16 +113,10 @@ export class UserClientFactory implements ClientFactory {
     throw new UsageError(`${name}: leads returned ${String(answer)}. Return true or false.`);
   }
 
-  async lead(control: NodeAddress): Promise<boolean> {
+  async lead(control: NodeAddress, leader: NodeAddress): Promise<OrderReply> {
     const { lead } = this.#client;
-    if (lead === undefined) return false;
-    return await within(
-      call(lead, this.#optionsFor(control)),
-      this.#store.timeouts.operationMs,
-    ).then(
-      () => true,
-      () => false,
-    );
+    if (lead === undefined) return { ok: false, error: "the client has no 'lead'" };
+    return await this.#give(() => lead({ ...this.#optionsFor(control), leader }));
   }
 
   /** Changes the members one by one, because a client knows no other way. */
@@ -134,15 +128,7 @@ export class UserClientFactory implements ClientFactory {
     const change = await this.#nextChange(control, order);
     if (change === null) return null;
     const ask = change.isAdded ? addMember : removeMember;
-    const options = this.#optionsFor(control);
-    const done = within(
-      call(() => ask(options, change.node), options),
-      this.#store.timeouts.operationMs,
-    );
-    return await done.then(
-      () => ({ ok: true }) as const,
-      (error: unknown) => ({ ok: false, error: errorText(error) }) as const,
-    );
+    return await this.#give(() => ask(this.#optionsFor(control), change.node));
   }
 
   async close(): Promise<void> {
@@ -150,6 +136,16 @@ export class UserClientFactory implements ClientFactory {
     await Promise.all([...this.#hosts.values()].map((host) => host.close()));
     this.#client.close();
     this.#stopExplaining();
+  }
+
+  /** If the client throws or takes too long, the order counts as refused. */
+  async #give(order: () => Promise<unknown>): Promise<OrderReply> {
+    try {
+      await within(Promise.resolve(order()), this.#store.timeouts.operationMs);
+      return { ok: true };
+    } catch (error) {
+      return { ok: false, error: errorText(error) };
+    }
   }
 
   #findHost(addresses: readonly NodeAddress[], onRequest: (node: NodeId) => void): DriverHost {

@@ -74,8 +74,8 @@ export interface UserClient {
   readonly setup?: (options: ConnectOptions & ClusterOptions) => Promise<unknown>;
   /** Whether this node leads. */
   readonly leads?: (options: ConnectOptions) => Promise<boolean>;
-  /** Makes this node the leader. */
-  readonly lead?: (options: ConnectOptions) => Promise<unknown>;
+  /** Makes this node the successor of `leader`. */
+  readonly lead?: (options: ConnectOptions & { readonly leader: NodeAddress }) => Promise<unknown>;
   /** What the node knows about itself. It takes the place of `leads`. */
   readonly status?: (options: ConnectOptions) => Promise<UserStatus>;
   /** A summary of the node's data, after how many changes it was made. */

@@ -64,7 +64,8 @@ export class CommandClient implements UserClient {
       connectCluster: (options) => this.#connectCluster(options),
       setup: (options) => this.#ask(options, { type: 'setup', nodes: toJson(options) }, setupMs),
       leads: async (options) => (await this.#ask(options, { type: 'leads' })).value === true,
-      lead: (options) => this.#ask(options, { type: 'lead' }, operationMs),
+      lead: (options) =>
+        this.#ask(options, { type: 'lead', leader: { ...options.leader } }, operationMs),
       // The factory checks what they return.
       status: async (options) => (await this.#ask(options, { type: 'status' })).value as never,
       state: async (options) => (await this.#ask(options, { type: 'state' })).value as never,
