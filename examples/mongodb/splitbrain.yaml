@@ -8,7 +8,7 @@ electionTimeout: 2s
 settings:
   w: [majority, '1']
 
-# `splitbrain nightly --system examples/mongodb` tests these.
+# `splitbrain nightly --system examples/mongodb --budget 30m` tests these.
 claims:
   - name: With w=majority, MongoDB is linearizable
     set: { w: majority }
