@@ -96,7 +96,7 @@ export const initCommand: CommandModule<object, InitArguments> = {
             type: 'string',
             requiresArg: true,
             describe:
-              'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with sh and nft, which injects the faults',
+              'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with nft, sh, sleep, grep and rm, which injects the faults',
           },
           machines: {
             type: 'number',

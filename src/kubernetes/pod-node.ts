@@ -168,7 +168,8 @@ export class PodNode {
     if (!this.#isRunning) return `is ${this.#status?.state?.waiting?.reason ?? 'Pending'}`;
     const report = this.#agent?.report;
     if (report === null) return 'has no running agent';
-    if (report === undefined || this.state === 'listening') return 'does not answer';
+    if (report === undefined || this.state === 'listening')
+      return `does not answer on port ${this.port}`;
     const others = [...report.ports.open].join(', ');
     return `does not listen on port ${this.port}${others === '' ? '' : `, but on ${others}`}`;
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Pod, PodSpec, StatefulSet } from './api/resources.ts';
-import { findObstacles } from './survey.ts';
+import { findObstacles, findPods, listUnlistedPods } from './survey.ts';
 
 const CONTAINER = { name: 'db', image: 'db', volumeMounts: [{ name: 'data' }], readinessProbe: {} };
 const SPEC: PodSpec = {
@@ -77,4 +77,30 @@ test('a pause needs a shared process namespace, and the network of the machine a
   expect(await survey({ spec: { shareProcessNamespace: false } })).toEqual({ pause });
   const onHost = await survey({ spec: { hostNetwork: true } });
   expect(Object.keys(onHost)).toEqual(['partition', 'crash', 'pause']);
+});
+
+test.each([
+  [[], 'the namespace shop in the context local has no pods.'],
+  [['db-0'], "has no pod 'db-1'. Correct 'nodes'"],
+  [['db-0', 'db-2'], "has no pod 'db-1'. Did you mean 'db-2'?"],
+])(
+  'if only the pods %j exist, the missing one is a mistake of the user',
+  async (names, message) => {
+    const items = names.map((name) => ({ metadata: { name } }));
+    const request = async <T>() => ({ items }) as T;
+    const kubectl = { context: 'local', namespace: 'shop', path: String, request };
+    await expect(findPods(kubectl, ['db-0', 'db-1'])).rejects.toThrow(message);
+  },
+);
+
+test('pods of the StatefulSet that are not under test are named', async () => {
+  const set = { metadata: { name: 'db' }, spec: { replicas: 3, ordinals: { start: 1 } } };
+  const ownerReferences = [{ kind: 'StatefulSet', name: 'db' }];
+  const pod: Pod = {
+    metadata: { name: 'db-2', uid: '1', ownerReferences },
+    spec: SPEC,
+    status: {},
+  };
+  const kubectl = { path: String, find: async <T>() => set as T };
+  expect(await listUnlistedPods(kubectl, [pod])).toEqual(['db-1', 'db-3']);
 });

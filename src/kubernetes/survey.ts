@@ -2,7 +2,7 @@ import { UsageError } from '../base/errors.ts';
 import { getPort, hasDisk } from '../base/roles.ts';
 import { suggest } from '../base/suggest.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
-import { findStoreContainer, type Pod, type StatefulSet } from './api/resources.ts';
+import { findStoreContainer, listPodNames, type Pod, type StatefulSet } from './api/resources.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 
 /** Finds out what may be done to a store's pods. It changes nothing. */
@@ -55,16 +55,20 @@ export async function requireLabel(kubectl: Kubectl): Promise<void> {
 
 /** @throws UsageError if one does not exist */
 export async function findPods(
-  kubectl: Kubectl,
+  kubectl: Pick<Kubectl, 'context' | 'namespace' | 'path' | 'request'>,
   names: readonly string[],
 ): Promise<readonly Pod[]> {
   const { items } = await kubectl.request<{ items: readonly Pod[] }>('get', kubectl.path('pods'));
+  const where = `the namespace ${kubectl.namespace} in the context ${kubectl.context}`;
+  if (items.length === 0) {
+    throw new UsageError(`${where} has no pods. Correct 'kubernetes' in splitbrain.yaml.`);
+  }
   return names.map((name) => {
     const pod = items.find(({ metadata }) => metadata.name === name);
     if (pod !== undefined) return pod;
     const others = items.map(({ metadata }) => metadata.name).filter((one) => !names.includes(one));
     throw new UsageError(
-      `the namespace ${kubectl.namespace} has no pod '${name}'.${suggest(name, others)} Correct 'nodes' in splitbrain.yaml, or wait until the pod exists.`,
+      `${where} has no pod '${name}'.${suggest(name, others)} Correct 'nodes' in splitbrain.yaml, or wait until the pod exists.`,
     );
   });
 }
@@ -87,6 +91,17 @@ export async function findObstacles(
   const unshared = pods.find(({ spec }) => !spec.shareProcessNamespace)?.metadata.name;
   const pause = unshared && `${unshared} needs shareProcessNamespace: true`;
   return { ...(crash && { crash }), ...(pause && { pause }) };
+}
+
+/** The names of the other pods that the StatefulSets of these pods have. */
+export async function listUnlistedPods(
+  kubectl: Pick<Kubectl, 'find' | 'path'>,
+  pods: readonly Pod[],
+): Promise<readonly string[]> {
+  const sets = [...(await findStatefulSets(kubectl, pods)).values()];
+  return sets
+    .flatMap((set) => (set === null ? [] : listPodNames(set)))
+    .filter((name) => !pods.some(({ metadata }) => metadata.name === name));
 }
 
 /** The name of the pod's StatefulSet. */

@@ -9,7 +9,8 @@ const COMMAND = ['sh', '-c', WATCHDOG];
 const POLL_MS = 100;
 /** A container that waits for one of these reasons will not start. A first failed pull is retried. */
 const HOPELESS = /BackOff|NeverPull|InvalidImageName|Error$/;
-const IMAGE_FIX = "Set 'kubernetes.image' in splitbrain.yaml to an image that has sh and nft.";
+const IMAGE_FIX =
+  "Set 'kubernetes.image' in splitbrain.yaml to an image that the cluster can pull, with nft, sh, sleep, grep and rm. docker/agent.Dockerfile builds one.";
 
 /** Not privileged: it may change the pod's own network, and signal the pod's own processes. */
 const SECURITY_CONTEXT = {
@@ -82,7 +83,9 @@ export async function startAgent(
     const where = `the agent in ${pod.metadata.name}`;
     const { reason = '', message = reason } = waiting ?? terminated ?? {};
     if (reason === 'StartError' || (waiting !== undefined && HOPELESS.test(reason))) {
-      throw new UsageError(`${where} cannot start from ${image}: ${message}. ${IMAGE_FIX}`);
+      throw new UsageError(
+        `${where} cannot start from ${image}. ${IMAGE_FIX} Kubernetes says: ${message}`,
+      );
     }
     if (terminated === undefined) continue;
     throw new HarnessError(`${where} ended with code ${terminated.exitCode}`);

@@ -83,3 +83,9 @@ export function listAddresses({ status }: Pod): readonly string[] {
   const hasEnded = status.phase === 'Failed' || status.phase === 'Succeeded';
   return hasEnded ? [] : (status.podIPs ?? []).map(({ ip }) => ip);
 }
+
+/** The pods that a StatefulSet keeps running. */
+export function listPodNames({ metadata, spec }: StatefulSet): readonly string[] {
+  const first = spec.ordinals?.start ?? 0;
+  return Array.from({ length: spec.replicas }, (_, i) => `${metadata.name}-${first + i}`);
+}

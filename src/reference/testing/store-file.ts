@@ -34,7 +34,8 @@ const STORE = {
 const KUBERNETES = {
   context: 'A context of your kubeconfig. The current one is never used.',
   namespace: 'The namespace of the pods. It must have the label `splitbrain=allowed`.',
-  image: 'An image with `sh` and `nft`, for the container that injects faults into a pod.',
+  image:
+    'An image with `nft`, `sh`, `sleep`, `grep` and `rm`, for the container that injects faults into a pod.',
   connect:
     'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
 };

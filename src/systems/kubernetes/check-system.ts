@@ -9,6 +9,7 @@ import {
   findObstacles,
   findPods,
   listMissingRights,
+  listUnlistedPods,
   POD_FAULTS,
   type PodFault,
   requireLabel,
@@ -40,7 +41,9 @@ export async function checkKubernetesSystem(
   };
   const pods = await findPods(kubectl, definition.nodes);
   const agent = rights.problem === null ? [await checkAgent(kubectl, definition, pods)] : [];
-  const findings = [rights, label, ...agent, ...(await checkFaults(kubectl, definition, pods))];
+  const others = await checkOtherPods(kubectl, pods);
+  const faults = await checkFaults(kubectl, definition, pods);
+  const findings = [rights, label, ...others, ...agent, ...faults];
   if (label.problem !== null) return findings;
   const ofClient = await checkStore(definition, client, check, {
     makeCluster: (config, clients) => new KubernetesCluster(config, definition, clients),
@@ -66,6 +69,19 @@ async function checkRights(
   };
 }
 
+/** A StatefulSet may have been scaled up since `init`. */
+async function checkOtherPods(
+  kubectl: Kubectl,
+  pods: readonly Pod[],
+): Promise<readonly ClientFinding[]> {
+  const unlisted = await listUnlistedPods(kubectl, pods);
+  if (unlisted.length === 0) return [];
+  const problem = 'Pods that are not listed get no faults, and no partition cuts their links.';
+  return [
+    { name: `'nodes' in splitbrain.yaml lacks ${unlisted.join(', ')}`, problem, isWarning: true },
+  ];
+}
+
 async function checkAgent(
   kubectl: Kubectl,
   { kubernetes }: KubernetesDefinition,
@@ -79,7 +95,7 @@ async function checkAgent(
     isWarning: true,
     detail:
       `It is an ephemeral container from ${kubernetes.image} with NET_ADMIN and KILL, and exits ${IDLE_S} s after the last run. ` +
-      `If splitbrain dies, faults end within ${LEASE_S} s.`,
+      `If splitbrain dies, faults end within ${LEASE_S} s. Only a run shows whether the cluster can pull this image.`,
   };
 }
 

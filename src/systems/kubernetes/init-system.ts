@@ -1,12 +1,12 @@
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { Kubectl, type Namespace } from '../../kubernetes/api/kubectl.ts';
-import type { PodSpec, StatefulSet } from '../../kubernetes/api/resources.ts';
+import { listPodNames, type PodSpec, type StatefulSet } from '../../kubernetes/api/resources.ts';
 import { makeLabelCommand } from '../../kubernetes/survey.ts';
 import { inline, type NewStore, writeNewStore } from '../own-store/new-store.ts';
 import { isResourceName } from './read-definition.ts';
 
-/** A public image that has `sh` and `nft`. */
+/** A public image that has all that the agent needs. */
 const AGENT_IMAGE = 'nicolaka/netshoot:v0.13';
 
 /** The options of `init --kubernetes`. */
@@ -30,15 +30,15 @@ export async function initKubernetesSystem(
   const { image = AGENT_IMAGE } = choice;
   const name = parseStatefulSetName(choice.kubernetes);
   const kubectl = new Kubectl(requireNamespace(choice));
-  const { replicas, ordinals, template } = (await findStatefulSet(kubectl, name)).spec;
-  if (replicas === 0)
+  const set = await findStatefulSet(kubectl, name);
+  const nodes = listPodNames(set);
+  if (nodes.length === 0)
     throw new UsageError(`the StatefulSet ${name} has no replicas. Scale it up first.`);
-  const nodes = Array.from({ length: replicas }, (_, i) => `${name}-${(ordinals?.start ?? 0) + i}`);
-  const port = guessPort(template.spec);
+  const port = guessPort(set.spec.template.spec);
   const text = `kubernetes:
   context: ${inline(kubectl.context)}
   namespace: ${inline(kubectl.namespace)}
-  # Runs with faults add a container from this image to each pod. It needs nft and a shell with the usual tools.
+  # Runs with faults add a container from this image to each pod. It needs nft, sh, sleep, grep and rm.
   image: ${inline(image)}
   # Optional: clients use kubectl port-forward. If this machine can reach the pods, they can connect directly.
   # connect: direct

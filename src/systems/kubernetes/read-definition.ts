@@ -13,7 +13,7 @@ const EXPECTED = {
   kubernetes: 'the keys context, namespace, image and, optionally, connect',
   context: "the name of a context from 'kubectl config get-contexts'",
   namespace: 'the name of the namespace in which the pods run',
-  image: 'an image that has sh and nft',
+  image: 'an image that has nft, sh, sleep, grep and rm',
   connect: 'forward or direct',
 } as const;
 
