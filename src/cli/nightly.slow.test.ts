@@ -30,11 +30,11 @@ const BROKEN = `
     expect: violation`;
 
 /** Starts a night of short runs with these claims about the bundled store. */
-function startWith(claims: string): StartedNight {
+function startWith(claims: string, cores = 1): StartedNight {
   const file = join(results, 'splitbrain.yaml');
   writeFileSync(file, `name: raft-kv\nclaims:${claims}`);
   const args = ['--system', file, '--docker', 'never', '--seed', '1', '--duration', '10s'];
-  return startNight(results, args, 2);
+  return startNight(results, args, cores);
 }
 
 const hasEvidence = ({ operations, timeMs, faults }: Tally) =>
@@ -73,7 +73,7 @@ function shrunkRun(): string | undefined {
 
 describe('splitbrain nightly', () => {
   it('is valid if the claim is upheld and the expected violation was found', async () => {
-    const night = startWith(PROMISE + BROKEN);
+    const night = startWith(PROMISE + BROKEN, 2);
     await night.until(
       'both claims are decided',
       ({ tallies }) =>

@@ -104,7 +104,7 @@ describe('the commands in the documents', () => {
     const edn =
       '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n';
     writeFileSync(join(folder, 'store/my-test/latest/history.edn'), edn);
-    await shell('npx splitbrain run --seed 1 --duration 10s');
+    await shell('npx splitbrain run --seed 1 --duration 10s --rate 40');
     const [run = 'no run'] = readdirSync(join(folder, 'results'));
     symlinkSync(run, join(folder, 'results/RUN'));
   });
@@ -120,7 +120,7 @@ describe('the commands in the documents', () => {
     for (const { command, output } of commands) {
       const isRun = command.startsWith('npx splitbrain run');
       const { exitCode, stdout, stderr } = await shell(
-        isRun ? `${command} --seed 1 --duration 10s` : command,
+        isRun ? `${command} --seed 1 --duration 10s --rate 40` : command,
       );
       // A run of 10 s can be too short to prove anything.
       expect(isRun ? [0, 1, 2] : [0, 1], `${command}\n${stdout}${stderr}`).toContain(exitCode);
