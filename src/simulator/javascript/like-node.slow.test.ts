@@ -131,9 +131,12 @@ const MODULES = {
 
 const HANDLERS = `
   process.on('uncaughtException', (error, origin) => console.log(error.message, origin));
-  setImmediate(() => { process.nextTick(() => { throw new Error('tick'); }); process.nextTick(console.log, 'next'); });
-  setTimeout(() => { throw new Error('timer'); }, 100);
-  setTimeout(async () => { throw new Error('async'); }, 100);
+  setImmediate(() => { process.nextTick(() => { throw new Error('tick'); }); process.nextTick(next); });
+  function next() {
+    console.log('next');
+    setTimeout(() => { throw new Error('timer'); }, 100);
+    setTimeout(async () => { throw new Error('async'); }, 100);
+  }
   const late = Promise.reject(new Error('handled in time'));
   queueMicrotask(() => late.catch(() => {}));`;
 
