@@ -2,10 +2,8 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
-/** So many lines from before the run are saved. */
+/** So many lines from before the run are saved, and so many are shown in errors. */
 const TAIL_LINES = 20;
-/** So many are shown in errors. */
-const SHOWN_LINES = 5;
 
 /** Saves what a node prints while it does, because the log of a deleted pod is gone. */
 export class PodLog {
@@ -41,7 +39,7 @@ export class PodLog {
       this.#lastTime = time;
       this.#file.write(`${line}\n`);
       this.#tail.push(line.slice(time.length + 1));
-      this.#tail.splice(0, this.#tail.length - SHOWN_LINES);
+      this.#tail.splice(0, this.#tail.length - TAIL_LINES);
     });
     void this.#stream.ended.then(() => {
       this.#stream = null;
