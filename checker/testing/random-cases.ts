@@ -1,6 +1,6 @@
 import { env } from 'node:process';
 
-/** `npm test` tries a tenth of the cases, and `npm run test:long` all of them. */
+/** `npm test` tries a tenth of the cases. `npm run test:long` tries all, if it gets a seed. */
 const TENTHS = env.SPLITBRAIN_TEST_LONG === '1' ? 10 : 1;
 
 /** Added to the seeds, so that a nightly run tries new cases. */
