@@ -3,12 +3,15 @@ import { defineConfig, type ViteUserConfig } from 'vitest/config';
 const MAIN_JOB = 'src/cli/main-job.docker.test.ts';
 const MINUTE_MS = 60_000;
 
-function defineProject(name: string, include: string, timeoutMs: number, exclude: string[] = []) {
+/** For the tests that `.ci/test.js` runs with the lowest priority. */
+const BACKGROUND = { setupFiles: ['.ci/no-real-time.js'] };
+
+function defineProject(name: string, include: string, timeoutMs: number, options: object = {}) {
   // A process for each file would take as long as the tests. No module keeps state between tests.
   const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
   // The projects import the same modules. Without the cache, each spends 10 s or more to transform them again.
   const experimental = { fsModuleCache: true };
-  return { test: { name, include: [include], exclude, experimental, ...shared } };
+  return { test: { name, include: [include], experimental, ...shared, ...options } };
 }
 
 const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;
@@ -20,13 +23,16 @@ const config: ViteUserConfig = defineConfig({
     maxWorkers: '100%',
     globalSetup: '.ci/no-leftovers.js',
     projects: [
-      defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, [
-        '**/*.{random,slow,docker,kubernetes}.test.ts',
-      ]),
-      defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS),
-      defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS),
+      defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, {
+        exclude: ['**/*.{random,slow,realtime,docker,kubernetes}.test.ts'],
+      }),
+      defineProject('random', filesEndingIn('random.test.ts'), 15 * MINUTE_MS, BACKGROUND),
+      defineProject('slow', filesEndingIn('slow.test.ts'), 15 * MINUTE_MS, BACKGROUND),
+      defineProject('realtime', filesEndingIn('realtime.test.ts'), 10 * MINUTE_MS),
       defineProject('main-job', MAIN_JOB, 15 * MINUTE_MS),
-      defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, [MAIN_JOB]),
+      defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, {
+        exclude: [MAIN_JOB],
+      }),
       defineProject('kubernetes', filesEndingIn('kubernetes.test.ts'), 15 * MINUTE_MS),
     ],
   },

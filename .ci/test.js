@@ -1,10 +1,9 @@
 /**
  * The tests that follow `npm run verify`: `node .ci/test.js short` or `long`.
  *
- * Runs in containers mostly wait for real time to pass, so the other tests run beside them. These
- * get the lowest priority, because containers that are short of CPU time look like a broken cluster.
- * Their output follows when they are done. Failures in containers are printed again after it, so
- * that the end of a log shows why it is red. The long tests then run those in Kubernetes, in one cluster.
+ * Processes, containers and pods that are short of CPU time look like a broken cluster. So their projects run
+ * one after the other. The tests that only compute run beside them, with the lowest priority, and their output
+ * follows at the end. After it, all failures are printed again, so that the end of a log shows why it is red.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -14,10 +13,11 @@ import { endWhenSilent } from './end-when-silent.js';
 const IS_LONG = process.argv[2] === 'long';
 /** Without a new seed, the long tests leave the random cases to `npm test`. */
 const HAS_RANDOM_TESTS = !IS_LONG || process.env.SPLITBRAIN_TEST_SEED !== undefined;
-const OTHER_TESTS = [
+const BACKGROUND_TESTS = [
   ...(HAS_RANDOM_TESTS ? ['--project', 'random'] : []),
   ...(IS_LONG ? ['--project', 'slow'] : []),
 ];
+const REALTIME_TESTS = ['--project', 'realtime'];
 const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
@@ -37,13 +37,13 @@ const env = {
 };
 
 /** Resolves with the exit code and all output. */
-function run([program, ...args], { isHeld = false, isLowPriority = false }) {
+function run([program, ...args], { isInBackground = false } = {}) {
   const stdio = ['ignore', 'pipe', 'pipe'];
   const child = spawn(program, args, { stdio, env });
   const parts = [];
   const add = (part) => {
     parts.push(part);
-    if (!isHeld) process.stdout.write(part);
+    if (!isInBackground) process.stdout.write(part);
   };
   for (const stream of [child.stdout, child.stderr]) stream.on('data', add);
   let isStuck = false;
@@ -52,7 +52,7 @@ function run([program, ...args], { isHeld = false, isLowPriority = false }) {
     const what = `The tests printed nothing for ${SILENCE_MINUTES} minutes. These processes were killed`;
     add(Buffer.from(`\n${what}:\n${processes}\n`));
   });
-  if (isLowPriority) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  if (isInBackground) setPriority(child.pid, constants.priority.PRIORITY_LOW);
   return new Promise((resolve) => {
     child.on('close', (code) => {
       resolve({ code: isStuck ? 1 : (code ?? 1), output: `${Buffer.concat(parts)}` });
@@ -77,7 +77,7 @@ const DOCTOR = [process.execPath, 'bin/splitbrain.js', 'doctor'];
 function runDockerTests() {
   const problem = findProblem('SPLITBRAIN_REQUIRE_DOCKER', ...DOCTOR);
   if (problem !== null) return skip('all tests in containers', problem);
-  return run([...VITEST, ...DOCKER_TESTS], {});
+  return run([...VITEST, ...DOCKER_TESTS]);
 }
 
 /** The cluster gets its images from Docker. */
@@ -85,7 +85,7 @@ function runKubernetesTests() {
   const variable = 'SPLITBRAIN_REQUIRE_KUBERNETES';
   const problem = findProblem(variable, ...DOCTOR) ?? findProblem(variable, CLUSTER, '--install');
   if (problem !== null) return skip('all tests in Kubernetes', problem);
-  return run([CLUSTER, ...VITEST, ...KUBERNETES_TESTS], { isHeld: true });
+  return run([CLUSTER, ...VITEST, ...KUBERNETES_TESTS]);
 }
 
 const builtAt = () => statSync('dist/bundle/command.js').mtimeMs;
@@ -95,20 +95,17 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();
-const otherTests = run([...VITEST, ...OTHER_TESTS], { isHeld: true, isLowPriority: true });
-const docker = await runDockerTests();
-// Not beside the containers: on two cores, the pods would leave them too little CPU time.
-const kubernetes = IS_LONG ? await runKubernetesTests() : { code: 0, output: '' };
-const slow = await otherTests;
-for (const { output } of [slow, kubernetes].sort((a, b) => a.code - b.code)) {
-  process.stdout.write(output);
+const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
+const results = IS_LONG
+  ? [await run([...VITEST, ...REALTIME_TESTS]), await runDockerTests(), await runKubernetesTests()]
+  : [await runDockerTests()];
+results.push(await background);
+process.stdout.write(results.at(-1).output);
+for (const { code, output, isSkipped } of results) {
+  if (isSkipped) process.stdout.write(output);
+  if (code !== 0) process.stdout.write(`\n${output.slice(Math.max(0, output.search(FAILURES)))}`);
 }
-if (docker.isSkipped) process.stdout.write(docker.output);
-else if (docker.code !== 0) {
-  const at = docker.output.search(FAILURES);
-  process.stdout.write(`\nThe Docker tests failed:\n${docker.output.slice(Math.max(0, at))}`);
-}
-process.exitCode = Math.max(slow.code, docker.code, kubernetes.code);
+process.exitCode = Math.max(...results.map(({ code }) => code));
 // Otherwise this would show only now and then, in whichever test starts a command during the build.
 if (builtAt() !== builtBefore) {
   process.stdout.write(

@@ -93,7 +93,7 @@ export function workInTemporaryFolder(): void {
 }
 
 /**
- * Waits until `condition` holds. The limit is long, because slow tests run with the lowest priority.
+ * Waits until `condition` holds. The limit is long, so that a busy machine does not reach it.
  *
  * @throws Error after `limitMs`, with `what` in the message
  */

@@ -42,13 +42,9 @@ async function start(system: System, workload = 'register'): Promise<Cluster> {
   return cluster;
 }
 
-function pinned(cluster: Cluster, node: number, client = 0): Session {
-  return cluster.session(client, {
-    pinnedTo: node,
-    home: node,
-    timeoutMs: 300,
-    random: new Random(1),
-  });
+/** Only a test that expects a timeout sets one. */
+function pinned(cluster: Cluster, node: number, timeoutMs = 300_000): Session {
+  return cluster.session(0, { pinnedTo: node, home: node, timeoutMs, random: new Random(1) });
 }
 
 const read = { f: 'read', key: 'k1', value: null };
@@ -117,19 +113,20 @@ describe('a program that speaks the protocol', () => {
 
   test('loses the messages of a link that is cut, in one direction, and they are counted', async () => {
     const cluster = await start(await load());
-    const session = pinned(cluster, 2);
     const links = [{ from: 1, to: 2, carries: 'replies' }] as const;
     await cluster.block(links);
-    expect(await session.invoke(write(5))).toEqual({
+    expect(await pinned(cluster, 2, 300).invoke(write(5))).toEqual({
       ...{ type: 'info', value: 5, error: 'timeout', node: 2 },
     });
-    const [first, second] = await cluster.observe(true);
-    expect(first?.status?.links?.[2]).toMatchObject({ requestsReceived: 1, repliesOffered: 1 });
+    await expect
+      .poll(async () => (await cluster.observe(true))[0]?.status?.links?.[2], { timeout: 300_000 })
+      .toMatchObject({ requestsReceived: 1, repliesOffered: 1 });
+    const [, second] = await cluster.observe(true);
     expect(second?.status?.links?.[1]).toMatchObject({ requestsOffered: 1, repliesReceived: 0 });
     expect(second?.status?.clients).toEqual({ c1: 1 });
     expect(second?.offeredByClients).toEqual({ c1: 1 });
     await cluster.heal();
-    expect(await session.invoke(read)).toMatchObject({ type: 'ok', value: 5 });
+    expect(await pinned(cluster, 2).invoke(read)).toMatchObject({ type: 'ok', value: 5 });
   });
 
   test('is killed, and starts again with what is on its disk', async () => {
@@ -160,11 +157,11 @@ describe('a program that speaks the protocol', () => {
 
   test('is paused, and answers when it continues', async () => {
     const cluster = await start(await load());
-    const session = pinned(cluster, 1);
     await cluster.pause(1);
-    expect(await session.invoke(write(5))).toMatchObject({ type: 'info', error: 'timeout' });
+    const unanswered = await pinned(cluster, 1, 300).invoke(write(5));
+    expect(unanswered).toMatchObject({ type: 'info', error: 'timeout' });
     await cluster.resume(1);
-    expect(await session.invoke(read)).toMatchObject({ type: 'ok', value: 5 });
+    expect(await pinned(cluster, 1).invoke(read)).toMatchObject({ type: 'ok', value: 5 });
   });
 
   test('can do something else than keep keys', async () => {
