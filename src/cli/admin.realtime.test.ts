@@ -10,6 +10,7 @@ import { commandHere } from './testing/command-here.ts';
 
 const ALL = [1, 2, 3, 4, 5];
 const MEMBERS = [1, 2, 3];
+const DONE = { exitCode: 0, stderr: '' };
 
 let folder: ReturnType<typeof temporaryFolder>;
 let nodes: Map<number, RunningNode>;
@@ -51,6 +52,14 @@ const addressOf = (id: number) => `127.0.0.1:${nodes.get(id)?.ports.http}`;
 const everywhere = () => ALL.flatMap((id) => ['--at', addressOf(id)]);
 const admin = (...args: readonly string[]) => commandHere('admin', ...args, ...everywhere());
 
+/** Gives an order again while it is refused because a learner still catches up. */
+async function whenCaughtUp(...args: readonly string[]) {
+  for (;;) {
+    const ended = await admin(...args);
+    if (!ended.stderr.includes('not_caught_up')) return ended;
+  }
+}
+
 /** Waits for a leader that has committed the first entry of its term. Before that, it refuses orders. */
 async function leader(): Promise<number> {
   for (let attempt = 0; attempt < 1000; attempt++) {
@@ -67,25 +76,20 @@ describe('splitbrain admin', () => {
   it('moves a cluster to other nodes, and shows it', async () => {
     await leader();
     for (const id of ['4', '5']) {
-      expect(await admin('add-learner', id)).toMatchObject({ exitCode: 0, stderr: '' });
+      expect(await admin('add-learner', id)).toMatchObject(DONE);
     }
-    // On a busy machine, the learner may need a moment to catch up.
-    let promoted = await admin('promote', '4');
-    for (let i = 0; i < 50 && promoted.stderr.includes('not_caught_up'); i++) {
-      promoted = await admin('promote', '4');
-    }
-    expect(promoted.stdout).toMatch(
+    expect((await whenCaughtUp('promote', '4')).stdout).toMatch(
       /^Done\. Node \d is the leader; voters 1, 2, 3, 4; learners 5 \(entry/,
     );
     const old = await leader();
-    const kept = MEMBERS.filter((id) => id !== old).slice(0, 1);
-    const changed = await admin('change', ...[...kept, 4, 5].map(String));
-    expect(changed).toMatchObject({ exitCode: 0 });
+    const [kept, removed] = MEMBERS.filter((id) => id !== old);
+    expect(await admin('remove', `${removed}`)).toMatchObject(DONE);
+    expect(await whenCaughtUp('change', `${kept}`, '4', '5')).toMatchObject(DONE);
     const { stdout } = await admin('status');
     expect(stdout).toMatch(/node 4, (leader|follower), term \d+;/);
     expect(stdout).toMatch(new RegExp(`node ${old}, not a member`));
     expect(stdout).toMatch(new RegExp(`voters ${kept}, 4, 5 \\(entry \\d+, committed\\)$`));
-    expect(await admin('remove', '4')).toMatchObject({ exitCode: 0 });
+    expect(await admin('add-learner', `${old}`)).toMatchObject(DONE);
   });
 
   it('transfers leadership', async () => {

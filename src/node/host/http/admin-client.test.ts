@@ -11,9 +11,11 @@ afterEach(() => {
   server = null;
 });
 
-/** Starts a server that answers everything with this body. @returns its address */
-async function startServer(body: string): Promise<string> {
-  server = createServer((_request, response) => response.end(body));
+/** Starts a server that answers with these bodies in turn, and repeats the last one. @returns its address */
+async function startServer(...bodies: string[]): Promise<string> {
+  server = createServer((_request, response) => {
+    response.end(bodies.length > 1 ? bodies.shift() : bodies[0]);
+  });
   return `127.0.0.1:${await listen(server, { host: '127.0.0.1', port: 0 })}`;
 }
 
@@ -36,4 +38,15 @@ describe('asking something that is not a node', () => {
     const address = `127.0.0.1:${await freePort()}`;
     expect(await new AdminClient([address]).statuses()).toEqual([{ address, status: null }]);
   });
+});
+
+it('an order is done when the new leader can take the next one, even while clients write', async () => {
+  const configuration = { voters: [2, 3], outgoing: [], learners: [], isCommitted: true };
+  const statuses = [
+    { term: 2, commitIndex: 7, lastIndex: 8 },
+    { term: 3, commitIndex: 8, lastIndex: 10 },
+    { term: 3, commitIndex: 10, lastIndex: 14 },
+  ].map((log) => ({ node: 2, role: 'leader', configuration, ...log }));
+  const client = new AdminClient([await startServer(...statuses.map((s) => JSON.stringify(s)))]);
+  expect(await client.waitUntilDone({ type: 'remove', node: 1 }, 1, 50_000)).toEqual(statuses[2]);
 });

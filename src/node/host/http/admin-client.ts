@@ -44,16 +44,21 @@ export class AdminClient {
   }
 
   /**
-   * Waits until an order is done.
+   * Waits until an order is done, and the leader has committed the entries that it had then. A new
+   * leader refuses the next order until it has committed its first one.
    *
    * @param from the node that accepted the order
    * @returns the leader's status then; null after the timeout
    */
   async waitUntilDone(order: AdminOrder, from: NodeId, timeoutMs: number): Promise<Status | null> {
     const untilMs = performance.now() + timeoutMs;
+    let firstDone: Status | null = null;
     for (;;) {
       const status = findLeader(await this.statuses())?.status ?? null;
-      if (status !== null && isDone(status, order, from)) return status;
+      if (status !== null && isDone(status, order, from)) {
+        if (firstDone?.term !== status.term) firstDone = status;
+        if (status.commitIndex >= firstDone.lastIndex) return status;
+      }
       if (performance.now() >= untilMs) return null;
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
