@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../base/errors.ts';
+import { killGroup } from '../base/kill-group.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { ContainerState, Containers } from './engine/containers.ts';
 import { nodeContainer, RUN_LABEL } from './engine/names.ts';
@@ -179,6 +180,7 @@ export function watchContainers(
   }
   return () => {
     process.off('exit', onEnd);
-    process.kill('SIGKILL');
+    // The whole group, because `docker` may be a script that starts the real command.
+    killGroup(process);
   };
 }

@@ -2,6 +2,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { UsageError } from '../../../../base/errors.ts';
+import { killGroup } from '../../../../base/kill-group.ts';
 import { type Body, parseLine } from '../../../maelstrom/messages.ts';
 
 const STDERR_KEPT = 2000;
@@ -68,11 +69,7 @@ export class CommandProcess {
 
   kill(): void {
     this.#fail(new Error('the client was stopped'));
-    const { pid, exitCode, signalCode } = this.#child;
-    if (pid === undefined || exitCode !== null || signalCode !== null) return;
-    try {
-      process.kill(-pid, 'SIGKILL');
-    } catch {}
+    killGroup(this.#child);
   }
 
   #receive(line: string): void {
