@@ -96,8 +96,9 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 }
 const builtBefore = builtAt();
 const background = run([...VITEST, ...BACKGROUND_TESTS], { isInBackground: true });
+// Kubernetes leaves more CPU time than Docker does, so it comes while the background still has work.
 const results = IS_LONG
-  ? [await run([...VITEST, ...REALTIME_TESTS]), await runDockerTests(), await runKubernetesTests()]
+  ? [await run([...VITEST, ...REALTIME_TESTS]), await runKubernetesTests(), await runDockerTests()]
   : [await runDockerTests()];
 results.push(await background);
 process.stdout.write(results.at(-1).output);

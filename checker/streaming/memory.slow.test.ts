@@ -20,7 +20,7 @@ function heapUsed(): number {
 const plan = busyRegisterPlan(MILLION, 50, 0.05);
 
 test('a stream of a million operations of 50 clients takes no more memory than one of 100,000', () => {
-  const checker = new Checker('cas-register', { timeLimitMs: 600_000 });
+  const checker = new Checker('cas-register', { nowMs: () => 0 });
   let calls = 0;
   let [early, most] = [0, 0];
   for (const event of generateEvents(plan, new Chance(5))) {

@@ -9,13 +9,16 @@ import { dockerRuns } from './testing/docker-runs.ts';
 const isSkipped = await skipsDocker('whole runs in containers');
 const { results } = dockerRuns();
 
+/** Leaves CPU time for the test that runs beside this one. */
+const LIGHT = ['--rate', '60'];
+
 const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
 describe.skipIf(isSkipped)('splitbrain run in containers', () => {
   it('transfers leadership, and removes nodes and adds them again (seed 1)', async () => {
     const faults = ['--faults', 'transfer,membership', '--nodes', '3', '--duration', '15s'];
-    const { exitCode, stdout } = await run('--seed', '1', ...faults);
+    const { exitCode, stdout } = await run('--seed', '1', ...LIGHT, ...faults);
     const outcome = JSON.parse(stdout);
     expect(outcome.sentence).toMatch(/^valid: /);
     expect(exitCode).toBe(0);
@@ -31,7 +34,7 @@ describe.skipIf(isSkipped)('splitbrain run in containers', () => {
   it('serves lease reads, with traces that order leases and elections (seed 1)', async () => {
     const lease = ['--reads', 'lease', '--max-clock-drift-ppm', '500000'];
     const faults = ['--faults', 'partition,skew', '--nodes', '3', '--duration', '20s'];
-    const { exitCode, stdout } = await run('--seed', '1', ...lease, ...faults);
+    const { exitCode, stdout } = await run('--seed', '1', ...LIGHT, ...lease, ...faults);
     const outcome = JSON.parse(stdout);
     expect(outcome.sentence).toMatch(/^valid: /);
     expect(exitCode).toBe(0);

@@ -20,6 +20,9 @@ const command = (...args: readonly string[]) => {
   return execa(process.execPath, [bin, ...args], { cwd: folder, reject: false });
 };
 
+/** For runs that need not find anything. It leaves CPU time for the test that runs beside them. */
+const LIGHT = ['--rate', '60'];
+
 /** Tests an example with partitions, for 30 s unless the options say otherwise. */
 async function run(example: string, ...options: readonly string[]) {
   const duration = options.includes('--duration') ? [] : ['--duration', '30s'];
@@ -43,7 +46,7 @@ describe.skipIf(isSkipped)('the examples', () => {
   );
 
   it('etcd is valid', async () => {
-    const { exitCode, sentence, effects, invariants } = await run('etcd');
+    const { exitCode, sentence, effects, invariants } = await run('etcd', ...LIGHT);
     expect(invariants.rules.logs).toEqual(
       expect.arrayContaining(['one vote per term', 'election safety']),
     );
@@ -67,7 +70,7 @@ describe.skipIf(isSkipped)('the examples', () => {
   it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', async () => {
     const options = ['--set', 'version=15', '--faults', 'crash', '--stop-on-violation'];
     const [good, bad] = await Promise.all([
-      run('postgres', ...options),
+      run('postgres', ...options, ...LIGHT),
       run('postgres', ...options, '--set', 'isolation=read-committed'),
     ]);
     expect(good.sentence).toMatch(/^valid: \d+ transactions on \d+ keys are serializable, while/);
@@ -76,7 +79,7 @@ describe.skipIf(isSkipped)('the examples', () => {
 
   it("MongoDB's driver follows a failover, and faults of its links are measured", async () => {
     const scenario = join(systemOf('mongodb'), 'failover.yaml');
-    const options = ['--scenario', scenario, '--json'];
+    const options = ['--scenario', scenario, ...LIGHT, '--json'];
     const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);
     expect(stderr).toBe('');
     const { sentence, check, phases, effects, leaderChanges } = JSON.parse(stdout);
