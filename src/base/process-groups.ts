@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process';
 import { UsageError } from './errors.ts';
 
 /**
@@ -12,4 +13,14 @@ export function requireProcessGroups(what: string, alternative: string): void {
   throw new UsageError(
     `${what} cannot run on Windows, where splitbrain cannot stop processes. Run splitbrain in WSL, or ${alternative}.`,
   );
+}
+
+/** Kills a child that was started with `detached: true`, and the processes that it has started. */
+export function killGroup({ pid, exitCode, signalCode }: ChildProcess): void {
+  if (pid === undefined || exitCode !== null || signalCode !== null) return;
+  try {
+    process.kill(-pid, 'SIGKILL');
+  } catch {
+    // It has just ended.
+  }
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../base/errors.ts';
-import { killGroup } from '../base/kill-group.ts';
+import { killGroup } from '../base/process-groups.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { ContainerState, Containers } from './engine/containers.ts';
 import { nodeContainer, RUN_LABEL } from './engine/names.ts';

@@ -2,7 +2,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { UsageError } from '../../../../base/errors.ts';
-import { killGroup } from '../../../../base/kill-group.ts';
+import { killGroup } from '../../../../base/process-groups.ts';
 import { type Body, parseLine } from '../../../maelstrom/messages.ts';
 
 const STDERR_KEPT = 2000;
