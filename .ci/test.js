@@ -7,7 +7,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { constants, setPriority } from 'node:os';
+import { availableParallelism, constants, setPriority } from 'node:os';
 import { endWhenSilent } from './end-when-silent.js';
 
 const IS_LONG = process.argv[2] === 'long';
@@ -17,7 +17,8 @@ const BACKGROUND_TESTS = [
   ...(HAS_RANDOM_TESTS ? ['--project', 'random'] : []),
   ...(IS_LONG ? ['--project', 'slow'] : []),
 ];
-const REALTIME_TESTS = ['--project', 'realtime'];
+/** These often wait, so they get more workers than there are cores. */
+const REALTIME_TESTS = ['--project', 'realtime', '--max-workers', `${availableParallelism() + 2}`];
 const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-workers', '2'];
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 

@@ -64,7 +64,7 @@ describe.skipIf(isSkipped)('the examples', () => {
   });
 
   it('Redis loses acknowledged writes', async () => {
-    expect((await run('redis')).exitCode).toBe(1);
+    expect((await run('redis', '--stop-on-violation')).exitCode).toBe(1);
   });
 
   it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', async () => {
@@ -79,7 +79,7 @@ describe.skipIf(isSkipped)('the examples', () => {
 
   it("MongoDB's driver follows a failover, and faults of its links are measured", async () => {
     const scenario = join(systemOf('mongodb'), 'failover.yaml');
-    const options = ['--scenario', scenario, ...LIGHT, '--json'];
+    const options = ['--scenario', scenario, '--json'];
     const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);
     expect(stderr).toBe('');
     const { sentence, check, phases, effects, leaderChanges } = JSON.parse(stdout);
