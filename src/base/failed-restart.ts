@@ -1,3 +1,4 @@
+import { HarnessError } from './errors.ts';
 import type { NodeId } from './network.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
 
@@ -32,6 +33,16 @@ export function describeStartMoment(servedMs: number | null): string | null {
   if (servedMs === null) return 'while it was starting again';
   const seconds = formatSeconds(servedMs * NS_PER_MS, 1);
   return servedMs < SETTLE_MS ? `just after it had started again (${seconds})` : null;
+}
+
+/**
+ * The error for a node on a real disk that did not start again. A full disk is a problem of the
+ * machine, and says nothing about the store.
+ *
+ * @param message what the node did, with the end of its log and the line about a full disk, if any
+ */
+export function blameFailedRestart(node: NodeId, message: string): RestartError | HarnessError {
+  return mentionsFullDisk(message) ? new HarnessError(message) : new RestartError(node, message);
 }
 
 /** Whether a log says that the disk is full. Only the simulator fills disks on purpose. */

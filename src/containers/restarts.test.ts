@@ -37,7 +37,12 @@ function makeClock() {
  */
 async function outcomeOf(
   starts: readonly Start[],
-  { isCutOff = false, hasPolicy = false, restartMs = undefined as number | undefined } = {},
+  {
+    isCutOff = false,
+    hasPolicy = false,
+    restartMs = undefined as number | undefined,
+    log = 'bad epoch',
+  } = {},
 ): Promise<string> {
   const clock = makeClock();
   const failures: Error[] = [];
@@ -58,7 +63,7 @@ async function outcomeOf(
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
     ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
     hasLinkFaults: () => isCutOff && !isHealed,
-    describeLog: async () => 'The end of its log:\nbad epoch',
+    describeLog: async () => `The end of its log:\n${log}`,
     fail: (error) => failures.push(error),
   });
   await restarts.restart(1, false);
@@ -92,6 +97,13 @@ describe('a container that is started again', () => {
   ])('and does %o is an error', async (start) => {
     expect(await outcomeOf([start])).toMatch(/^HarnessError: a /);
   });
+
+  test.each<Start>([{ exitsAt: 100 }, {}])(
+    'and does %o on a full disk is an error',
+    async (start) => {
+      expect(await outcomeOf([start], { log: 'ENOSPC' })).toMatch(/^HarnessError: a .*ENOSPC$/s);
+    },
+  );
 
   test('may be slow', async () => {
     expect(await outcomeOf([{ servesAt: 70_000 }])).toBe('running');

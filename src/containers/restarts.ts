@@ -1,6 +1,6 @@
 import type { Clock } from '../base/clock.ts';
 import { HarnessError } from '../base/errors.ts';
-import { describeStartMoment, mentionsFullDisk, RestartError } from '../base/failed-restart.ts';
+import { blameFailedRestart, describeStartMoment } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
@@ -88,7 +88,7 @@ export class Restarts {
         ? ' If it needs longer, raise timeouts.restart in splitbrain.yaml.'
         : '';
       const log = await describeLog(node);
-      fail(new RestartError(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
+      fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };
     await Promise.all([...this.#restarts].filter(([node]) => this.#isStarting(node)).map(wait));
   }
@@ -121,8 +121,8 @@ export class Restarts {
       if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
     }
     const [name, log] = [services.get(node) ?? '', await describeLog(node)];
-    if (when === null || mentionsFullDisk(log)) fail(exitError(exit, name, log));
-    else fail(new RestartError(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
+    if (when === null) fail(exitError(exit, name, log));
+    else fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
   }
 
   async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {

@@ -1,8 +1,9 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
+import { describeLogEnd, SEARCHED_LINES } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
-/** So many lines from before the run are saved, and so many are shown in errors. */
+/** So many lines from before the run are saved. */
 const TAIL_LINES = 20;
 
 /** Saves what a node prints while it does, because the log of a deleted pod is gone. */
@@ -39,7 +40,7 @@ export class PodLog {
       this.#lastTime = time;
       this.#file.write(`${line}\n`);
       this.#tail.push(line.slice(time.length + 1));
-      this.#tail.splice(0, this.#tail.length - TAIL_LINES);
+      this.#tail.splice(0, this.#tail.length - SEARCHED_LINES);
     });
     void this.#stream.ended.then(() => {
       this.#stream = null;
@@ -48,8 +49,7 @@ export class PodLog {
 
   /** The last lines, with a sentence that introduces them. */
   describe(): string {
-    if (this.#tail.length === 0) return 'It printed nothing.';
-    return `The end of its log:\n${this.#tail.join('\n')}`;
+    return describeLogEnd(this.#tail);
   }
 
   async close(): Promise<void> {

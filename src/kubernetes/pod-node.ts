@@ -1,6 +1,6 @@
 import { Socket } from 'node:net';
 import { HarnessError } from '../base/errors.ts';
-import { mentionsFullDisk, RestartError } from '../base/failed-restart.ts';
+import { blameFailedRestart } from '../base/failed-restart.ts';
 import { getPort } from '../base/roles.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { NodeState } from '../remote/observer.ts';
@@ -176,12 +176,11 @@ export class PodNode {
 
   /** It is a finding about the store only if Kubernetes has given it all that it needs. */
   makeRestartError(when: string): Error {
-    const log = this.log.describe();
-    const message = `${this.name} ${this.describeProblem()} ${when}. ${log}`;
+    const message = `${this.name} ${this.describeProblem()} ${when}. ${this.log.describe()}`;
     const isSilent = !this.isStarting && !this.#isCrashed;
     const hasFailed = this.hasExited && this.#findExit()?.reason === 'Error';
-    return (isSilent || hasFailed) && !mentionsFullDisk(log)
-      ? new RestartError(this.#options.node, message)
+    return isSilent || hasFailed
+      ? blameFailedRestart(this.#options.node, message)
       : new HarnessError(message);
   }
 

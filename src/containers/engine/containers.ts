@@ -1,11 +1,11 @@
 import { HarnessError } from '../../base/errors.ts';
 import type { NodeId } from '../../base/network.ts';
+import { describeLogEnd, SEARCHED_LINES } from '../../remote/log-end.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
 import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
 
 export type ContainerState = 'running' | 'paused' | 'down';
 
-const LOG_LINES = 20;
 /** A pause fails if a process keeps waiting for its disk, which can take long on a busy machine. */
 const PAUSE_ATTEMPTS = 10;
 
@@ -64,9 +64,20 @@ export class Containers {
    */
   async describeLog(node: NodeId): Promise<string> {
     const name = nodeContainer(this.#layout, node);
-    const result = await tryDocker(['logs', '--tail', String(LOG_LINES), name]).catch(() => null);
-    const log = result === null ? '' : `${result.stdout}\n${result.stderr}`.trim();
-    return log === '' ? 'It printed nothing.' : `The end of its log:\n${log}`;
+    const result = await tryDocker([
+      'logs',
+      '--timestamps',
+      '--tail',
+      String(SEARCHED_LINES),
+      name,
+    ]).catch(() => null);
+    const stamped = result?.ok
+      ? `${result.stdout}\n${result.stderr}`.split('\n').filter(Boolean)
+      : [];
+    // Merges the two streams. The times have a fixed width.
+    const lines = stamped.map((line) => ({ time: line.split(' ', 1)[0] ?? '', line }));
+    lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
+    return describeLogEnd(lines.map(({ time, line }) => line.slice(time.length + 1)));
   }
 
   /**

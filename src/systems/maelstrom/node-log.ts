@@ -1,4 +1,5 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { mentionsFullDisk } from '../../base/failed-restart.ts';
 import { LineSplitter } from '../../base/line-splitter.ts';
 
 const FILE_BYTES = 1024 * 1024;
@@ -24,6 +25,8 @@ export class NodeLog {
   #lines: string[] = [];
   /** The last exception, with the lines that followed it. */
   #exception: string[] = [];
+  /** The last line since the start that says that the disk is full. */
+  #fullDisk: string | undefined;
 
   /**
    * @param path of a file for the last one or two MB; null to keep only the end
@@ -48,6 +51,7 @@ export class NodeLog {
   forget(): void {
     this.#splitter.end();
     this.#lines = [];
+    this.#fullDisk = undefined;
   }
 
   /** The lines that most likely say why the node ended, in sentences. */
@@ -61,14 +65,20 @@ export class NodeLog {
     return `Its log ends with:\n${quote(shown)}`;
   }
 
-  /** Like `describe`, but always with the very last lines. */
+  /** Like `describe`, but always with the very last lines, and with a line about a full disk. */
   describeEnd(): string {
     this.#splitter.end();
     const lines = this.#lines;
     if (lines.length === 0) return this.describe();
     const last = lines.slice(-LAST_LINES);
-    const reason = last.some(isReason) ? undefined : lines.findLast(isReason);
-    return `Its log ends with:\n${quote(reason === undefined ? last : [reason, '…', ...last])}`;
+    const reason = this.#fullDisk ?? lines.findLast(isReason);
+    const shown = reason === undefined || last.includes(reason) ? last : [reason, '…', ...last];
+    return `Its log ends with:\n${quote(shown)}`;
+  }
+
+  /** Whether a line since the start says that the disk is full, however much of it is shown. */
+  get hasFullDisk(): boolean {
+    return this.#fullDisk !== undefined;
   }
 
   /** The lines of the last exception, however long ago it was; empty if there was none. */
@@ -86,6 +96,7 @@ export class NodeLog {
     if (this.#takeLine(line)) return;
     if (EXCEPTION.test(line)) this.#exception = [line];
     else if (this.#exception.length % EXCEPTION_LINES > 0) this.#exception.push(line);
+    if (mentionsFullDisk(line)) this.#fullDisk = line;
     this.#lines.push(line);
     if (this.#lines.length > 2 * KEPT_LINES) this.#lines = this.#lines.slice(-KEPT_LINES);
     this.#file?.write(`${new Date(this.#timeMs()).toISOString()} ${line}\n`);

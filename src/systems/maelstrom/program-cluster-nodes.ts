@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Scheduler } from '../../base/clock.ts';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError } from '../../base/errors.ts';
-import { describeStartMoment, mentionsFullDisk } from '../../base/failed-restart.ts';
+import { describeStartMoment } from '../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import {
@@ -192,9 +192,7 @@ export class ClusterNodes {
     const program = this.get(id);
     this.#owner.breakConnections(id);
     if (this.#disksFailed.has(id)) return;
-    const isReal = program.machine.setDiskProblem === undefined;
-    const isMachine = exit.mayBeMachine || (isReal && mentionsFullDisk(program.describeLog()));
-    const when = program.starts === 1 || isMachine ? null : describeStartMoment(servedMs);
+    const when = program.starts === 1 || exit.mayBeMachine ? null : describeStartMoment(servedMs);
     if (when === null) this.reportMistake(id, describeExit(exit));
     else this.#fail(program.makeRestartError(describeExit(exit, when)));
   }

@@ -1,4 +1,5 @@
 import type { Scheduler } from '../../base/clock.ts';
+import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
@@ -188,8 +189,13 @@ export class ProgramNode {
   }
 
   /** @param problem as for `describe` */
-  makeRestartError(problem: string): RestartError {
-    return new RestartError(this.id, `${this.name} ${problem}. ${this.#options.log.describeEnd()}`);
+  makeRestartError(problem: string): Error {
+    const { log } = this.#options;
+    const message = `${this.name} ${problem}. ${log.describeEnd()}`;
+    const hasRealDisk = this.machine.setDiskProblem === undefined;
+    return hasRealDisk && log.hasFullDisk
+      ? new HarnessError(message)
+      : new RestartError(this.id, message);
   }
 
   describeLog(): string {

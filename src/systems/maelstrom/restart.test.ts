@@ -125,6 +125,11 @@ describe('a node that is started again', () => {
     ],
     ['is killed by the machine', ({ exit }) => exit(exitWithCode(137))],
     ['finds the real disk full', ({ exit }) => exit(exitWithCode(1), 'No space left on device\n')],
+    [
+      'prints a long stack trace after it found the real disk full',
+      ({ exit }) =>
+        exit(exitWithCode(1), `No space left on device\n${'\tat x\n'.repeat(500)}Error: exiting\n`),
+    ],
   ])('and %s is an error', async (_, script) => {
     expect(await afterCrash(makeCluster(script, false))).toBeInstanceOf(HarnessError);
   });
