@@ -16,7 +16,7 @@ function defineProject(name: string, include: string, timeoutMs: number, options
 
 const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;
 
-/** The name of a test file says which project it is in. ARCHITECTURE.md says when each runs. */
+/** The name of a test file says which project it is in. CONTRIBUTING.md says when each runs. */
 const config: ViteUserConfig = defineConfig({
   test: {
     // By default, vitest leaves one core free. On two cores, that is half of them.
