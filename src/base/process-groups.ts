@@ -16,11 +16,13 @@ export function requireProcessGroups(what: string, alternative: string): void {
 }
 
 /** Kills a child that was started with `detached: true`, and the processes that it has started. */
-export function killGroup({ pid, exitCode, signalCode }: ChildProcess): void {
+export function killGroup(child: ChildProcess): void {
+  const { pid, exitCode, signalCode } = child;
   if (pid === undefined || exitCode !== null || signalCode !== null) return;
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
-    // It has just ended.
+    // Windows has no process groups.
+    child.kill('SIGKILL');
   }
 }
