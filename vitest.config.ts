@@ -26,8 +26,8 @@ const config: ViteUserConfig = defineConfig({
       defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, {
         exclude: ['**/*.{random,slow,realtime,docker,kubernetes}.test.ts'],
       }),
-      defineProject('random', filesEndingIn('random.test.ts'), 15 * MINUTE_MS, BACKGROUND),
-      defineProject('slow', filesEndingIn('slow.test.ts'), 15 * MINUTE_MS, BACKGROUND),
+      defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS, BACKGROUND),
+      defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS, BACKGROUND),
       defineProject('realtime', filesEndingIn('realtime.test.ts'), 10 * MINUTE_MS),
       defineProject('main-job', MAIN_JOB, 15 * MINUTE_MS),
       defineProject('docker', filesEndingIn('docker.test.ts'), 15 * MINUTE_MS, {

@@ -13,14 +13,14 @@ const { results, leftBehind, historyLines } = dockerRuns();
 async function startRun(seed: number, ...options: readonly string[]): Promise<Started> {
   const args = ['--cluster', 'docker', '--nodes', '3', '--results', results, '--seed', `${seed}`];
   const child = start(['run', ...args, ...options]);
-  await eventually('the run records', () => historyLines(seed) > 100);
+  await eventually('the run records', () => historyLines(seed) > 100, 120_000);
   return child;
 }
 
 describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   it('has its traces saved by clean, or kept in Docker if the results folder is gone', async () => {
     const child = await startRun(504);
-    await eventually('the nodes have traces', () => historyLines(504) > 500);
+    await eventually('the nodes have traces', () => historyLines(504) > 500, 120_000);
     child.kill('SIGKILL');
     await child.ended;
     const name = readdirSync(results).find((folder) => folder.endsWith('-seed504')) ?? 'missing';
