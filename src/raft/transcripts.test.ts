@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { runScript } from './testing/transcript/run.ts';
 
@@ -15,7 +16,7 @@ describe('each transcript in src/raft/testdata shows what the core does', () => 
     const file = new URL(name, FOLDER);
     const written = readFileSync(file, 'utf8');
     await expect(runScript(written, `src/raft/testdata/${name}`)).toMatchFileSnapshot(
-      file.pathname,
+      fileURLToPath(file),
     );
   });
 });

@@ -1,4 +1,4 @@
-import { PassThrough } from 'node:stream';
+import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
 import type { Progress } from '../../run/phase-runner.ts';
@@ -17,10 +17,15 @@ const PROGRESS: Progress = {
 
 /** What the view writes to a terminal of this width for one state of a run. */
 function shownAt(columns: number): string {
-  const terminal = Object.assign(new PassThrough(), { isTTY: true, columns });
+  let written = '';
+  const write = (chunk: Buffer, _: unknown, done: () => void) => {
+    written += chunk;
+    done();
+  };
+  const terminal = Object.assign(new Writable({ write }), { isTTY: true, columns });
   const view = progressView(false, terminal as unknown as NodeJS.WriteStream);
   view.show(PROGRESS);
-  const text = String(terminal.read());
+  const text = written;
   view.end();
   return stripVTControlCharacters(text.slice(text.lastIndexOf('\u001b[1G')));
 }
