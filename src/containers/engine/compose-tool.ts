@@ -34,7 +34,8 @@ export async function findCompose(): Promise<ComposeTool> {
     });
     const version = found?.ok ? found.stdout.trim() : '';
     // Without the plugin, some versions of docker print their help instead of an error.
-    if (/^v?\d+\.\d+/.test(version)) return { file, args, version };
+    // A version need not be a number: a build from source calls itself `dev`.
+    if (/^(v?\d+\.\d|\S+$)/.test(version)) return { file, args, version };
   }
   throw new PrerequisiteError(
     "there is neither 'docker compose' nor 'docker-compose'",
