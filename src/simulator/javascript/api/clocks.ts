@@ -1,5 +1,5 @@
 import { NS_PER_MS, NS_PER_S } from '../../../base/time.ts';
-import { replaceProperties } from '../shared-objects.ts';
+import { replaceProperties, type SharedObjects } from '../shared-objects.ts';
 import { createRefusal } from './refusals.ts';
 import type { Sandbox } from './sandbox.ts';
 
@@ -35,12 +35,13 @@ export function createPerformance(sandbox: Sandbox): { now(): number; timeOrigin
   };
 }
 
-/** Makes `Date` and `Intl.DateTimeFormat` use the node's wall clock. */
+/** Makes `Date`, `Intl.DateTimeFormat`, `File` and `Temporal` use the node's wall clock. */
 export function installWallClock({ host, loop, objects }: Sandbox): void {
-  const now = () => {
+  const nowNs = () => {
     loop.countCall();
-    return Number(host.clock.wallNs() / BigInt(NS_PER_MS));
+    return host.clock.wallNs();
   };
+  const now = () => Number(nowNs() / BigInt(NS_PER_MS));
   const simulated = new Proxy(Date, {
     apply: (real) => new real(now()).toString(),
     construct: (real, args, target) =>
@@ -48,7 +49,16 @@ export function installWallClock({ host, loop, objects }: Sandbox): void {
   });
   replaceProperties(Date, { now });
   replaceProperties(Date.prototype, { constructor: simulated });
-  replaceProperties(globalThis, { Date: simulated });
+  replaceProperties(globalThis, {
+    Date: simulated,
+    File: new Proxy(File, {
+      construct: (real, [parts, name, options], target) => {
+        const lastModified = options?.lastModified ?? now();
+        return Reflect.construct(real, [parts, name, { ...options, lastModified }], target);
+      },
+    }),
+  });
+  installTemporal(objects, nowNs);
 
   objects.watch(Intl.DateTimeFormat);
   const { prototype } = Intl.DateTimeFormat;
@@ -60,6 +70,45 @@ export function installWallClock({ host, loop, objects }: Sandbox): void {
   Object.defineProperty(prototype, 'format', {
     get() {
       return (date = now()) => getFormat?.call(this)(date);
+    },
+  });
+}
+
+/** The part of `Temporal` that `Temporal.Now` is made of. The types of Node 20 do not have it. */
+interface TemporalApi {
+  readonly Now: { timeZoneId(): string };
+  readonly Instant: new (
+    ns: bigint,
+  ) => {
+    toZonedDateTimeISO(
+      zone: unknown,
+    ): Record<'toPlainDateTime' | 'toPlainDate' | 'toPlainTime', () => unknown>;
+  };
+}
+
+function installTemporal(objects: SharedObjects, nowNs: () => bigint): void {
+  const { Temporal } = globalThis as { Temporal?: TemporalApi };
+  if (Temporal === undefined) return;
+  objects.watch(Temporal);
+  const instant = () => new Temporal.Instant(nowNs());
+  const zoned = (zone: unknown = Temporal.Now.timeZoneId()) => instant().toZonedDateTimeISO(zone);
+  replaceProperties(Temporal.Now, {
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone?: unknown) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone?: unknown) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone?: unknown) => zoned(zone).toPlainTime(),
+  });
+}
+
+/** Node stamps an event with the real time. Here, it gets the time at which the stamp is first read. */
+export function installEventTimes({ objects }: Sandbox, nowMs: () => number): void {
+  objects.watch(Event);
+  const stampsMs = new WeakMap<Event, number>();
+  Object.defineProperty(Event.prototype, 'timeStamp', {
+    get(this: Event) {
+      if (!stampsMs.has(this)) stampsMs.set(this, nowMs());
+      return stampsMs.get(this);
     },
   });
 }

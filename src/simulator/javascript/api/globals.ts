@@ -1,7 +1,7 @@
 import { Console } from 'node:console';
 import { Random } from '../../../base/random.ts';
 import { replaceProperties } from '../shared-objects.ts';
-import { createPerformance, installWallClock } from './clocks.ts';
+import { createPerformance, installEventTimes, installWallClock } from './clocks.ts';
 import { createCrypto, drawFraction } from './crypto.ts';
 import { createRequire } from './modules.ts';
 import type { SimProcess } from './process.ts';
@@ -9,11 +9,15 @@ import { createRefusal } from './refusals.ts';
 import type { Sandbox } from './sandbox.ts';
 import { createTimers, type Timers } from './timers.ts';
 
-/** These use the network, or threads that finish in real time. */
-const REFUSED = [
+/** These use the network, the real clock, or threads that finish in real time. */
+export const REFUSED: readonly string[] = [
   ...['fetch', 'WebSocket', 'EventSource', 'BroadcastChannel', 'MessageChannel'],
-  ...['CompressionStream', 'DecompressionStream', 'PerformanceObserver'],
+  ...['CompressionStream', 'DecompressionStream', 'PerformanceObserver', 'PerformanceMark'],
 ];
+
+/** What Node stores in these would survive a crash. */
+const STORAGES = ['localStorage', 'sessionStorage'];
+const STORAGE_METHODS = ['getItem', 'setItem', 'removeItem', 'clear', 'key'];
 
 /**
  * Replaces every global whose behaviour the seed would not decide. `SharedObjects` undoes that.
@@ -26,14 +30,26 @@ export function installGlobals(sandbox: Sandbox, process: SimProcess): (name: st
   const performance = createPerformance(sandbox);
   const console = createConsole(process, performance.now);
   const crypto = createCrypto(sandbox, random.fork('crypto'));
-  const refused = REFUSED.filter((name) => name in globalThis);
+  const refuseAll = (names: readonly string[], prefix = '') =>
+    Object.fromEntries(names.map((name) => [name, createRefusal(sandbox, prefix + name)]));
+  const optional = Object.entries({
+    ...refuseAll(REFUSED),
+    ...Object.fromEntries(STORAGES.map((name) => [name, refuseAll(STORAGE_METHODS, `${name}.`)])),
+    navigator: {
+      ...{ hardwareConcurrency: 1, platform: 'linux', userAgent: 'Node.js' },
+      ...{ language: 'en-US', languages: ['en-US'] },
+      locks: refuseAll(['request', 'query'], 'navigator.locks.'),
+    },
+  });
   replaceProperties(globalThis, {
-    ...Object.fromEntries(refused.map((name) => [name, createRefusal(sandbox, name)])),
+    // A program that tests for a global gets the same answer as from this version of Node.
+    ...Object.fromEntries(optional.filter(([name]) => name in globalThis)),
     ...{ ...timers, process, console, performance, crypto: crypto.webcrypto },
     ...{ WeakRef: StrongRef, FinalizationRegistry: SilentRegistry },
   });
   replaceProperties(Math, { random: () => drawFraction(random) });
   installWallClock(sandbox);
+  installEventTimes(sandbox, performance.now);
   installWaits(sandbox, timers);
   return createRequire(sandbox, {
     ...{ process, console, crypto, performance },
