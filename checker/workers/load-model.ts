@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { copyProperties } from '../models/custom-model.ts';
 import { defineModel } from '../models/define-model.ts';
 import type { Model } from '../models/model.ts';
+import { importUserModule } from './import-module.ts';
 
 /** The module of each model that `loadModel` has returned. Threads import it again. */
 const modules = new WeakMap<Model, URL>();
@@ -13,8 +14,8 @@ const modules = new WeakMap<Model, URL>();
  * @throws RangeError if the module cannot be imported, or exports no model
  */
 export async function loadModel(module: URL): Promise<Model> {
-  const exported: unknown = await import(module.href).then(
-    ({ default: value }) => value?.default ?? value,
+  const exported: unknown = await importUserModule(module).then(
+    ({ default: value }) => (value as { default?: unknown } | undefined)?.default ?? value,
     (error: unknown) => {
       throw new RangeError(`${describeModule(module, error)}: ${describeError(error)}`);
     },
@@ -56,8 +57,8 @@ function describeError(error: unknown): string {
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION') {
     return `Node ${process.versions.node} cannot run this file. Write the model in a .mjs file, or use Node 22.18 or later for TypeScript`;
   }
-  if (code === 'ERR_MODULE_NOT_FOUND' && message.includes("'splitbrain'")) {
-    return 'it imports splitbrain, which is not installed there. Run npm install splitbrain in its folder, or use nextStates, which needs no import';
+  if (code === 'MODULE_NOT_FOUND' && /^Cannot find module 'splitbrain['/]/.test(message)) {
+    return `Node ${process.versions.node} cannot require splitbrain here. Use import, in a .mjs file`;
   }
   return message;
 }

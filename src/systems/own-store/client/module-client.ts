@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { importUserModule } from '../../../../checker/workers/import-module.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { OPTIONAL_MESSAGES } from '../definition.ts';
 import type { UserClient } from './user-client.ts';
@@ -50,7 +51,7 @@ async function load(path: string): Promise<Exports> {
   }
   isLoaded = true;
   try {
-    const exports: Exports = await import(pathToFileURL(path).href);
+    const exports = await importUserModule(pathToFileURL(path));
     // A CommonJS module may have all its exports in `default`.
     return { ...(exports.default as Exports | undefined), ...exports };
   } catch (error) {

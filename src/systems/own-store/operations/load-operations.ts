@@ -3,6 +3,11 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { explainWithOwnWords } from '../../../../checker/models/model-words.ts';
+import {
+  importUserModule,
+  OWN_PACKAGE,
+  resolveOwnPackage,
+} from '../../../../checker/workers/import-module.ts';
 import { loadModel } from '../../../../checker/workers/load-model.ts';
 import { findWorkload } from '../../../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../../../workloads/own/own-operations.ts';
@@ -29,7 +34,7 @@ export async function loadOperations(path: string): Promise<OwnOperations> {
   const model = await loadModel(url).catch((error: unknown) => {
     throw new UsageError(messageOf(error));
   });
-  const { generate, read = 'read' } = await import(url.href);
+  const { generate, read = 'read' } = (await importUserModule(url)) as Partial<OwnOperations>;
   if (typeof generate !== 'function') {
     const fix = "Write: export const generate = ({ unique }) => ({ f: 'put', value: unique })";
     throw new UsageError(`${file} exports no function 'generate'. ${fix}`);
@@ -60,6 +65,13 @@ async function joinModules(path: string, file: string): Promise<string> {
       ...{ bundle: true, write: false, platform: 'node', format: 'esm', logLevel: 'silent' },
       // Like Node, ignore what packages offer only to bundlers.
       conditions: [],
+      plugins: [
+        {
+          name: 'running-copy',
+          setup: ({ onResolve }) =>
+            onResolve({ filter: OWN_PACKAGE }, ({ path }) => ({ path: resolveOwnPackage(path) })),
+        },
+      ],
       banner: { js: HEADER },
     });
     return outputFiles.map((output) => output.text).join('');
