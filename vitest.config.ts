@@ -6,12 +6,14 @@ const MINUTE_MS = 60_000;
 /** For the tests that `.ci/test.js` runs with the lowest priority. */
 const BACKGROUND = { setupFiles: ['.ci/no-real-time.js'] };
 
+const TAGS = [{ name: 'nightly', description: 'A variation of a real run that the gate makes' }];
+
 function defineProject(name: string, include: string, timeoutMs: number, options: object = {}) {
   // A process for each file would take as long as the tests. No module keeps state between tests.
   const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
   // The projects import the same modules. Without the cache, each spends 10 s or more to transform them again.
   const experimental = { fsModuleCache: true };
-  return { test: { name, include: [include], experimental, ...shared, ...options } };
+  return { test: { name, include: [include], tags: TAGS, experimental, ...shared, ...options } };
 }
 
 const filesEndingIn = (suffix: string) => `{bench,checker,workloads,src}/**/*.${suffix}`;
@@ -21,6 +23,7 @@ const config: ViteUserConfig = defineConfig({
   test: {
     // By default, vitest leaves one core free. On two cores, that is half of them.
     maxWorkers: '100%',
+    tags: TAGS,
     globalSetup: '.ci/no-leftovers.js',
     projects: [
       defineProject('fast', filesEndingIn('test.ts'), MINUTE_MS, {

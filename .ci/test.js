@@ -1,5 +1,5 @@
 /**
- * The tests that follow `npm run verify`: `node .ci/test.js short` or `long`.
+ * The tests that follow the fast ones: `node .ci/test.js short`, `long` or `nightly`.
  *
  * Processes, containers and pods that are short of CPU time look like a broken cluster. So their projects run
  * one after the other. The tests that only compute run beside them, with the lowest priority, and their output
@@ -10,11 +10,10 @@ import { statSync } from 'node:fs';
 import { availableParallelism, constants, setPriority } from 'node:os';
 import { endWhenSilent } from './end-when-silent.js';
 
-const IS_LONG = process.argv[2] === 'long';
-/** Without a new seed, the long tests leave the random cases to `npm test`. */
-const HAS_RANDOM_TESTS = !IS_LONG || process.env.SPLITBRAIN_TEST_SEED !== undefined;
+const MODE = process.argv[2];
+const IS_LONG = MODE !== 'short';
 const BACKGROUND_TESTS = [
-  ...(HAS_RANDOM_TESTS ? ['--project', 'random'] : []),
+  ...(MODE === 'long' ? [] : ['--project', 'random']),
   ...(IS_LONG ? ['--project', 'slow'] : []),
 ];
 /** These often wait, so they get more workers than there are cores. */
@@ -23,6 +22,7 @@ const DOCKER_TESTS = ['--project', IS_LONG ? 'docker' : 'main-job', '--max-worke
 const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
 const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
+if (MODE !== 'nightly') VITEST.push('--tags-filter', '!nightly');
 const CLUSTER = 'docker/kubernetes.sh';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
@@ -92,7 +92,7 @@ function runKubernetesTests() {
 const builtAt = () => statSync('dist/bundle/command.js').mtimeMs;
 
 if (env.SPLITBRAIN_TEST_SEED !== undefined) {
-  const command = `SPLITBRAIN_TEST_SEED=${env.SPLITBRAIN_TEST_SEED} npm ${IS_LONG ? 'run test:long' : 'test'}`;
+  const command = `SPLITBRAIN_TEST_SEED=${env.SPLITBRAIN_TEST_SEED} npm ${IS_LONG ? `run test:${MODE}` : 'test'}`;
   process.stdout.write(`To try the same random cases again, run: ${command}\n`);
 }
 const builtBefore = builtAt();

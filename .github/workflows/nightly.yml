@@ -45,7 +45,7 @@ jobs:
           name: night
           path: results
           overwrite: true
-  # Added by hand: the long tests, with new seeds.
+  # Added by hand: the long tests and their variations, with new seeds.
   long-tests:
     runs-on: ubuntu-latest
     steps:
@@ -56,6 +56,6 @@ jobs:
           cache: npm
       - run: npm ci
       # The command prints the seed, and so does the title of each random test.
-      - run: SPLITBRAIN_TEST_SEED=$((RANDOM * 32768 + RANDOM)) npm run test:long
+      - run: SPLITBRAIN_TEST_SEED=$((RANDOM * 32768 + RANDOM)) npm run test:nightly
         env:
           SPLITBRAIN_REQUIRE_DOCKER: "1"

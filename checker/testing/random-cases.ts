@@ -1,6 +1,6 @@
 import { env } from 'node:process';
 
-/** `npm test` tries a tenth of the cases. `npm run test:long` tries all, if it gets a seed. */
+/** `npm test` tries a tenth of the cases. `npm run test:nightly` tries all. */
 const TENTHS = env.SPLITBRAIN_TEST_LONG === '1' ? 10 : 1;
 
 /** Added to the seeds, so that a nightly run tries new cases. */

@@ -18,7 +18,9 @@ async function startRun(seed: number, ...options: readonly string[]): Promise<St
 }
 
 describe.skipIf(isSkipped)('a run in containers that ends early', () => {
-  it('has its traces saved by clean, or kept in Docker if the results folder is gone', async () => {
+  it('has its traces saved by clean, or kept in Docker if the results folder is gone', {
+    tags: 'nightly',
+  }, async () => {
     const child = await startRun(504);
     await eventually('the nodes have traces', () => historyLines(504) > 500, 120_000);
     child.kill('SIGKILL');
@@ -57,7 +59,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
     expect(await leftBehind()).toEqual([]);
   });
 
-  it('is an error when Toxiproxy stops, and keeps the history', async () => {
+  it('is an error when Toxiproxy stops, and keeps the history', { tags: 'nightly' }, async () => {
     const child = await startRun(503, '--json');
     const run = readdirSync(results).find((folder) => folder.endsWith('-seed503'));
     const ofRun = ['--filter', `label=splitbrain.run=${run}`, '--filter', 'name=toxiproxy'];

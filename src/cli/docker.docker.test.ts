@@ -31,7 +31,9 @@ describe.skipIf(isSkipped)('splitbrain run in containers', () => {
     expect(notes).toMatch(/"phase":"start","what":"transferred leadership from n\d to n\d"/);
   });
 
-  it('serves lease reads, with traces that order leases and elections (seed 1)', async () => {
+  it('serves lease reads, with traces that order leases and elections (seed 1)', {
+    tags: 'nightly',
+  }, async () => {
     const lease = ['--reads', 'lease', '--max-clock-drift-ppm', '500000'];
     const faults = ['--faults', 'partition,skew', '--nodes', '3', '--duration', '20s'];
     const { exitCode, stdout } = await run('--seed', '1', ...LIGHT, ...lease, ...faults);
@@ -44,7 +46,9 @@ describe.skipIf(isSkipped)('splitbrain run in containers', () => {
   });
 
   // All lectures run in the simulator. This one needs links that are cut and healed.
-  it("follows the lecture on 'old-leader-heals', and stays linearizable (seed 1)", async () => {
+  it("follows the lecture on 'old-leader-heals', and stays linearizable (seed 1)", {
+    tags: 'nightly',
+  }, async () => {
     // With snapshots, nodes would not discard single entries as the lecture describes.
     const usual = ['--rate', '200', '--snapshot-every', '0'];
     const args = ['--seed', '1', '--scenario', 'old-leader-heals', '--duration', '20s', ...usual];

@@ -8,7 +8,7 @@ import { startNight } from './testing/night.ts';
 const isSkipped = await skipsDocker('a night with Docker');
 const { results, leftBehind } = dockerRuns();
 
-describe.skipIf(isSkipped)('a night with Docker', () => {
+describe.skipIf(isSkipped)('a night with Docker', { tags: 'nightly' }, () => {
   it('runs in both clusters', async () => {
     const claims = `
   - { name: promise, set: { reads: index }, faults: [crash], evidence: { time: 15s, operations: 100, faults: { crash: 1 } } }

@@ -39,6 +39,7 @@ describe.skipIf(isSkipped)('the examples', () => {
 
   it.each(['etcd/under-load', 'postgres/under-load'])(
     '%s has a compose file that works',
+    { tags: 'nightly' },
     async (example) => {
       const system = await loadSystem(join(packageFolder(), 'examples', example));
       await expect(system.checkFiles?.(system.chooseSettings({}))).resolves.toBeUndefined();
@@ -55,7 +56,9 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(effects.partition.effective).toBeGreaterThan(0);
   });
 
-  it('etcd with serializable reads is a violation, with a report', async () => {
+  it('etcd with serializable reads is a violation, with a report', {
+    tags: 'nightly',
+  }, async () => {
     // It differs from run to run how soon a client reads from a node that is cut off.
     const patience = ['--duration', '150s', '--stop-on-violation'];
     const { exitCode, report } = await run('etcd', '--set', 'reads=serializable', ...patience);
@@ -63,11 +66,13 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(readFileSync(join(folder, report), 'utf8')).toContain('serializable');
   });
 
-  it('Redis loses acknowledged writes', async () => {
+  it('Redis loses acknowledged writes', { tags: 'nightly' }, async () => {
     expect((await run('redis', '--stop-on-violation')).exitCode).toBe(1);
   });
 
-  it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', async () => {
+  it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', {
+    tags: 'nightly',
+  }, async () => {
     const options = ['--set', 'version=15', '--faults', 'crash', '--stop-on-violation'];
     const [good, bad] = await Promise.all([
       run('postgres', ...options, ...LIGHT),
@@ -77,7 +82,9 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(bad.sentence).toMatch(/^violation: not serializable: /);
   });
 
-  it("MongoDB's driver follows a failover, and faults of its links are measured", async () => {
+  it("MongoDB's driver follows a failover, and faults of its links are measured", {
+    tags: 'nightly',
+  }, async () => {
     const scenario = join(systemOf('mongodb'), 'failover.yaml');
     const options = ['--scenario', scenario, '--json'];
     const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);

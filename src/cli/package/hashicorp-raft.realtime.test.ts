@@ -23,7 +23,7 @@ async function run(node: string) {
   return { exitCode, sentence, history };
 }
 
-describe.skipIf(isSkipped)('the example on hashicorp/raft', () => {
+describe.skipIf(isSkipped)('the example on hashicorp/raft', { tags: 'nightly' }, () => {
   beforeAll(async () => {
     const env = { GOOS: 'wasip1', GOARCH: 'wasm' };
     await execa('go', ['build', '-o', program, '.'], { cwd: EXAMPLE, env });

@@ -133,7 +133,7 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     expect(readText(join(getFolder(2), 'nodes/3.log'))).toContain('restarting local member');
   });
 
-  test('serializable reads are a violation', async () => {
+  test('serializable reads are a violation', { tags: 'nightly' }, async () => {
     const options = ['--set', 'reads=serializable', '--concurrency', '12', '--duration', '30s'];
     const scenario = writeScenario('partition: follower, for: 15s');
     const { exitCode } = await command(
@@ -142,7 +142,7 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     expect([exitCode, readVerdict(3).check?.verdict]).toEqual([1, 'violation']);
   });
 
-  test('a partition follows a pod to its new address', async () => {
+  test('a partition follows a pod to its new address', { tags: 'nightly' }, async () => {
     mkdirSync(path('nodes'));
     const cluster = (await loadSystem(path('store'))).makeCluster({
       ...{ runId: 'test', seed: 1, nodes: [1, 2, 3], clients: 1, settings: {}, clockProfiles: {} },
@@ -189,7 +189,9 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     expect(left.stdout).toBe('');
   });
 
-  test('without faults, it shows the restarts that something else causes', async () => {
+  test('without faults, it shows the restarts that something else causes', {
+    tags: 'nightly',
+  }, async () => {
     const file = path('store/splitbrain.yaml');
     writeFileSync(file, readText(file).replace('# connect: direct', 'connect: direct'));
     const run = start(runArgs(5, '--faults', 'none', '--duration', '10m'));

@@ -53,61 +53,71 @@ function killPod(index: number): void {
   process.kill(Number(pid), 'SIGKILL');
 }
 
-describe.skipIf(skipsKubernetes('nights as a CronJob'))('the CronJob that init writes', () => {
-  const { kubectl } = testNamespace({ 'pod-security.kubernetes.io/enforce': 'restricted' });
-  const get = (what: string, path: string) => kubectl(['get', what, `--output=jsonpath=${path}`]);
+describe.skipIf(skipsKubernetes('nights as a CronJob'))(
+  'the CronJob that init writes',
+  { tags: 'nightly' },
+  () => {
+    const { kubectl } = testNamespace({ 'pod-security.kubernetes.io/enforce': 'restricted' });
+    const get = (what: string, path: string) => kubectl(['get', what, `--output=jsonpath=${path}`]);
 
-  it('merges four shards, one of them killed, and fails the Job with the verdict', async () => {
-    const manifest = (await prepareProject())
-      .replace('--budget=90m', '--budget=10s, --duration=10s')
-      .replace('cpu: 2, memory: 4Gi', 'cpu: 300m, memory: 1Gi')
-      .replace('  schedule:', '  suspend: true\n  schedule:');
-    await kubectl(['apply', '--filename', '-'], manifest);
-    const name = 'small-store-nightly';
-    await kubectl(['create', 'job', '--from', `cronjob/${name}`, 'tonight']);
-    await kubectl(['wait', '--for=jsonpath={.status.phase}=Bound', `pvc/${name}`, '--timeout=5m']);
-    const volume = await get(`pvc/${name}`, '{.spec.volumeName}');
-    const results = await get(`pv/${volume}`, '{.spec.local.path}');
-    const readThird = () => readNightFolders(results).find(({ night }) => night.shard?.index === 3);
-
-    await eventually('shard 3 has begun a run', () => (readThird()?.night.seeds ?? 0) > 0);
-    killPod(2);
-    const killed = readThird();
-    expect(killed?.night.endedAt).toBeNull();
-
-    await kubectl(['wait', '--for=condition=Failed', 'job/tonight', '--timeout=5m']);
-    const reason = await get('job/tonight', '{.status.conditions[?(@.type=="Failed")].message}');
-    expect(reason).toMatch(/tonight-4-\w+ failed with exit code 11/);
-    const codes = await get(
-      'pods',
-      '{range .items[*]}{.metadata.generateName}{..terminated.exitCode} {end}',
-    );
-    // Each shard found the violation, and only the killed one got a second pod.
-    expect(codes.trim().replaceAll('tonight-', '').split(' ').sort()).toEqual([
-      '0-0',
-      '1-0',
-      '2-0',
-      '2-137',
-      '3-0',
-      '4-11',
-    ]);
-    const logsOf = (index: number) =>
-      kubectl([
-        'logs',
-        '--tail=-1',
-        `--selector=batch.kubernetes.io/job-completion-index=${index}`,
+    it('merges four shards, one of them killed, and fails the Job with the verdict', async () => {
+      const manifest = (await prepareProject())
+        .replace('--budget=90m', '--budget=10s, --duration=10s')
+        .replace('cpu: 2, memory: 4Gi', 'cpu: 300m, memory: 1Gi')
+        .replace('  schedule:', '  suspend: true\n  schedule:');
+      await kubectl(['apply', '--filename', '-'], manifest);
+      const name = 'small-store-nightly';
+      await kubectl(['create', 'job', '--from', `cronjob/${name}`, 'tonight']);
+      await kubectl([
+        'wait',
+        '--for=jsonpath={.status.phase}=Bound',
+        `pvc/${name}`,
+        '--timeout=5m',
       ]);
-    expect(await logsOf(4)).toMatch(
-      /^violation: new failure in 'Cached reads': not linearizable$/m,
-    );
+      const volume = await get(`pvc/${name}`, '{.spec.volumeName}');
+      const results = await get(`pv/${volume}`, '{.spec.local.path}');
+      const readThird = () =>
+        readNightFolders(results).find(({ night }) => night.shard?.index === 3);
 
-    const all = readNightFolders(results);
-    const shards = all.filter(({ night }) => night.shard !== undefined);
-    expect(shards.map(({ night }) => night.verdict)).toEqual(Array(4).fill('violation'));
-    expect(readThird()?.folder).toBe(killed?.folder);
-    expect(readThird()?.night.harness).not.toEqual(killed?.night.harness);
-    const nights = all.filter(({ night }) => night.shard === undefined);
-    const runs = shards.reduce((sum, { night }) => sum + countRuns(night), 0);
-    expect(nights.map(({ night }) => countRuns(night))).toEqual([runs]);
-  });
-});
+      await eventually('shard 3 has begun a run', () => (readThird()?.night.seeds ?? 0) > 0);
+      killPod(2);
+      const killed = readThird();
+      expect(killed?.night.endedAt).toBeNull();
+
+      await kubectl(['wait', '--for=condition=Failed', 'job/tonight', '--timeout=5m']);
+      const reason = await get('job/tonight', '{.status.conditions[?(@.type=="Failed")].message}');
+      expect(reason).toMatch(/tonight-4-\w+ failed with exit code 11/);
+      const codes = await get(
+        'pods',
+        '{range .items[*]}{.metadata.generateName}{..terminated.exitCode} {end}',
+      );
+      // Each shard found the violation, and only the killed one got a second pod.
+      expect(codes.trim().replaceAll('tonight-', '').split(' ').sort()).toEqual([
+        '0-0',
+        '1-0',
+        '2-0',
+        '2-137',
+        '3-0',
+        '4-11',
+      ]);
+      const logsOf = (index: number) =>
+        kubectl([
+          'logs',
+          '--tail=-1',
+          `--selector=batch.kubernetes.io/job-completion-index=${index}`,
+        ]);
+      expect(await logsOf(4)).toMatch(
+        /^violation: new failure in 'Cached reads': not linearizable$/m,
+      );
+
+      const all = readNightFolders(results);
+      const shards = all.filter(({ night }) => night.shard !== undefined);
+      expect(shards.map(({ night }) => night.verdict)).toEqual(Array(4).fill('violation'));
+      expect(readThird()?.folder).toBe(killed?.folder);
+      expect(readThird()?.night.harness).not.toEqual(killed?.night.harness);
+      const nights = all.filter(({ night }) => night.shard === undefined);
+      const runs = shards.reduce((sum, { night }) => sum + countRuns(night), 0);
+      expect(nights.map(({ night }) => countRuns(night))).toEqual([runs]);
+    });
+  },
+);
