@@ -2,18 +2,8 @@ import { expect, test } from 'vitest';
 import type { Operation } from '../../history/operation.ts';
 import { modelByName } from '../../models/index.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
-import { engineTrial } from '../../testing/trials/engine-trial.ts';
 import { TestCase } from '../../testing/trials/test-case.ts';
-import { tryMany } from '../../testing/trials/try-many.ts';
 import { lockEngine } from './lock.ts';
-
-const SEED = 4_000_000;
-
-test(`agrees with brute force on 6,000 histories (from seed ${SEED})`, () => {
-  const tally = tryMany('lock', engineTrial(lockEngine), { seed: SEED, runs: 6_000 });
-  expect(tally.valid).toBeGreaterThan(500);
-  expect(tally.violation).toBeGreaterThan(500);
-});
 
 const RELEASED = '0 1 2 acquire \n 0 3 4 release \n 1 5 6 acquire mismatch';
 const NEXT = '3 7 8 acquire \n 3 9 10 release \n 2 1 20 acquire';

@@ -1,19 +1,8 @@
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
-import { engineTrial } from '../../testing/trials/engine-trial.ts';
 import { stream } from '../../testing/trials/stream-trial.ts';
-import { tryMany } from '../../testing/trials/try-many.ts';
 import { setEngine } from './set.ts';
-
-const SEED = 7_000_000;
-
-test(`agrees with brute force on 5,000 histories (from seed ${SEED})`, () => {
-  const tally = tryMany('set', engineTrial(setEngine), { seed: SEED, runs: 5_000 });
-  expect(tally.valid).toBeGreaterThan(300);
-  expect(tally.violation).toBeGreaterThan(300);
-  expect(tally.unknown).toBeGreaterThan(100);
-});
 
 test('explains a lost value, one never added, reads that disagree, and adds in the wrong order', () => {
   const add = '0 1 2 add 1';

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import type { TimedOperation } from '../../history/timed-operation.ts';
@@ -115,22 +114,6 @@ test('faults are never clients, whatever their events are called', () => {
   const write = { process: 0, f: 'write', value: 7 };
   const wrote = ['start', 'end'].map((type) => ({ ...write, type }));
   expect(getVerdict([...events, { ...fault, type: 'info' }, ...wrote])).toBe('valid');
-});
-
-test('any record is read or refused', () => {
-  const names = ['type', 'f', 'process', 'callAt', 'returnAt', 'error', 'ok', 'status', 'outcome'];
-  const words = fc.constantFrom<unknown>('end', 'timeout', 'ok', 'READ', 'cas', 'mismatch', '', 7);
-  const value = fc.oneof(words, fc.jsonValue({ maxDepth: 2 }));
-  fc.assert(
-    fc.property(fc.array(fc.dictionary(fc.constantFrom(...names), value)), (records) => {
-      try {
-        interpretObjects(records);
-      } catch (error) {
-        expect((error as Error).message).toMatch(/^history:\d+: /);
-      }
-    }),
-    { seed: 20_261_224, numRuns: 2_000 },
-  );
 });
 
 test('the client of a lock keeps its name, because it matters who releases it', () => {

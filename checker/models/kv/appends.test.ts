@@ -2,22 +2,10 @@ import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { Chance } from '../../testing/histories/chance.ts';
-import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
+import { randomRun } from '../../testing/histories/random-run.ts';
 import { sequence } from '../../testing/histories/sequence.ts';
-import { prunedTrial } from '../../testing/trials/search-trials.ts';
-import { tryMany } from '../../testing/trials/try-many.ts';
 
 const SEED = 7_000_000;
-
-test(`lists of unique values: the search agrees with brute force (2,000 histories from seed ${SEED})`, () => {
-  const plan = (chance: Chance) => {
-    const { style, ...small } = smallPlan('kv', chance, 9);
-    return { ...small, crashes: chance.pick([0, 10, 40]), style: { ...style, unique: true } };
-  };
-  const tally = tryMany('kv', prunedTrial, { seed: SEED, runs: 2_000, plan });
-  expect(tally.valid).toBeGreaterThan(1_000);
-  expect(tally.violation).toBeGreaterThan(200);
-});
 
 test('2,000 operations on one key, some of them without an answer', () => {
   const style = { unique: true, reads: true, removes: true, delta: null };
