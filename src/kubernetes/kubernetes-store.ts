@@ -9,6 +9,8 @@ export interface KubernetesStore extends WithRoles {
     readonly image: string;
     /** Whether clients use `kubectl port-forward`, or the addresses of the pods. */
     readonly connect: 'forward' | 'direct';
+    /** The names of the hooks that do not rule out a crash. */
+    readonly crashDespite?: readonly string[] | undefined;
   };
   /** The names of the pods; node 1 is the first. */
   readonly nodes: readonly string[];

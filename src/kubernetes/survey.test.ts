@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Pod, PodSpec, StatefulSet } from './api/resources.ts';
-import { findObstacles, findPods, listUnlistedPods } from './survey.ts';
+import { describeCrashRisks, findObstacles, findPods, listUnlistedPods } from './survey.ts';
 
 const CONTAINER = { name: 'db', image: 'db', volumeMounts: [{ name: 'data' }], readinessProbe: {} };
 const SPEC: PodSpec = {
@@ -15,25 +15,39 @@ interface Changes {
   policy?: string;
   revision?: string;
   disk?: boolean;
+  finalizers?: string[];
+  crashDespite?: string[];
 }
 
-function survey({
+function makePod({
   spec,
   kind = 'StatefulSet',
   policy = 'Parallel',
   revision = 'v1',
-  disk = true,
+  finalizers = [],
 }: Changes) {
   const labels = { 'controller-revision-hash': 'v1' };
-  const metadata = { name: 'db-0', uid: '1', labels, ownerReferences: [{ kind, name: 'db' }] };
+  const metadata = {
+    name: 'db-0',
+    uid: '1',
+    labels,
+    finalizers,
+    ownerReferences: [{ kind, name: 'db' }],
+  };
   const pod: Pod = { metadata, spec: { ...SPEC, ...spec }, status: {} };
   const set: StatefulSet = {
     metadata: { name: 'db' },
-    spec: { replicas: 3, podManagementPolicy: policy, template: { spec: SPEC } },
+    spec: { replicas: 3, podManagementPolicy: policy, template: { spec: pod.spec } },
     status: { updateRevision: revision },
   };
   const kubectl = { path: (path: string) => path, find: async <T>() => set as T };
-  return findObstacles(kubectl, { port: 80, roles: { some: { nodes: [1], disk } } }, [pod]);
+  return { kubectl, pod };
+}
+
+function survey({ disk = true, crashDespite, ...changes }: Changes) {
+  const { kubectl, pod } = makePod(changes);
+  const roles = { some: { nodes: [1], disk } };
+  return findObstacles(kubectl, { port: 80, roles, kubernetes: { crashDespite } }, [pod]);
 }
 
 test.each<[string, Changes]>([
@@ -70,6 +84,49 @@ test.each<[string, Changes, string]>([
   ['would be upgraded', { revision: 'v2' }, 'update pending'],
 ])('a pod that %s is never deleted', async (_, changes, reason) => {
   expect(await survey(changes)).toEqual({ crash: expect.stringContaining(reason) });
+});
+
+const OTHER = { name: 'other', image: 'other' };
+const withOther = (keys: object) => ({ containers: [CONTAINER, { ...OTHER, ...keys }] });
+const UNPROBED = { ...OTHER, volumeMounts: CONTAINER.volumeMounts };
+const GATES = { readinessGates: [{ conditionType: 'example.com/joined' }] };
+const inOrder = (spec: Partial<PodSpec>) => ({
+  policy: 'OrderedReady',
+  spec: { containers: [UNPROBED], ...spec },
+});
+
+test.each<[string, Changes]>([
+  ['db/preStop', { spec: { containers: [{ ...CONTAINER, lifecycle: { preStop: {} } }] } }],
+  ['other/postStart', { spec: withOther({ lifecycle: { postStart: {} } }) }],
+  ['other/futureHook', { spec: withOther({ lifecycle: { futureHook: {} } }) }],
+  ['initContainers/other', { spec: { initContainers: [OTHER] } }],
+  ['db/readinessProbe', { policy: 'OrderedReady' }],
+  ['other/startupProbe', inOrder({ containers: [{ ...UNPROBED, startupProbe: {} }] })],
+  ['readinessGates/example.com/joined', inOrder(GATES)],
+  ['schedulingGates/quota', { spec: { schedulingGates: [{ name: 'quota' }] } }],
+  ['finalizers/example.com/drain', { finalizers: ['example.com/drain'] }],
+])('%s rules out a crash, unless the user accepts it by name', async (name, changes) => {
+  const refusal = { crash: expect.stringContaining(`'crashDespite: [${name}]'`) };
+  expect(await survey(changes)).toEqual(refusal);
+  expect(await survey({ ...changes, crashDespite: ['db', '*'] })).toEqual(refusal);
+  expect(await survey({ ...changes, crashDespite: [name] })).toEqual({});
+  const { kubectl, pod } = makePod(changes);
+  expect(await describeCrashRisks(kubectl, [pod])).toContain(`risks: ${name} could`);
+});
+
+test('accepting a native sidecar does not accept its hook, or a pod without a claim', async () => {
+  const spec = { initContainers: [{ ...OTHER, lifecycle: { preStop: {} } }] };
+  const { crash } = await survey({ spec, crashDespite: ['initContainers/other'] });
+  expect(crash).toMatch(/then other.preStop could [^;]*\[other.preStop, initContainers.other]/);
+  const crashDespite = ['initContainers/other', 'other/preStop'];
+  expect(await survey({ spec: { ...spec, volumes: [] }, crashDespite })).toEqual({
+    crash: expect.stringContaining('would lose its data'),
+  });
+});
+
+test('probes and readiness gates are no risk if pods start in parallel', async () => {
+  const { kubectl, pod } = makePod({ spec: { ...withOther({ startupProbe: {} }), ...GATES } });
+  expect(await describeCrashRisks(kubectl, [pod])).toBeNull();
 });
 
 test('a pause needs a shared process namespace, and the network of the machine allows nothing', async () => {

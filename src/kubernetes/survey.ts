@@ -3,6 +3,7 @@ import { getPort, hasDisk } from '../base/roles.ts';
 import { suggest } from '../base/suggest.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
 import { findStoreContainer, listPodNames, type Pod, type StatefulSet } from './api/resources.ts';
+import { describeHooks, type Hook, listHooks } from './hooks.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
 
 /** Finds out what may be done to a store's pods. It changes nothing. */
@@ -76,7 +77,9 @@ export async function findPods(
 /** @param pods those of nodes 1, 2, and so on */
 export async function findObstacles(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
-  store: Pick<KubernetesStore, 'port' | 'roles'>,
+  store: Pick<KubernetesStore, 'port' | 'roles'> & {
+    readonly kubernetes: Pick<KubernetesStore['kubernetes'], 'crashDespite'>;
+  },
   pods: readonly Pod[],
 ): Promise<Obstacles> {
   const onHost = pods.find(({ spec }) => spec.hostNetwork)?.metadata.name;
@@ -85,12 +88,42 @@ export async function findObstacles(
     return { partition: reason, crash: reason, pause: reason };
   }
   const sets = await findStatefulSets(kubectl, pods);
-  const crash = pods
-    .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
-    .find((reason) => reason !== null);
+  const crash =
+    pods
+      .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
+      .find((reason) => reason !== null) ??
+    whyNotAllowed(collectHooks(pods, sets), store.kubernetes.crashDespite);
   const unshared = pods.find(({ spec }) => !spec.shareProcessNamespace)?.metadata.name;
   const pause = unshared && `${unshared} needs shareProcessNamespace: true`;
   return { ...(crash && { crash }), ...(pause && { pause }) };
+}
+
+/** What a crash does besides killing the store, as a phrase. Null if the pods have no hooks. */
+export async function describeCrashRisks(
+  kubectl: Pick<Kubectl, 'find' | 'path'>,
+  pods: readonly Pod[],
+): Promise<string | null> {
+  const hooks = collectHooks(pods, await findStatefulSets(kubectl, pods));
+  return hooks.length === 0 ? null : `'crashDespite' accepts these risks: ${describeHooks(hooks)}`;
+}
+
+/** The hooks of all pods, each once. */
+function collectHooks(
+  pods: readonly Pod[],
+  sets: ReadonlyMap<string | undefined, StatefulSet | null>,
+): readonly Hook[] {
+  const hooks = pods.flatMap((pod) => {
+    const set = sets.get(findOwner(pod));
+    return set ? listHooks(pod, set) : [];
+  });
+  return [...new Map(hooks.map((hook) => [hook.name, hook])).values()];
+}
+
+function whyNotAllowed(hooks: readonly Hook[], allowed: readonly string[] = []): string | null {
+  const others = hooks.filter(({ name }) => !allowed.includes(name));
+  if (others.length === 0) return null;
+  const line = `crashDespite: [${hooks.map(({ name }) => name).join(', ')}]`;
+  return `it deletes a pod, and then ${describeHooks(others)}. To accept that, write '${line}' under 'kubernetes' in splitbrain.yaml`;
 }
 
 /** The names of the other pods that the StatefulSets of these pods have. */
@@ -143,10 +176,6 @@ function whyNotDeleted(
   );
   if (!hasClaim && hasDisk(store, node)) {
     return `${name} mounts no PersistentVolumeClaim, so it would lose its data`;
-  }
-  const hasProbe = spec.containers.some(({ readinessProbe }) => readinessProbe !== undefined);
-  if (hasProbe && set.spec.podManagementPolicy !== 'Parallel' && set.spec.replicas > 1) {
-    return `the StatefulSet of ${name} needs podManagementPolicy: Parallel, or a pod that waits for its peers could keep them from starting`;
   }
   if (labels?.['controller-revision-hash'] !== set.status?.updateRevision) {
     return `the StatefulSet of ${name} has an update pending, so the pod would come back changed`;

@@ -5,6 +5,8 @@ export interface Container {
   readonly image: string;
   readonly command?: readonly string[];
   readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[];
+  readonly lifecycle?: object;
+  readonly startupProbe?: object;
   readonly readinessProbe?: object;
   readonly volumeMounts?: readonly { readonly name: string }[];
 }
@@ -30,7 +32,11 @@ export interface ContainerStatus {
 
 export interface PodSpec {
   readonly containers: readonly Container[];
+  /** Includes native sidecars. */
+  readonly initContainers?: readonly Container[];
   readonly ephemeralContainers?: readonly Container[];
+  readonly readinessGates?: readonly { readonly conditionType: string }[];
+  readonly schedulingGates?: readonly { readonly name: string }[];
   readonly volumes?: readonly { readonly name: string; readonly persistentVolumeClaim?: object }[];
   readonly hostNetwork?: boolean;
   readonly shareProcessNamespace?: boolean;
@@ -42,6 +48,7 @@ export interface Pod {
     readonly uid: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly ownerReferences?: readonly { readonly kind: string; readonly name: string }[];
+    readonly finalizers?: readonly string[];
     readonly deletionTimestamp?: string;
   };
   readonly spec: PodSpec;

@@ -38,6 +38,8 @@ const KUBERNETES = {
     'An image with `nft`, `sh`, `sleep`, `grep` and `rm`, for the container that injects faults into a pod.',
   connect:
     'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
+  crashDespite:
+    'The [hooks and gates](../test-on-kubernetes.md#pods-with-hooks) whose risks you accept: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
 };
 
 const PROGRAM = {

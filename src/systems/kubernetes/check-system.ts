@@ -5,6 +5,7 @@ import { Kubectl } from '../../kubernetes/api/kubectl.ts';
 import type { Pod } from '../../kubernetes/api/resources.ts';
 import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
 import {
+  describeCrashRisks,
   describeMissingRights,
   findObstacles,
   findPods,
@@ -105,14 +106,19 @@ async function checkFaults(
   pods: readonly Pod[],
 ): Promise<readonly ClientFinding[]> {
   const obstacles = await findObstacles(kubectl, definition, pods);
+  const risks = await describeCrashRisks(kubectl, pods);
+  const frozen =
+    risks === null
+      ? 'The store is frozen until it is killed.'
+      : 'The store is frozen, but Kubernetes still runs the hooks of its pod.';
   const ending = pods.every(({ spec }) => spec.shareProcessNamespace)
-    ? 'The store is frozen until it is killed.'
+    ? frozen
     : 'Without shareProcessNamespace, the store runs until then, and gets SIGTERM before it is killed.';
   const plans: Readonly<Record<PodFault, readonly [name: string, detail?: string]>> = {
     partition: ['partition drops packets between these pods, and no others'],
     crash: [
       'crash cuts a pod off, and deletes it when the fault ends',
-      `${ending} Its PersistentVolumeClaims stay.`,
+      `${ending} Its PersistentVolumeClaims stay.${risks === null ? '' : ` ${risks}.`}`,
     ],
     pause: ["pause stops the store's processes with SIGSTOP"],
   };

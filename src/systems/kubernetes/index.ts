@@ -7,7 +7,13 @@ import type { Ability, ClusterConfig, System } from '../../contract/system.ts';
 import { Kubectl } from '../../kubernetes/api/kubectl.ts';
 import { findStoreContainer, findStoreStatus, type Pod } from '../../kubernetes/api/resources.ts';
 import { KubernetesCluster } from '../../kubernetes/kubernetes-cluster.ts';
-import { findObstacles, findPods, POD_FAULTS, type PodFault } from '../../kubernetes/survey.ts';
+import {
+  describeCrashRisks,
+  findObstacles,
+  findPods,
+  POD_FAULTS,
+  type PodFault,
+} from '../../kubernetes/survey.ts';
 import { requireFirstWrite } from '../own-store/client/first-write.ts';
 import {
   loadClient,
@@ -37,13 +43,17 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   const pods = await findPods(kubectl, definition.nodes);
   const obstacles = await findObstacles(kubectl, definition, pods);
   const possible = POD_FAULTS.filter((kind) => obstacles[kind] === undefined);
+  const risks = possible.includes('crash') ? await describeCrashRisks(kubectl, pods) : null;
   const abilities = new Set(possible.map((kind) => ABILITIES[kind]));
   const store = await describeStore(definition, client, { abilities, evidence: new Set() });
   return {
     ...store,
     cluster: 'kubernetes',
     obstacles: { ...store.obstacles, ...obstacles },
-    remarks: Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
+    remarks: [
+      ...Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
+      ...(risks === null ? [] : [risks]),
+    ],
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),
   };

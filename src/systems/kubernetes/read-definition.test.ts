@@ -42,6 +42,7 @@ test.each([
   [/ {2}namespace.*\n/, '', /namespace' is missing/],
   ['namespace: test', 'namespace: ../kube-system', /:4: kubernetes.namespace: expected the name/],
   ['  image', '  conect: direct\n  image', /conect/],
+  ['  image', '  crashDespite: true\n  image', /:5: kubernetes.crashDespite: expected a list/],
   ['db-1', 'pod/db-1', /:6: nodes: expected the name of a pod/],
   ['port: 2379', 'compose: compose.yaml', /there is no key 'compose'/],
 ])('%s replaced by "%s" is refused', (old, changed, message) => {

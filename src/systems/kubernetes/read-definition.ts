@@ -10,11 +10,12 @@ export type KubernetesDefinition = StoreDefinition & KubernetesStore;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
-  kubernetes: 'the keys context, namespace, image and, optionally, connect',
+  kubernetes: 'the keys context, namespace, image and, optionally, connect and crashDespite',
   context: "the name of a context from 'kubectl config get-contexts'",
   namespace: 'the name of the namespace in which the pods run',
   image: 'an image that has nft, sh, sleep, grep and rm',
   connect: 'forward or direct',
+  crashDespite: 'a list of the names that doctor shows, such as [etcd/preStop]',
 } as const;
 
 /** Whether a text can name a namespace, a pod or a StatefulSet. Such names are safe in a URL. */
@@ -30,6 +31,7 @@ const cluster = z.strictObject(
     namespace: textField(EXPECTED.namespace, isResourceName),
     image: textField(EXPECTED.image),
     connect: z.enum(['forward', 'direct'], EXPECTED.connect).default('forward'),
+    crashDespite: z.array(textField(EXPECTED.crashDespite), EXPECTED.crashDespite).optional(),
   },
   EXPECTED.kubernetes,
 );
