@@ -25,6 +25,16 @@ describe('a night', () => {
     expect(next(nightOf(2, {}, [lineOf(7)]), earlier)?.why).toBe('expected violation');
   });
 
+  it('repeats a seed whose scenario has no stored hash, but none of an edited scenario', () => {
+    const stored = '{"settings":{},"scenario":"own.yaml"';
+    const claim = { ...PROMISE, settings: {}, scenario: '/own.yaml', scenarioHash: 'new' };
+    const findSeed = (conditions: string) =>
+      next(nightOf(2), [nightOf(1, {}, [lineOf(7, { conditions })])], { claims: [claim] })?.seed;
+    expect(findSeed(`${stored}}`)).toBe(7);
+    expect(findSeed(`${stored},"scenarioHash":"new"}`)).toBe(7);
+    expect(findSeed(`${stored},"scenarioHash":"old"}`)).toBeUndefined();
+  });
+
   it('repeats a new failure once in the simulator, and three times in containers', () => {
     expect(next(nightOf(1, {}, [lineOf(7)]))?.seed).toBe(7);
     expect(next(nightOf(1, {}, [lineOf(7), lineOf(7)]))?.seed).toBeUndefined();

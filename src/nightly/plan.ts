@@ -84,13 +84,16 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
 function nextRepetition({ claims, known, current, cluster }: Situation): NextJob | null {
   const knownKeys = new Set(known.flatMap(({ seeds }) => seeds.map(({ line }) => seedKey(line))));
   const running = new Set(current.night.running.map(seedKey));
-  const conditions = new Map(claims.map((claim) => [claim.name, conditionsOf(claim)]));
+  // Stored nights may lack the hash of a scenario. Their failures must still be repeated.
+  const listConditions = (claim: Claim) =>
+    [claim, { ...claim, scenarioHash: undefined }].map(conditionsOf);
+  const conditions = new Map(claims.map((claim) => [claim.name, listConditions(claim)]));
   for (const { seeds } of failuresAfter(known, current)) {
     for (const { line } of seeds.slice(0, SEEDS_PER_FAILURE)) {
       const key = seedKey(line);
       const isPossible =
         line.cluster === cluster &&
-        conditions.get(line.claim) === line.conditions &&
+        conditions.get(line.claim)?.includes(line.conditions) &&
         ownsSeed(current.night.shard, line.seed);
       if (!isPossible || running.has(key)) continue;
       const runs = current.failures.filter((one) => seedKey(one) === key).length;

@@ -1,6 +1,9 @@
+import { dirname, resolve } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
 import { definitionFile } from './definition-file.ts';
+import { describeCode } from './describe-code.ts';
+import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
 
 /**
@@ -19,10 +22,22 @@ export async function loadSystem(path: string, workload?: string): Promise<Syste
   }
   if (hasKey(file, 'kubernetes')) {
     const { loadKubernetesSystem } = await import('./kubernetes/index.ts');
-    return await loadKubernetesSystem(file);
+    return withClientVersion(await loadKubernetesSystem(file), file);
   }
   const { loadComposeSystem } = await import('./compose/index.ts');
-  return await loadComposeSystem(file);
+  return withClientVersion(await loadComposeSystem(file), file);
+}
+
+/** The client decides what a history records, so evidence from another client does not count. */
+function withClientVersion(system: System, file: string): System {
+  const { client, command = '' } = new YamlFile(file).text as { client?: string; command?: string };
+  const words = client === undefined ? splitWords(command) : [client];
+  const paths = words.map((word) => resolve(dirname(file), word));
+  const version = async (settings: Settings) => {
+    const code = await describeCode(paths);
+    return `${await system.version(settings)}${code === null ? '' : `, client ${code}`}`;
+  };
+  return { ...system, version };
 }
 
 /**

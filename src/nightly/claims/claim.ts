@@ -21,6 +21,8 @@ export interface Claim {
   readonly faults?: readonly FaultKind[];
   /** A scenario, by its name or as an absolute path. */
   readonly scenario?: string;
+  /** The hash of the scenario's contents, if it is the user's file. */
+  readonly scenarioHash?: string | undefined;
   /**
    * `violation`: the store is known not to be linearizable with these settings. A night that does
    * not find a violation cannot find others either.
@@ -82,6 +84,7 @@ export function conditionsOf({
   settings,
   faults,
   scenario,
+  scenarioHash,
   consistency,
   workload,
   operations,
@@ -90,6 +93,7 @@ export function conditionsOf({
     settings,
     faults,
     scenario: scenario?.split(/[/\\]/).at(-1),
+    scenarioHash,
     consistency,
     workload,
     operations,

@@ -6,7 +6,7 @@ import { packageFolder } from '../../base/package-folder.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
+import { conditionsOf, DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
 import { fitClaims, optionsOf, readClaims } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
@@ -42,6 +42,15 @@ function errorOf(text: string): string {
 }
 
 describe('claims', () => {
+  it('start again if their scenario file is edited', () => {
+    const readConditions = (time: string) => {
+      writeFileSync(join(folder, 'own.yaml'), `name: own\nsteps: [{ crash: all, for: ${time} }]`);
+      return read('claims: [{ name: own, scenario: own.yaml }]').map(conditionsOf)[0];
+    };
+    expect(readConditions('1s')).toBe(readConditions('1s'));
+    expect(readConditions('1s')).not.toBe(readConditions('2s'));
+  });
+
   it('can choose a workload, and then claim its guarantee', () => {
     const text =
       'claims:\n  - name: Nothing is lost\n    workload: set-full\n    expect: violation\n';

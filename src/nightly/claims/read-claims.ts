@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { parseDurationMs } from '../../base/duration.ts';
@@ -169,7 +171,9 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
   at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));
-  return claim;
+  if (claim.scenario === undefined || !isScenarioFile(claim.scenario)) return claim;
+  const scenarioHash = createHash('sha256').update(readFileSync(claim.scenario)).digest('hex');
+  return { ...claim, scenarioHash };
 }
 
 function pathOf(scenario: string, file: string): string {

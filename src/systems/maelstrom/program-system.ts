@@ -1,6 +1,4 @@
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { resolve } from 'node:path';
 import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
@@ -10,10 +8,11 @@ import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
+import { describeCode } from '../describe-code.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
-import { listNodeNames, type ProgramDefinition, programFile } from './program-definition.ts';
+import { listNodeNames, type ProgramDefinition, splitWords } from './program-definition.ts';
 import {
   describeRaft,
   type NodeFinder,
@@ -100,7 +99,7 @@ export async function programSystem(
     electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    version: async () => describeVersion(command, folder),
+    version: () => describeVersion(command, folder),
     makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
     checkTraces: (nodesFolder, context) => checkObserved(readObservedEvents(nodesFolder), context),
     ...(isSimulated
@@ -212,18 +211,9 @@ export function listProgramCapabilities(
   };
 }
 
-const DIGITS = 12;
-
-/**
- * The program's file with a hash, and the commit of the folder: a script may consist of several
- * files.
- */
-function describeVersion(command: string, folder: string): string {
-  const file = programFile(command, folder);
+/** The commit of the folder also covers the files that the program reads while it runs. */
+async function describeVersion(command: string, folder: string): Promise<string> {
+  const code = await describeCode(splitWords(command).map((word) => resolve(folder, word)));
   const commit = commitOf(folder);
-  const hash = file && createHash('sha256').update(readFileSync(file)).digest('hex');
-  return [
-    ...(file && hash ? [`${basename(file)} (${hash.slice(0, DIGITS)})`] : []),
-    ...(commit === null ? [] : [`commit ${commit}`]),
-  ].join(', ');
+  return [code, commit && `commit ${commit}`].filter(Boolean).join(', ');
 }
