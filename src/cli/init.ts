@@ -179,9 +179,15 @@ async function initLab(folder: string, lab: string): Promise<void> {
   print('After each change of your Raft, repeat this init.');
 }
 
-function showWorkflow({ file, store, packageFile, build }: NewWorkflow): void {
+function showWorkflow({ file, store, packageFile, build, context }: NewWorkflow): void {
   print(`${file}: every night at 02:17 UTC, ${BUDGET} for the store in '${store}'`);
   if (build !== null) print(`Before each night, it runs: ${build}`);
+  if (context !== undefined) {
+    print(
+      `It needs a kubeconfig with the context '${context}', and GitHub must reach that cluster.`,
+    );
+    print('To provide the kubeconfig, run: gh secret set KUBECONFIG < FILE');
+  }
   const files = packageFile === null ? 'it' : `it, and also ${packageFile}`;
   print(`Commit ${files}. To start a night by hand, run: gh workflow run nightly.yml`);
 }

@@ -73,6 +73,20 @@ describe('init --github', () => {
     expect(() => initGitHub(project, 0)).toThrow(/--machines must be/);
   });
 
+  it('gives a store on Kubernetes one machine, one night at a time, and a kubeconfig', () => {
+    install('^1.0.0');
+    const cluster = 'kubernetes: { context: staging, namespace: test, image: agent }';
+    write('splitbrain.yaml', `name: db\n${cluster}\nnodes: [db-0]\nport: 80\ncommand: client`);
+    expect(() => initGitHub(project, 4)).toThrow(/one cluster on Kubernetes.*Leave out --machines/);
+    expect(initGitHub(project, 1).context).toBe('staging');
+    const { concurrency, jobs } = parse(workflow());
+    expect(concurrency).toEqual({ group: 'splitbrain-nightly' });
+    expect(jobs.night.steps[3]).toMatchObject({
+      env: { CONTENT: expect.stringContaining('secrets.KUBECONFIG') },
+      run: expect.stringContaining('GITHUB_ENV'),
+    });
+  });
+
   it("is what writes this repository's own workflow", () => {
     const own = parse(readFileSync(join(packageFolder(), WORKFLOW), 'utf8'));
     // The file has another job, for the long tests.

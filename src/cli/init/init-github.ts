@@ -3,6 +3,9 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { shellWord } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
+import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { DEFINITION_FILE } from '../../systems/definition-file.ts';
+import { readKubernetesDefinition } from '../../systems/kubernetes/read-definition.ts';
 import { findBuild } from './find-build.ts';
 import { findStore } from './find-store.ts';
 import { workflowText } from './workflow-text.ts';
@@ -19,6 +22,8 @@ export interface NewWorkflow {
   readonly packageFile: string | null;
   /** The command that builds the store before each night; null if there is none. */
   readonly build: string | null;
+  /** For a store on Kubernetes: the context that the workflow's kubeconfig must have. */
+  readonly context: string | undefined;
 }
 
 /**
@@ -41,6 +46,12 @@ export function initGitHub(
   if (!Number.isInteger(machines) || machines < 1 || machines > MAX_MACHINES) {
     throw new UsageError(`--machines must be a whole number from 1 to ${MAX_MACHINES}`);
   }
+  const context = readContext(join(project, store, DEFINITION_FILE));
+  if (context !== undefined && machines > 1) {
+    throw new UsageError(
+      `the store in '${store}' is one cluster on Kubernetes, and only one run at a time can inject faults into it. Leave out --machines.`,
+    );
+  }
   const { root, folder, packageFile } = findProject(project);
   const path = join(root, '.github/workflows/nightly.yml');
   const file = relative(project, path);
@@ -51,8 +62,15 @@ export function initGitHub(
   const target = isBundled ? [] : ['--system', shellWord(store)];
   const build = (givenBuild ?? findBuild(project, store, root)) || null;
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, workflowText({ folder, target, machines, build }));
-  return { file, store, packageFile, build };
+  writeFileSync(path, workflowText({ folder, target, machines, build, context }));
+  return { file, store, packageFile, build, context };
+}
+
+/** Undefined unless the store runs on Kubernetes. */
+function readContext(file: string): string | undefined {
+  return 'kubernetes' in Object(new YamlFile(file).text)
+    ? readKubernetesDefinition(file).kubernetes.context
+    : undefined;
 }
 
 /** An npm project, as a CI system finds it after a checkout. */

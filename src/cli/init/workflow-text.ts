@@ -10,13 +10,15 @@ export interface WorkflowParts {
   readonly machines: number;
   /** The command that builds the store, if it needs one. */
   readonly build?: string | null;
+  /** The context of a store on Kubernetes. */
+  readonly context?: string | undefined;
 }
 
 export const BUDGET = '90m';
 
 /** A GitHub workflow that tests a store every night. */
 export function workflowText(parts: WorkflowParts): string {
-  const { folder, machines } = parts;
+  const { folder, machines, context } = parts;
   const workflow = {
     name: 'nightly',
     on: {
@@ -26,6 +28,8 @@ export function workflowText(parts: WorkflowParts): string {
       },
     },
     permissions: { contents: 'read' },
+    // Two nights must not inject faults into the same pods.
+    ...(context !== undefined && { concurrency: { group: 'splitbrain-nightly' } }),
     ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }),
     env: { BUDGET: expression(`inputs.budget || '${BUDGET}'`) },
     jobs: machines === 1 ? makeSingleJob(parts) : makeShardedJobs(parts),
@@ -38,6 +42,17 @@ export function workflowText(parts: WorkflowParts): string {
 type Part = Readonly<Record<string, unknown>>;
 
 const MACHINE = { 'runs-on': 'ubuntu-latest' };
+
+/** The file is outside the checkout, so no artifact can include it. */
+const WRITE_KUBECONFIG: Part = {
+  name: 'Write the kubeconfig',
+  env: { CONTENT: expression('secrets.KUBECONFIG') },
+  run: `test -n "$CONTENT" || { echo '::error::The secret KUBECONFIG is missing. To add it, run: gh secret set KUBECONFIG < FILE'; exit 1; }
+umask 077
+printf '%s\\n' "$CONTENT" > "$RUNNER_TEMP/kubeconfig"
+echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
+`,
+};
 
 /** One machine does the whole night. */
 function makeSingleJob(parts: WorkflowParts): Part {
@@ -75,7 +90,7 @@ function makeShardedJobs(parts: WorkflowParts): Part {
   };
 }
 
-function prepare({ folder, build }: WorkflowParts): readonly Part[] {
+function prepare({ folder, build, context }: WorkflowParts): readonly Part[] {
   const lockFile =
     folder === '' ? {} : { 'cache-dependency-path': inFolder(folder, 'package-lock.json') };
   return [
@@ -83,6 +98,7 @@ function prepare({ folder, build }: WorkflowParts): readonly Part[] {
     { uses: 'actions/setup-node@v6', with: { 'node-version': 24, cache: 'npm', ...lockFile } },
     { run: 'npm ci' },
     ...(build ? makeBuildSteps(build) : []),
+    ...(context === undefined ? [] : [WRITE_KUBECONFIG]),
     {
       name: 'Remember earlier nights',
       uses: 'actions/cache/restore@v5',
