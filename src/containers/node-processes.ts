@@ -27,6 +27,7 @@ interface NodeProcess {
   isOutOfMemory: boolean;
   /** Whether `crash` is killing it, so that its exit is expected. */
   isCrashing: boolean;
+  lastExitCode?: number;
 }
 
 /** Starts, crashes and pauses the nodes' processes, and knows the state of each. */
@@ -77,6 +78,7 @@ export class NodeProcesses {
         break;
       case 'die':
         process.state = 'down';
+        process.lastExitCode = exitCode;
         if (!process.isCrashing) this.#onExit({ node, exitCode, ...process });
         process.isCrashing = false;
     }
@@ -84,6 +86,11 @@ export class NodeProcesses {
 
   state(node: NodeId): ContainerState {
     return this.#process(node).state;
+  }
+
+  /** Undefined until the process has exited once. */
+  lastExitCode(node: NodeId): number | undefined {
+    return this.#process(node).lastExitCode;
   }
 
   /** How often the process was started. */

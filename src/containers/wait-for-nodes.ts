@@ -76,8 +76,12 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
   const { services, definition, restarting, processes, containers, portWatch } = starting;
   const name = services.get(node) ?? '';
   if (processes.state(node) === 'down' && !restarting.has(name)) {
+    const code = processes.lastExitCode(node);
+    const how = code === undefined ? '' : `, with code ${code}`;
+    const fix =
+      code === 0 ? " If it is a one-shot job, remove it from 'nodes' in splitbrain.yaml." : '';
     throw new HarnessError(
-      `${name} exited while it was starting. ${await containers.describeLog(node)}`,
+      `${name} exited while it was starting${how}.${fix} ${await containers.describeLog(node)}`,
     );
   }
   const port = getPort(definition, node);

@@ -11,6 +11,10 @@ export interface ComposeService {
   readonly hasVolume: boolean;
   /** False if it uses the network of another service or of the machine. Then it cannot be a node. */
   readonly hasOwnNetwork: boolean;
+  /** The services that must start before it. */
+  readonly dependencies: readonly string[];
+  /** Whether another service waits for it to exit. */
+  readonly isAwaited: boolean;
 }
 
 /**
@@ -26,8 +30,13 @@ export function readServices(composeFile: string): readonly ComposeService[] | n
   if (Object.keys(asMap(services)).length === 0) {
     throw yaml.error(['services'], 'the compose file has no services.');
   }
+  const awaited = Object.values(asMap(services))
+    .flatMap((service) => Object.entries(asMap(asMap(service).depends_on)))
+    .filter(([, how]) => asMap(how).condition === 'service_completed_successfully')
+    .map(([name]) => name);
   return Object.entries(asMap(services)).map(([name, service]) => {
     const { image, build, ports, expose, volumes, network_mode: mode = 'bridge' } = asMap(service);
+    const needs = asMap(service).depends_on;
     const numbers = [...asList(ports), ...asList(expose)].map(containerPort);
     return {
       name,
@@ -35,6 +44,8 @@ export function readServices(composeFile: string): readonly ComposeService[] | n
       ports: [...new Set(numbers.filter((port) => port > 0))],
       hasVolume: asList(volumes).some(isWritable),
       hasOwnNetwork: mode === 'bridge',
+      dependencies: [...asList(needs).map(String), ...Object.keys(asMap(needs))],
+      isAwaited: awaited.includes(name),
     };
   });
 }

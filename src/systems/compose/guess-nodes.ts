@@ -22,13 +22,14 @@ type Services = readonly ComposeService[];
 const PROXY = /bouncer|pgpool|pgcat|odyssey|maxscale|mongos\b|router|(?<!toxi)proxy/i;
 const STANDBY = /(standby|replica|secondary|slave|follower)[-_]?\d*$/i;
 const SENTINEL = /sentinel[-_]?\d*$/i;
+const JOB = /(^|[-_.])(init|setup|create|creator|bootstrap|migrate|migrations?|seed|job)([-_.]|$)/i;
 
 /**
  * Assumes that the nodes are the largest group of services with the same image, and those whose
- * names say that they are standbys, sentinels or proxies.
+ * names say that they are standbys, sentinels or proxies. One-shot jobs are no nodes.
  */
 export function guessNodes(services: Services): Guess {
-  const usable = services.filter(({ hasOwnNetwork }) => hasOwnNetwork);
+  const usable = services.filter((each) => each.hasOwnNetwork && !isJob(each, services));
   const proxies = usable.filter(isProxy);
   const sentinels = usable.filter(({ name }) => SENTINEL.test(name));
   const others = usable.filter((each) => !proxies.includes(each) && !sentinels.includes(each));
@@ -85,6 +86,20 @@ function withPorts(groups: readonly Group[], nodes: Services, usual: number | nu
 function describeNodes(nodes: Services, servers: Services): Omit<Guess, 'roles'> {
   const port = findCommonest(servers.flatMap(({ ports }) => ports.slice(0, 1))) ?? null;
   return { nodes: listNames(nodes), port };
+}
+
+/** Whether a service probably does one task, such as creating the cluster, and then exits. */
+function isJob(service: ComposeService, services: Services): boolean {
+  const { name, source, ports, dependencies, isAwaited } = service;
+  if (isAwaited) return true;
+  if (ports.length > 0 || dependencies.length === 0) return false;
+  if (STANDBY.test(name) || SENTINEL.test(name) || isProxy(service)) return false;
+  if (JOB.test(name)) return true;
+  // A replica may also have neither ports nor volumes. But it waits for one node, or for its like.
+  const isEquipped = (each: ComposeService) => each.ports.length > 0 || each.hasVolume;
+  const nodes = services.filter((each) => each.source === source && isEquipped(each));
+  const waitsForAll = nodes.every((node) => dependencies.includes(node.name));
+  return !service.hasVolume && nodes.length > 1 && waitsForAll;
 }
 
 /** Ignores the registry and the owner of the image. */

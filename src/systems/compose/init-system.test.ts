@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -36,6 +37,22 @@ describe('init', () => {
       port: 9000,
       client: { module: written.clientFile },
     });
+  });
+
+  test.each([
+    ['joiner: { image: db:1, depends_on: [db1, db2] }', []],
+    ['joiner: { image: db:1, depends_on: { db1: {}, db2: {} } }', []],
+    ["db-init: { image: db:1, depends_on: [db1], volumes: ['./init.sh:/init.sh'] }", []],
+    [
+      'keys: { <<: *db }\n  app: { image: app, depends_on: { keys: { condition: service_completed_successfully } } }',
+      [],
+    ],
+    ['db3: { image: db:1, depends_on: [db1] }', ['db3']],
+    ['db3: { <<: *db, depends_on: [db1, db2] }', ['db3']],
+    ['replica: { image: db:1, depends_on: [db1, db2] }', ['replica']],
+  ])('distinguishes a one-shot job from a node: %s', (service, more) => {
+    const { nodes } = init(`job-${randomUUID()}`, `${SERVICES}  ${service}\n`);
+    expect(nodes).toEqual(['db1', 'db2', ...more]);
   });
 
   test.each([
