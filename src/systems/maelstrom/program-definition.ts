@@ -163,7 +163,7 @@ export function isWebAssembly(command: string): boolean {
 }
 
 /** The path of the program: the first word that is a file. Null if there is none. */
-export function programFile(command: string, folder: string): string | null {
+function programFile(command: string, folder: string): string | null {
   const paths = splitWords(command).map((word) => resolve(folder, word));
   return paths.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? null;
 }
