@@ -8,6 +8,7 @@ import { RealClock } from '../base/real-clock.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { ClientFactory } from '../contract/client-factory.ts';
 import type {
+  ClientTraffic,
   Cluster,
   ClusterConfig,
   Link,
@@ -233,6 +234,18 @@ export class ComposeCluster implements Cluster {
     const seen = await this.#requireRunning().observer.observe(hasTraffic, hasState);
     for (const { node, status } of seen) if (status !== null) this.#restarts?.noteServing(node);
     return seen;
+  }
+
+  async measureClients(): Promise<ClientTraffic | null> {
+    const { clients, layout } = this.#parts;
+    const otherAddresses = clients.listOtherAddresses?.();
+    if (otherAddresses === undefined) return null;
+    const { holders } = this.#requireRunning();
+    const traffic = await Promise.all(this.nodes.map((node) => holders.traffic(node)));
+    const counts = traffic.flatMap((one) =>
+      layout.clientHosts.map((host) => one.clients[host] ?? 0),
+    );
+    return { requests: counts.reduce((sum, count) => sum + count, 0), otherAddresses };
   }
 
   #makeRestarts(running: RunningCluster, firstStartMs: number): Restarts {

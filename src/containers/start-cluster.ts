@@ -89,7 +89,7 @@ export async function startCluster(
   const served = [...control].flatMap(([node, address]) =>
     hasClients(definition, node) ? address : [],
   );
-  await clients.setUpStore?.(served, signal);
+  await clients.setUpStore?.(served, signal, project.published);
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));

@@ -8,6 +8,16 @@ export interface NodeAddress {
   readonly port: number;
 }
 
+/** A port of this machine that the user's compose file publishes. A run does not. */
+export interface PublishedPort {
+  /** Default: all addresses of this machine. */
+  readonly address?: string | undefined;
+  readonly port: number;
+  readonly service: string;
+  /** The port of the service. */
+  readonly target: number;
+}
+
 /** How long the suite waits for a store, in ms. */
 export interface Timeouts {
   readonly operationMs: number;
@@ -32,7 +42,11 @@ export interface ClientFactory {
    *
    * @throws UsageError with the error of each node if none can within `Timeouts.setupMs`
    */
-  setUpStore?(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void>;
+  setUpStore?(
+    controls: readonly NodeAddress[],
+    signal: AbortSignal,
+    published?: readonly PublishedPort[],
+  ): Promise<void>;
   /**
    * Creates a session for `Cluster.session`.
    *
@@ -59,5 +73,7 @@ export interface ClientFactory {
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
   order?(control: NodeAddress, order: Order): Promise<OrderReply | null | undefined>;
+  /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */
+  listOtherAddresses?(): readonly string[];
   close(): Promise<void>;
 }

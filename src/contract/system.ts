@@ -145,6 +145,14 @@ export interface Observation {
   readonly affectedDiskCalls?: number;
 }
 
+/** Where a user's client has sent its requests since the cluster started. */
+export interface ClientTraffic {
+  /** Requests (or packets) that reached the nodes on the links from clients. */
+  readonly requests: number;
+  /** What else it tried to connect to, as `host:port`. Known only for JavaScript. */
+  readonly otherAddresses: readonly string[];
+}
+
 /** An administrative command. `transfer` with `to: null` lets the store choose the next leader. */
 export type Order =
   | { readonly type: 'transfer'; readonly to: NodeId | null }
@@ -422,4 +430,6 @@ export interface Cluster {
    * @param hasState whether `stateHash` is needed, which may also take longer.
    */
   observe(hasTraffic?: boolean, hasState?: boolean): Promise<readonly Observation[]>;
+  /** Null unless the client is the user's. */
+  measureClients?(): Promise<ClientTraffic | null>;
 }

@@ -10,6 +10,7 @@ import { hasClients } from '../base/roles.ts';
 import type { ClientFactory, NodeAddress } from '../contract/client-factory.ts';
 import type {
   ClientHost,
+  ClientTraffic,
   Cluster,
   ClusterConfig,
   Link,
@@ -171,6 +172,13 @@ export class KubernetesCluster implements Cluster {
       if (this.#getNode(node).state === 'listening') this.#restarting.delete(node);
     }
     return seen;
+  }
+
+  async measureClients(): Promise<ClientTraffic | null> {
+    const otherAddresses = this.#clients.listOtherAddresses?.();
+    if (otherAddresses === undefined) return null;
+    const counts = this.nodes.flatMap((node) => Object.values(this.#links.countRequests(node)));
+    return { requests: counts.reduce((sum, count) => sum + count, 0), otherAddresses };
   }
 
   async #start(): Promise<void> {

@@ -217,6 +217,8 @@ export class PhaseRunner {
     this.#recorder.observe({ type: 'convergence', ...convergence });
     this.#recorder.observe({ type: 'roles', roles: rolesOf(await this.#cluster.observe()) });
     await this.#recordMessages(stop);
+    const traffic = this.#cluster.measureClients && (await this.#cluster.measureClients());
+    if (traffic) this.#recorder.observe({ type: 'client traffic', ...traffic });
     this.#isComplete = !stop.stopped;
   }
 

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { thisProcess } from '../../base/process-identity.ts';
 import { hasDisk } from '../../base/roles.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { PublishedPort } from '../../contract/client-factory.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { ComposeProject } from '../compose-project.ts';
 import { Disks } from '../disks.ts';
@@ -14,6 +15,7 @@ import { deriveProject } from './derive-project.ts';
 import { toEnvironment } from './environment.ts';
 import { ensureClusterImages, type ImageNeeds } from './images.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
+import { listPublishedPorts } from './published-ports.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 
 /** Long, because a build may compile the store. */
@@ -32,6 +34,7 @@ export interface PreparedProject {
   readonly restarting: ReadonlySet<string>;
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
+  readonly published: readonly PublishedPort[];
 }
 
 /**
@@ -109,7 +112,8 @@ export async function prepareProject(
   }
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
   const names = restarting.map(([service]) => service);
-  return { tool, name, file, environment, restarting: new Set(names), disks };
+  const published = listPublishedPorts(project);
+  return { tool, name, file, environment, restarting: new Set(names), disks, published };
 }
 
 /**

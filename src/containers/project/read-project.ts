@@ -28,6 +28,7 @@ export interface Service {
   readonly networks?: readonly string[] | Readonly<Record<string, Attachment | null>> | undefined;
   readonly volumes?: readonly Mount[] | undefined;
   readonly environment?: Readonly<Record<string, unknown>> | undefined;
+  readonly ports?: readonly PortMapping[] | undefined;
   readonly links?: readonly string[] | undefined;
   readonly restart?: string | undefined;
   readonly scale?: number | undefined;
@@ -54,6 +55,17 @@ export type Device =
       readonly source: string;
       readonly target?: string | undefined;
       readonly permissions?: string | undefined;
+    };
+
+/** The old compose tool may write a string, such as `127.0.0.1:80:8080/tcp`. */
+export type PortMapping =
+  | string
+  | number
+  | {
+      readonly host_ip?: string | undefined;
+      readonly published?: string | number | undefined;
+      readonly target?: string | number | undefined;
+      readonly protocol?: string | undefined;
     };
 
 /** How a service is attached to a network. */
@@ -97,6 +109,14 @@ const device = z.looseObject({
   permissions: z.string().optional(),
 });
 
+const portRange = z.union([z.string(), z.number()]);
+const portMapping = z.looseObject({
+  host_ip: z.string().optional(),
+  published: portRange.optional(),
+  target: portRange.optional(),
+  protocol: z.string().optional(),
+});
+
 const deploy = z.looseObject({
   replicas: z.number().optional(),
   restart_policy: z
@@ -114,6 +134,7 @@ const service = z.looseObject({
   networks: z.union([z.array(z.string()), z.record(z.string(), attachment.nullable())]).optional(),
   volumes: z.array(z.union([z.string(), mount])).optional(),
   environment: z.record(z.string(), z.unknown()).optional(),
+  ports: z.array(z.union([portRange, portMapping])).optional(),
   links: z.array(z.string()).optional(),
   restart: z.string().optional(),
   scale: z.number().optional(),

@@ -119,6 +119,7 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
         `${countNoun(config.concurrency, 'client')}, up to ${countNoun(config.peakRate ?? config.rate, 'operation')} a second, ${countNoun(config.keys, 'key')} at a time`,
       ],
       ...shortfallFact(verdict),
+      ...addressesFact(verdict),
       ['Operation timeout', durationOfMs(config.operationTimeoutMs)],
       ...(config.system.evidence.includes('leader')
         ? [['Election timeout', durationOfMs(config.electionTimeoutMs)] as const]
@@ -143,6 +144,10 @@ function settingsFacts({ settings, system }: RunFile['config']): Fact[] {
   if (others.length === 0) return explained;
   const title = explained.length === 0 ? 'Settings' : 'Other settings';
   return [...explained, [title, others.map(([name, value]) => `${name}: ${value}`).join(', ')]];
+}
+
+function addressesFact({ otherAddresses }: VerdictFile): Fact[] {
+  return otherAddresses === undefined ? [] : [['Client also tried', otherAddresses.join(', ')]];
 }
 
 function shortfallFact({ rateShortfall }: VerdictFile): Fact[] {

@@ -70,6 +70,12 @@ type DoubtFinding =
       readonly needed: number;
     }
   | TimeoutsFinding
+  | {
+      readonly kind: 'links bypassed';
+      readonly operations: number;
+      readonly requests: number;
+      readonly otherAddresses: readonly string[];
+    }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
   | { readonly kind: 'unread keys'; readonly keys: number }
   | {
@@ -189,6 +195,8 @@ function nameFailure(finding: Finding): string {
       return `only … reads and … writes succeeded in phase '${finding.phase}'`;
     case 'mostly timed out':
       return 'most operations timed out';
+    case 'links bypassed':
+      return 'the operations did not pass through the links to the nodes';
     case 'scenario missed':
       return 'the scenario did not happen in … rounds';
     case 'unread keys':

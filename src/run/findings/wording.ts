@@ -67,6 +67,15 @@ export function describeFinding(finding: Finding): string {
       const when = timeout === 'connect' ? ' while connecting' : '';
       return `most operations${which} timed out${when} (${timedOut} of ${operations}); if the store or its client needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
     }
+    case 'links bypassed': {
+      const { operations, requests, otherAddresses } = finding;
+      const others =
+        otherAddresses.length === 0 ? '' : `, and the client tried ${otherAddresses.join(', ')}`;
+      return (
+        `the operations did not pass through splitbrain's links to the nodes: ${operations} succeeded, but the ` +
+        `links carried ${plural(requests, 'request')}${others}; let the client use only the addresses that it gets (see docs/drivers.md)`
+      );
+    }
     case 'scenario missed':
       return `the scenario did not happen in ${plural(finding.rounds, 'round')}: ${finding.detail}`;
     case 'unread keys':

@@ -1,5 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
+import type { ClientTraffic } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -49,6 +50,8 @@ export type RunObservation =
   | { readonly type: 'roles'; readonly roles: NodeRoles }
   /** How many messages the nodes sent each other. Only for workloads that spread elements. */
   | { readonly type: 'messages'; readonly count: number }
+  /** Where the requests went. Only for a user's client. */
+  | ({ readonly type: 'client traffic' } & ClientTraffic)
   /** How busy the machine was after the faults. Only for containers. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);

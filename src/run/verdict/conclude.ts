@@ -24,6 +24,7 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
+import { findBypass } from './bypass.ts';
 import { checkEvents, checkGuarantee, checkOwnEvents, wordOperations } from './check-history.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
@@ -106,7 +107,9 @@ export function conclude(records: RunRecords): VerdictFile {
       ? ofClients && { ...ofClients, ...(look !== null && { look }) }
       : ACKNOWLEDGED_ALONE;
   const advice = traces.advice ?? (knowsWrites ? clientAdvice : null);
+  const traffic = ofType(observations, 'client traffic').at(-1);
   const facts = {
+    bypass: findBypass(history, traffic, own || workload.guarantee ? null : reads),
     wrongAnswers: [
       ...wrongAnswers(history, { ...config.system.impossibleErrors, ...impossibleErrors }),
       ...misordered,
@@ -158,6 +161,7 @@ export function conclude(records: RunRecords): VerdictFile {
     ending,
     operations: countsOf(history),
     rateShortfall: rateShortfall(phases, config),
+    ...(traffic?.otherAddresses.length ? { otherAddresses: traffic.otherAddresses } : {}),
     phases,
     rounds,
     faults,

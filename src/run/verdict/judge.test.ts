@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { findBypass } from './bypass.ts';
 import { judge, type RunFacts } from './judge.ts';
 import { explainFailedRestarts } from './restarts.ts';
 import { findTimeouts } from './timeouts.ts';
@@ -420,5 +421,40 @@ describe('the verdict of a run', () => {
     );
     expect(verdict).toBe('valid');
     expect(effects).toEqual({ crash: { injected: 2, effective: 1 } });
+  });
+});
+
+describe('the requests on the links from clients', () => {
+  /** 100 rounds, in each of which all processes do one operation at the same time. */
+  const makeHistory = (f: string, processes: readonly number[]) =>
+    Array.from({ length: 100 }, () => ['invoke', 'ok'] as const)
+      .flat()
+      .flatMap((type) => processes.map((process) => ({ type, process, f, value: 1 })))
+      .map((event, index): HistoryEvent => ({ ...event, index }));
+  const judgeTraffic = (
+    history: HistoryEvent[],
+    requests: number,
+    reads: string[] | null = ['read'],
+  ) =>
+    judge(
+      facts({ bypass: findBypass(history, { requests, otherAddresses: ['localhost:7'] }, reads) }),
+    );
+
+  it('make a run inconclusive if they are too few for its writes', () => {
+    expect(judgeTraffic(makeHistory('write', [0, 1]), 12).sentence).toMatch(
+      /^inconclusive: .* 200 succeeded, but the links carried 12 requests, and the client tried localhost:7;/,
+    );
+    expect(judgeTraffic(makeHistory('read', [0]), 0).verdict).toBe('inconclusive');
+    expect(judgeTraffic(makeHistory('lease', [0]), 0, null).verdict).toBe('inconclusive');
+  });
+
+  it('may be few if writes share them, or if the client can answer by itself', () => {
+    expect(judgeTraffic(makeHistory('write', [0, 1, 2, 3, 4]), 100).verdict).toBe('valid');
+    expect(judgeTraffic(makeHistory('read', [0]), 1).verdict).toBe('valid');
+    expect(judgeTraffic(makeHistory('lease', [0]), 1, null).verdict).toBe('valid');
+  });
+
+  it('are not judged if they were not recorded', () => {
+    expect(findBypass(makeHistory('write', [0]), undefined, ['read'])).toBeNull();
   });
 });

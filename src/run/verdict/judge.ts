@@ -66,6 +66,8 @@ export interface RunFacts {
   readonly unreadKeys: number;
   /** Only if the user can raise the timeouts. */
   readonly timeouts?: TimeoutsFinding | null;
+  /** Set if the operations did not pass through the links to the nodes. */
+  readonly bypass?: Finding | null;
 }
 
 type Effects = VerdictFile['effects'];
@@ -203,7 +205,7 @@ function findDoubts(facts: RunFacts, effects: Effects): Finding[] {
   const { how, atNs, ofNs: plannedNs } = facts.ending;
   // One finding is enough for a run that ended early: everything else is missing because of that.
   if (how !== 'complete') return [{ kind: 'ended early', how, atNs, plannedNs, check }];
-  const doubts: Finding[] = [];
+  const doubts: Finding[] = facts.bypass ? [facts.bypass] : [];
   if (check === null || check.operations === 0) doubts.push({ kind: 'no operations' });
   else if (check.verdict === 'inconclusive') {
     doubts.push({ kind: 'check inconclusive', exhausted: check.exhausted });

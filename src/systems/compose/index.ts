@@ -63,10 +63,13 @@ class WritableCluster extends ComposeCluster {
   readonly #config: ClusterConfig;
   readonly #definition: SystemDefinition;
   readonly #client: UserClient;
+  readonly #refusals: ReadonlySet<string>;
   #hasSavedEvents = false;
 
   constructor(config: ClusterConfig, definition: SystemDefinition, client: UserClient) {
-    super(config, definition, makeClientFactory(definition, client, config.settings));
+    const clients = makeClientFactory(definition, client, config.settings);
+    super(config, definition, clients);
+    this.#refusals = clients.guard.refusals;
     this.#config = config;
     this.#definition = definition;
     this.#client = client;
@@ -74,7 +77,7 @@ class WritableCluster extends ComposeCluster {
 
   override async start(): Promise<void> {
     await super.start();
-    await requireFirstWrite(this, this.#definition, this.#config);
+    await requireFirstWrite(this, this.#definition, this.#config, this.#refusals);
     await this.checkClocks();
   }
 

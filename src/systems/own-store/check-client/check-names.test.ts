@@ -1,14 +1,19 @@
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
+import { AddressGuard } from '../client/address-guard.ts';
 import type { UserClient } from '../client/user-client.ts';
-import { NameCheck } from './check-names.ts';
+import { checkAddresses } from './check-names.ts';
 
 /** Judges a client that tries these hosts. Its lookup never answers, so nothing is sent. */
 function judge(hosts: readonly string[], errors: readonly string[], client = {}) {
-  const check = new NameCheck(client as UserClient, ['db1', 'db2']);
-  for (const host of hosts) connect({ host, port: 7, lookup: () => {} }).destroy();
-  check.stop();
-  return check.judge(errors, ['given.test']);
+  const guard = new AddressGuard(['db1', 'db2']);
+  const leads = async () => {
+    for (const host of hosts) connect({ host, port: 7, lookup: () => {} }).destroy();
+    return true;
+  };
+  const given = { name: 'db1', host: 'given.test', port: 7, settings: {} };
+  void guard.protect({ name: 'client.js', close: () => {}, leads }).leads?.(given);
+  return checkAddresses(client as UserClient, ['db1', 'db2'], guard, errors);
 }
 
 test('a driver that tries the name of a node is told how to reach it', () => {
@@ -29,5 +34,6 @@ test('a command is recognized by its errors', () => {
 
 test('other hosts get a warning, unless splitbrain gave them to the client', () => {
   expect(judge(['other.test'], [])).toMatchObject({ isWarning: true });
-  expect(judge(['given.test', 'localhost'], [])).toBeNull();
+  expect(judge(['localhost'], [])?.problem).toMatch(/^the client connected to localhost:7,/);
+  expect(judge(['given.test'], [])).toBeNull();
 });

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { isNameOf, watchConnections } from '../client/driver/names.ts';
+import type { AddressGuard } from '../client/address-guard.ts';
+import { isNameOf } from '../client/driver/names.ts';
 import type { UserClient } from '../client/user-client.ts';
 import type { ClientFinding } from './check-client.ts';
 
@@ -9,53 +10,44 @@ const MAX_SHOWN = 3;
 const UNKNOWN_NAME =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|UnknownHost|not known|name resolution|resolve/i;
 
-/** Notices a driver that tries addresses which only the cluster's own network knows. */
-export class NameCheck {
-  readonly #client: Pick<UserClient, 'connectCluster'>;
-  readonly #nodes: readonly string[];
-  /** Hosts by `host:port`. */
-  readonly #tried = new Map<string, string>();
-  readonly stop: () => void;
-
-  constructor(client: Pick<UserClient, 'connectCluster'>, nodes: readonly string[]) {
-    this.#client = client;
-    this.#nodes = nodes;
-    this.stop = watchConnections((host, port) => {
-      if (!/^(localhost|127\.[\d.]+|::1)$/.test(host)) this.#tried.set(`${host}:${port}`, host);
-    });
+/**
+ * Notices a client that tries other addresses than those of splitbrain's links.
+ *
+ * @param errors of the client. They are all that is known of a command, and of a native driver
+ * @returns null if there is nothing to report
+ */
+export function checkAddresses(
+  client: Pick<UserClient, 'connectCluster'>,
+  nodes: readonly string[],
+  { others, refusals }: Pick<AddressGuard, 'others' | 'refusals'>,
+  errors: readonly string[],
+): ClientFinding | null {
+  if (refusals.size > 0)
+    return { name: NAME, problem: `${[...refusals].slice(0, MAX_SHOWN).join('. ')}.` };
+  const tried = [...others];
+  const isNode = (host: string) => nodes.some((node) => isNameOf(node, host));
+  const names = [
+    ...tried.flatMap(([address, host]) => (isNode(host) ? address : [])),
+    ...errors.flatMap((error) => findUnknownNames(error).filter((one) => isNode(hostOf(one)))),
+  ];
+  if (names.length > 0) {
+    const problem = `the driver tried ${list(names)}, which this machine cannot reach. ${suggestFix(client)}`;
+    return { name: NAME, problem };
   }
+  if (tried.length === 0) return null;
+  const advertised = tried.some(([, host]) => isIP(host)) ? 'IP addresses' : 'other names';
+  const problem =
+    `the client connected to ${list(tried.map(([address]) => address))}, where no fault applies. If these ` +
+    `are nodes, let them advertise their names (${list(nodes)}) instead of ${advertised}` +
+    `${client.connectCluster ? '' : ', and export connectCluster({ nodes })'}.`;
+  return { name: NAME, problem, isWarning: true };
+}
 
-  /**
-   * @param errors of the client. They are all that is known of a command, and of a native driver
-   * @param given the hosts that splitbrain itself gave to the client
-   * @returns null if there is nothing to report
-   */
-  judge(errors: readonly string[], given: readonly string[]): ClientFinding | null {
-    const tried = [...this.#tried].filter(([, host]) => !given.includes(host));
-    const isNode = (host: string) => this.#nodes.some((node) => isNameOf(node, host));
-    const names = [
-      ...tried.flatMap(([address, host]) => (isNode(host) ? address : [])),
-      ...errors.flatMap((error) => findUnknownNames(error).filter((one) => isNode(hostOf(one)))),
-    ];
-    if (names.length > 0) {
-      const problem = `the driver tried ${list(names)}, which this machine cannot reach. ${this.#fix}`;
-      return { name: NAME, problem };
-    }
-    if (tried.length === 0) return null;
-    const advertised = tried.some(([, host]) => isIP(host)) ? 'IP addresses' : 'other names';
-    const problem =
-      `the client connected to ${list(tried.map(([address]) => address))}, where no fault applies. If these ` +
-      `are nodes, let them advertise their names (${list(this.#nodes)}) instead of ${advertised}` +
-      `${this.#client.connectCluster ? '' : ', and export connectCluster({ nodes })'}.`;
-    return { name: NAME, problem, isWarning: true };
-  }
-
-  get #fix(): string {
-    return this.#client.connectCluster === undefined
-      ? 'To let it find the nodes by their names, give the client connectCluster({ nodes }): see ' +
-          'docs/drivers.md. Or turn off its discovery, so that it uses only the node that it is given.'
-      : "Only the port in splitbrain.yaml is reachable, and only from connectCluster and setup. If the driver is not JavaScript, or looks up names itself, map each node's 'advertised' to its 'host' and 'port': see docs/drivers.md.";
-  }
+function suggestFix({ connectCluster }: Pick<UserClient, 'connectCluster'>): string {
+  return connectCluster === undefined
+    ? 'To let it find the nodes by their names, give the client connectCluster({ nodes }): see ' +
+        'docs/drivers.md. Or turn off its discovery, so that it uses only the node that it is given.'
+    : "Only the port in splitbrain.yaml is reachable, and only from connectCluster and setup. If the driver is not JavaScript, or asks a name server itself, map each node's 'advertised' to its 'host' and 'port': see docs/drivers.md.";
 }
 
 /** The words of an error about an unknown name. Our own `node: ` before an error is not one. */

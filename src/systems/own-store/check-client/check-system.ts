@@ -6,7 +6,11 @@ import type { Session, SessionOptions } from '../../../../workloads/workload.ts'
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
-import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
+import type {
+  ClientFactory,
+  NodeAddress,
+  PublishedPort,
+} from '../../../contract/client-factory.ts';
 import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
@@ -16,7 +20,7 @@ import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
 import { chooseSettings } from '../settings.ts';
 import { type ClientFinding, checkClient, checkRefusals } from './check-client.ts';
-import { NameCheck } from './check-names.ts';
+import { checkAddresses } from './check-names.ts';
 import { catchStrayErrors, checkConnect, checkLeads, checkState } from './check-nodes.ts';
 import { describeLogs, keepLogs } from './node-logs.ts';
 
@@ -70,16 +74,13 @@ export async function checkStore(
     onDelay,
   };
   const cluster = runtime.makeCluster(config, finder);
-  const names = new NameCheck(client, definition.nodes);
-  const judgeNames = (errors: readonly string[]) => {
-    const given = finder.addresses.map(({ host }) => host);
-    return names.judge(errors, given) ?? [];
-  };
+  const judgeNames = (errors: readonly string[]) =>
+    checkAddresses(client, definition.nodes, finder.guard, errors) ?? [];
   try {
     onCluster(cluster);
     const failure = await findStartFailure(cluster, finder, definition);
     if (failure === null) {
-      const store = { definition, client, settings, cluster, finder };
+      const store = { definition, client: finder.guard.protect(client), settings, cluster, finder };
       const findings = await checkRunningStore(store, runtime.mayInjectFaults);
       return findings.concat(judgeNames(findings.flatMap(({ problem }) => problem ?? [])));
     }
@@ -93,7 +94,6 @@ export async function checkStore(
     if (error instanceof Error) error.message += keepLogs(nodesFolder);
     throw error;
   } finally {
-    names.stop();
     await cluster.stop();
     rmSync(folder, { recursive: true, force: true });
   }
@@ -191,10 +191,14 @@ class AddressFinder extends UserClientFactory {
   addresses: readonly NodeAddress[] = [];
   setupError: unknown = null;
 
-  override async setUpStore(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void> {
+  override async setUpStore(
+    controls: readonly NodeAddress[],
+    signal: AbortSignal,
+    published?: readonly PublishedPort[],
+  ): Promise<void> {
     this.addresses = controls;
     try {
-      await super.setUpStore(controls, signal);
+      await super.setUpStore(controls, signal, published);
     } catch (error) {
       if (error instanceof UsageError) this.setupError = error;
       throw error;

@@ -3,9 +3,15 @@ import type { Session, SessionOptions } from '../../../../workloads/workload.ts'
 import { UsageError } from '../../../base/errors.ts';
 import { hasClients } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
-import type { ClientFactory, NodeAddress, NodeReport } from '../../../contract/client-factory.ts';
+import type {
+  ClientFactory,
+  NodeAddress,
+  NodeReport,
+  PublishedPort,
+} from '../../../contract/client-factory.ts';
 import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
+import { AddressGuard } from './address-guard.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
 import { DriverHost } from './driver/driver-host.ts';
 import { withNames } from './driver/names.ts';
@@ -39,6 +45,7 @@ const EXPECTED = {
 /** Connects a cluster with the user's client. */
 export class UserClientFactory implements ClientFactory {
   leadsError: string | null = null;
+  readonly guard: AddressGuard;
   readonly status?: NonNullable<ClientFactory['status']>;
   readonly state?: NonNullable<ClientFactory['state']>;
   readonly #client: UserClient;
@@ -48,8 +55,12 @@ export class UserClientFactory implements ClientFactory {
   /** By the addresses through which a host reaches the nodes. */
   readonly #hosts = new Map<string, DriverHost>();
   readonly #stopExplaining: () => void;
+  /** From `setUpStore` until an operation succeeds. Connections may be older than the cluster. */
+  #isStarting = false;
 
-  constructor(client: UserClient, settings: ConnectOptions['settings'], store: Store) {
+  constructor(unguarded: UserClient, settings: ConnectOptions['settings'], store: Store) {
+    this.guard = new AddressGuard(store.nodes);
+    const client = this.guard.protect(unguarded);
     this.#client = client;
     this.#store = store;
     const { status, state } = client;
@@ -70,6 +81,27 @@ export class UserClientFactory implements ClientFactory {
   }
 
   session(
+    addresses: readonly NodeAddress[],
+    options: SessionOptions,
+    onRequest: (node: NodeId) => void,
+  ): Session {
+    const session = this.#openSession(addresses, options, onRequest);
+    if (!this.#isStarting) return session;
+    return {
+      invoke: async (operation) => {
+        const outcome = await session.invoke(operation);
+        if (outcome.type === 'ok') this.#isStarting = false;
+        else if (this.#isStarting && session instanceof ClientSession) session.close();
+        return outcome;
+      },
+    };
+  }
+
+  listOtherAddresses(): readonly string[] {
+    return [...this.guard.others.keys()].sort();
+  }
+
+  #openSession(
     addresses: readonly NodeAddress[],
     { pinnedTo, home, timeoutMs }: SessionOptions,
     onRequest: (node: NodeId) => void,
@@ -93,7 +125,13 @@ export class UserClientFactory implements ClientFactory {
     return session;
   }
 
-  async setUpStore(controls: readonly NodeAddress[], signal: AbortSignal): Promise<void> {
+  async setUpStore(
+    controls: readonly NodeAddress[],
+    signal: AbortSignal,
+    published: readonly PublishedPort[] = [],
+  ): Promise<void> {
+    this.guard.published = published;
+    this.#isStarting = true;
     const nodes = listClusterNodes(this.#store, controls);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
     const setUp = () => setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal);
@@ -157,6 +195,7 @@ export class UserClientFactory implements ClientFactory {
         nodes: listClusterNodes(this.#store, addresses),
         settings: this.#settings,
         connectMs: this.#store.timeouts.connectMs,
+        isStarting: () => this.#isStarting,
         onRequest: (name) => onRequest(this.#store.nodes.indexOf(name) + 1),
       });
     this.#hosts.set(key, host);

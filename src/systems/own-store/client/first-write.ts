@@ -18,12 +18,14 @@ const POLL_MS = 100;
 /**
  * Waits until a started cluster is ready for the workload of a run.
  *
+ * @param refusals why connections of the client were refused. A driver may hide these errors
  * @throws UsageError if no node accepts a write
  */
 export async function requireFirstWrite(
   cluster: Cluster,
   definition: StoreDefinition,
   config: ClusterConfig,
+  refusals: ReadonlySet<string> = new Set(),
 ): Promise<void> {
   const transacts = workloads.find(({ name }) => name === config.workload)?.needs === 'transact';
   const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
@@ -34,7 +36,9 @@ export async function requireFirstWrite(
     forReader.path(relative('', definition.folder) || '.'),
     ...Object.entries(config.settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]),
   );
-  throw new UsageError(`${problem}. ${suggestTimeout(problem)} To find the reason, run: ${doctor}`);
+  const [refusal] = refusals;
+  const fix = refusal === undefined ? suggestTimeout(problem) : `${refusal}.`;
+  throw new UsageError(`${problem}. ${fix} To find the reason, run: ${doctor}`);
 }
 
 /**

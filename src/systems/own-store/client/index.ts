@@ -3,6 +3,7 @@ import type { Settings } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { chooseSettings } from '../settings.ts';
 import { CommandClient } from './command/command-client.ts';
+import { installTranslation } from './driver/names.ts';
 import { UserClientFactory } from './factory.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { UserClient } from './user-client.ts';
@@ -20,7 +21,10 @@ export async function loadClient({
   folder,
   timeouts,
 }: StoreDefinition): Promise<UserClient> {
-  if ('module' in client) return await loadModuleClient(client.module);
+  if ('module' in client) {
+    installTranslation();
+    return await loadModuleClient(client.module);
+  }
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",

@@ -77,6 +77,19 @@ describe('a client command', () => {
     expect(client.connect).toBeUndefined();
   });
 
+  test('gets a new process for a driver that has only failed', async () => {
+    const client = start('node client.cjs', ['connectCluster']);
+    const nodes = [{ name: 'db1', host: '127.0.0.1', port: 7, advertised: 'db1:6379' }];
+    const first = await client.connectCluster({ nodes, settings: {} });
+    await expect(first.write('x', '11')).rejects.toThrow();
+    first.close();
+    const second = await client.connectCluster({ nodes, settings: {} });
+    const pid = await second.read('pid');
+    await expect(first.read('pid')).rejects.toThrow();
+    second.close();
+    expect(await (await client.connectCluster({ nodes, settings: {} })).read('pid')).toBe(pid);
+  });
+
   test('returns false from a cas on a missing key, unless null was expected', async () => {
     const connection = await start().connect(ADDRESS);
     expect(await connection.cas('none', 1, 2)).toBe(false);

@@ -51,6 +51,8 @@ export class CommandClient implements UserClient {
   readonly #command: CommandOptions;
   readonly #processes = new Set<CommandProcess>();
   readonly #withDriver = new WeakSet<CommandProcess>();
+  /** Whether a process has answered any operation without an error. Missing before its first. */
+  readonly #hasWorked = new WeakMap<CommandProcess, boolean>();
   readonly #idle = new Map<string, CommandProcess[]>();
 
   constructor(command: CommandOptions) {
@@ -96,7 +98,11 @@ export class CommandClient implements UserClient {
   }
 
   #toConnection(process: CommandProcess, options: ConnectOptions): Connection {
-    const request = (body: Body) => process.request(options.name, body);
+    const request = async (body: Body) => {
+      const reply = await process.request(options.name, body);
+      this.#hasWorked.set(process, this.#hasWorked.get(process) || !isError(reply));
+      return reply;
+    };
     return {
       read: async (key) => {
         const reply = await request({ type: 'read', key });
@@ -165,7 +171,10 @@ export class CommandClient implements UserClient {
 
   #release(options: ConnectOptions, process: CommandProcess): void {
     const key = keyOf(options);
-    if (process.isIdle) this.#idle.set(key, [...(this.#idle.get(key) ?? []), process]);
+    // A driver that has only failed may have connected before the cluster had formed.
+    const isSuspect = this.#withDriver.has(process) && this.#hasWorked.get(process) === false;
+    if (process.isIdle && !isSuspect)
+      this.#idle.set(key, [...(this.#idle.get(key) ?? []), process]);
     else this.#end(process);
   }
 

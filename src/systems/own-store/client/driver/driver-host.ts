@@ -1,12 +1,13 @@
 import type { Session } from '../../../../../workloads/workload.ts';
 import { toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
-import { Driver } from './driver.ts';
+import { Driver, type DriverOptions } from './driver.ts';
 import { openRelay, type Relay } from './relay.ts';
 
 export interface DriverHostOptions extends ClusterOptions {
   readonly client: UserClient;
   readonly connectMs: number;
+  readonly isStarting?: DriverOptions['isStarting'];
   /** Called with the name of a node whenever a driver sends something to it. */
   readonly onRequest: (node: string) => void;
 }
@@ -57,12 +58,12 @@ export class DriverHost {
   }
 
   #addDriver(): Driver {
-    const { client, connectMs, settings } = this.#options;
+    const { client, connectMs, settings, isStarting } = this.#options;
     const cluster = this.#relays.then((relays) => ({
       nodes: relays.map(({ close, ...node }) => node),
       settings,
     }));
-    const driver = new Driver({ client, connectMs, cluster });
+    const driver = new Driver({ client, connectMs, cluster, isStarting });
     this.#all.push(driver);
     return driver;
   }

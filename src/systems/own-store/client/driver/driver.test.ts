@@ -1,6 +1,9 @@
+import { lookup } from 'node:dns';
+import { lookup as lookUp } from 'node:dns/promises';
 import { once } from 'node:events';
 import { type Server, Socket } from 'node:net';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { promisify } from 'node:util';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Random } from '../../../../base/random.ts';
 import { connectToStore, startStore } from '../../testing/small-store.ts';
 import { deriveTimeouts } from '../../timeouts.ts';
@@ -83,6 +86,99 @@ test('a name also works with port and host as arguments, from a timer, in setup 
   await factory.close();
   expect(lookups).toEqual(['closed']);
 });
+
+/** A copy of the store that is not under test, on a port that the compose file publishes. */
+async function startOwnCopy() {
+  const { port, server } = await startStore();
+  const onConnection = vi.fn();
+  server.on('connection', onConnection);
+  onTestFinished(() => void server.close());
+  return { port, onConnection };
+}
+
+const { signal } = new AbortController();
+
+test.each(['127.0.0.1', '127.0.0.2', 'localhost', '::1', '::ffff:127.0.0.1', '0.0.0.0', ''])(
+  "a published port on '%s' leads to the run's node",
+  async (host) => {
+    const { port, onConnection } = await startOwnCopy();
+    const { open, requests, listAddresses } = start({
+      connectCluster: () => connectByName(host, port),
+    });
+    await factory.setUpStore(listAddresses(0), signal, [{ port, service: 'db2', target: 6432 }]);
+    expect((await open().invoke(WRITE)).type).toBe('ok');
+    expect(requests).toEqual(['0 to 2']);
+    expect(onConnection).not.toHaveBeenCalled();
+    expect(factory.listOtherAddresses()).toEqual([]);
+  },
+);
+
+test.each([
+  ['connectCluster', ['db1:9000'], 'db1:9000. Clients can reach only'],
+  ['connectCluster', ['db3:5432'], 'db3:5432. Clients can reach only'],
+  ['connectCluster', ['db1:5432', 'db2:6432'], 'db1:5432 and db2:6432. Let the nodes'],
+  ['connect', ['db1:5432'], 'db1:5432. Use the host and port'],
+])('%s is refused a port that is published for %s', async (way, targets, reason) => {
+  const { port, onConnection } = await startOwnCopy();
+  const { open, listAddresses } = start({ [way]: () => connectByName('127.0.0.1', port) });
+  const published = targets.map((one) => ({
+    port,
+    service: one.slice(0, 3),
+    target: Number(one.slice(4)),
+  }));
+  await factory.setUpStore(listAddresses(0), signal, published);
+  const refusal = `splitbrain refused 127.0.0.1:${port}, which the compose file publishes for ${reason}`;
+  expect((await open().invoke(WRITE)).error).toContain(refusal);
+  expect([...factory.guard.refusals]).toEqual([expect.stringContaining(refusal)]);
+  expect(onConnection).not.toHaveBeenCalled();
+});
+
+test('a port that splitbrain gave to the client works, even if the compose file publishes it', async () => {
+  const { open, listAddresses } = start({ connect: connectToStore });
+  const port = stores[0]?.port ?? 0;
+  await factory.setUpStore(listAddresses(0), signal, [{ port, service: 'db2', target: 1 }]);
+  expect((await open().invoke(WRITE)).type).toBe('ok');
+  expect(factory.listOtherAddresses()).toEqual([]);
+});
+
+test.each(['connect', 'connectCluster'])('any other address of %s is noted', async (way) => {
+  const { port } = await startOwnCopy();
+  const { open } = start({ [way]: () => connectByName('127.0.0.1', port) });
+  expect((await open().invoke(WRITE)).type).toBe('ok');
+  expect(factory.listOtherAddresses()).toEqual([`127.0.0.1:${port}`]);
+});
+
+test.each([
+  ['promises', () => lookUp('db2', { family: 0 })],
+  ['all', async () => (await lookUp('db2.test', { all: true }))[0]],
+  ['IPv6', () => lookUp('db2', 6)],
+  ['a callback', () => promisify(lookup)('db2')],
+])("the answer to a lookup with %s leads to the run's node", async (_, find) => {
+  let port = 6432;
+  const connectCluster = async () => connectByName((await find())?.address ?? '', port);
+  const { open, requests } = start({ connectCluster });
+  expect((await open().invoke(WRITE)).type).toBe('ok');
+  expect(requests).toEqual(['0 to 2']);
+  port = 9000;
+  expect((await open().invoke(WRITE)).error).toMatch(/^splitbrain refused db2:9000/);
+});
+
+test.each(['connect', 'connectCluster'])(
+  'until the first write succeeds, each attempt calls %s',
+  async (way) => {
+    let error: Error | null = Object.assign(new Error('no slots'), { definite: true });
+    const write = async () => {
+      if (error !== null) throw error;
+    };
+    const connect = vi.fn(() => ({ ...WORKS, write }));
+    const { open, listAddresses } = start({ [way]: connect });
+    await factory.setUpStore(listAddresses(0), signal);
+    const session = open({ pinnedTo: 1 });
+    const refusal = error;
+    for (error of [refusal, refusal, null, refusal, refusal]) await session.invoke(WRITE);
+    expect(connect).toHaveBeenCalledTimes(3);
+  },
+);
 
 test('a driver that maps addresses itself gets those of all nodes with clients', async () => {
   const advertised: string[] = [];

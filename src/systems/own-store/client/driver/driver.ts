@@ -13,6 +13,11 @@ export interface DriverOptions {
   /** Resolves when the nodes can be reached. */
   readonly cluster: Promise<ClusterOptions>;
   readonly connectMs: number;
+  /**
+   * Whether the cluster has yet to accept a write. Until then, a driver is replaced after an error:
+   * it may keep what it learned before the cluster had formed.
+   */
+  readonly isStarting?: (() => boolean) | undefined;
 }
 
 /**
@@ -45,7 +50,11 @@ export class Driver {
     const finish = () => {
       if (this.#connection === connection) this.#unfinished = null;
     };
-    this.#unfinished = outcome.then(finish, finish);
+    const isEarly = this.#options.isStarting?.();
+    this.#unfinished = outcome.then(finish, () => {
+      if (isEarly && this.#connection === connection) this.#disconnect();
+      finish();
+    });
     return await within(outcome, timeoutMs);
   }
 
