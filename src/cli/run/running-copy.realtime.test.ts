@@ -45,7 +45,10 @@ test('a client and operations import the running copy', async () => {
     'name: a\ncompose: compose.yaml\nnodes: [a]\nport: 1\nclient: client.mjs\noperations: operations.mjs\n',
   );
   // This command loads the system, and needs no Docker.
-  const scenario = write('store/crash.yaml', 'steps:\n  - { at: 1s, crash: a, for: 1s }\n');
+  const scenario = write(
+    'store/crash.yaml',
+    'name: a\nsteps:\n  - { at: 1s, crash: a, for: 1s }\n',
+  );
   const checked = await command('scenario', 'check', scenario, '--system', join(path, 'store'));
   expect(checked).toMatchObject({ stderr: '', exitCode: 0 });
 });
