@@ -24,6 +24,17 @@ describe('a claim', () => {
     expect(statusOf(edited, [night(1, VALID)]).total.operations).toBe(0);
   });
 
+  it('keeps the evidence of nights without the hash of its scenario, until one has a hash', () => {
+    const before = { ...PROMISE, scenario: 'own.yaml' };
+    const now = { ...before, scenarioHash: 'a' };
+    const edited = { ...before, scenarioHash: 'b' };
+    const old = nightOf(1, { tallies: [tallyOf(before, VIOLATION)] });
+    const next = nightOf(2, { tallies: [tallyOf(now, VALID, VALID)] });
+    expect(statusOf(now, [old]).state).toBe('refuted');
+    expect(statusOf(now, [old, next]).state).toBe('upheld');
+    expect(statusOf(edited, [old, next]).state).toBe('not shown');
+  });
+
   it('gets no evidence from runs that prove nothing', () => {
     const weak = { ...VALID, verdict: 'inconclusive' as const };
     expect(statusOf(PROMISE, [night(1, weak)]).progress).toBe(0);

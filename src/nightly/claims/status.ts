@@ -26,8 +26,15 @@ export interface ClaimStatus {
 export function statusOf(claim: Claim, nights: readonly StoredNight[]): ClaimStatus {
   const version = nights.at(-1)?.night.version;
   const isExpected = claim.expect === 'violation';
+  // Stored nights may lack the hash of a scenario. They count until a night has recorded one.
+  const hasHash = nights.some(({ night }) =>
+    night.tallies.some(
+      (one) => one.claim === claim.name && one.conditions.includes('"scenarioHash"'),
+    ),
+  );
+  const stored = hasHash ? claim : { ...claim, scenarioHash: undefined };
   const counted = (isExpected ? nights.slice(-1) : nights).flatMap(({ folder, night }) => {
-    const tally = night.version === version ? tallyIn(night.tallies, claim) : undefined;
+    const tally = night.version === version ? tallyIn(night.tallies, stored) : undefined;
     return tally === undefined ? [] : [{ folder, tally }];
   });
   const total = sumOf([emptyTally(claim), ...counted.map(({ tally }) => tally)]);
