@@ -87,6 +87,7 @@ const MAX_SEEDS = 10_000;
 
 async function runSeeds(args: RunArguments, first: number, count: number): Promise<void> {
   const results: SeedResult[] = [];
+  const limits = new Set<string>();
   let hasShrunk = false;
   // Loading a program compiles it and tries it out, so all seeds share that.
   const program = args.node === undefined ? null : await chooseTarget(args);
@@ -98,6 +99,10 @@ async function runSeeds(args: RunArguments, first: number, count: number): Promi
     else {
       if (seed === first) printRecognition(done.planned);
       printSeed(result);
+      for (const limit of done.outcome.verdict.invariants?.limits ?? []) {
+        if (!limits.has(limit)) print(`  unchecked   ${limit}`);
+        limits.add(limit);
+      }
     }
     // Those that come later often have the same cause.
     if (!hasShrunk && canShrink(args, done)) {
@@ -232,7 +237,8 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
       );
     }
     for (const [source, rules] of Object.entries(verdict.invariants?.rules ?? {})) {
-      print(`  rules       checked in the ${source}: ${rules.join(', ') || 'none'}`);
+      const names = rules.length > 0 ? `: ${rules.join(', ')}` : '';
+      print(`  rules       ${rules.length} checked in the ${source}${names}`);
     }
     printLine(`  repeat      ${repeat}`);
   }

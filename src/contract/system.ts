@@ -248,8 +248,10 @@ export interface System {
   readonly obstacles?: Readonly<Record<string, string>>;
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
-  /** Why it is taken for a Raft, as a phrase for the user. Only with the evidence `raft`. */
+  /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;
+  /** The files that make its nodes count as durable, if that is a guess. */
+  readonly durableFiles?: readonly string[];
   /** How many nodes it has. Missing if a run can choose. */
   readonly nodeCount?: number;
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
@@ -336,6 +338,17 @@ export interface ClusterInMemory {
   checkTraces(context: TraceContext): TraceCheck;
 }
 
+/** A message between two nodes that arrived a second time, and that changes a key. */
+export interface RepeatedRequest {
+  /** On the cluster's clock. */
+  readonly atNs: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** As in the history, or only the number in that key. */
+  readonly key: string;
+  readonly text: string;
+}
+
 /**
  * A running store, with methods to inject faults and observe nodes. They reject with a HarnessError
  * if the harness or the machine fails, never because of what nodes do. A method for a fault
@@ -414,6 +427,10 @@ export interface Cluster {
    * node that is down.
    */
   heal(): Promise<void>;
+  /** Lets a check of the traces see all events until now. Without it, only the end of a run can. */
+  flushTraces?(): void;
+  /** The writes of clients that one node forwarded to another, and that `lossy` delivered again. */
+  listRepeatedRequests?(): readonly RepeatedRequest[];
   /**
    * After `heal`, waits for nodes that are slow to start. If one never starts, `failure` resolves.
    */

@@ -12,6 +12,8 @@ export interface TraceContext {
   readonly isComplete: boolean;
   /** When clients saw the first violation, on the clock of the traces. Missing if they saw none. */
   readonly violatedNs?: number;
+  /** When the first fault began, or Infinity. Missing if that is unknown. */
+  readonly calmUntilNs?: number;
   /** Missing unless that violation is a read that missed a write. */
   readonly wrongRead?: WrongRead;
 }
@@ -73,6 +75,8 @@ export interface TraceCheck {
   readonly starts: Readonly<Record<NodeId, number>>;
   /** The rules of Raft that the events of each source can decide. Missing for a store's own traces. */
   readonly rules?: Readonly<Partial<Record<TraceSource, readonly string[]>>>;
+  /** Where these rules were not checked in full, each described in a sentence. */
+  readonly limits?: readonly string[];
   /** Broken invariants, earliest first. */
   readonly findings: readonly TraceFinding[];
   /**

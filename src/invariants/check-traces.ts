@@ -5,6 +5,7 @@ import {
   type TraceContext,
   type TraceSource,
 } from '../contract/trace-check.ts';
+import { keepCertain } from './certainty.ts';
 import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
 import { allVoting } from './facts/configuration-facts.ts';
@@ -78,29 +79,36 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   for (const source of sources) {
     const own = lines.filter((line) => line.source === source);
     rules[source] = listDecidableRules(new Set(own.map(({ ev }) => ev)));
-    replayObserved(own, findings, {
-      ...context,
-      // Only messages pass through one place, which sees them in the order of cause and effect.
-      hasTrueTime: source === 'messages',
-      isComplete: context.isComplete && source !== 'logs',
-    });
+    for (const group of new Set(own.map((line) => line.group))) {
+      replayObserved(
+        own.filter((line) => line.group === group),
+        findings,
+        {
+          ...context,
+          // Only messages pass through one place, which sees them in the order of cause and effect.
+          hasTrueTime: source === 'messages',
+          isComplete: context.isComplete && source !== 'logs',
+        },
+      );
+    }
   }
   // If one event breaks several rules, those that follow from the others come last.
   const rank = ({ invariant }: Finding) => Number(CONSEQUENCES.includes(invariant));
-  const found = findings
+  const all = findings
     .inOrder()
     .toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b) || rank(a) - rank(b));
-  const source =
-    found[0]?.events[0]?.source ?? sources.find((one) => one === 'state lines') ?? sources[0];
+  const { found, limits, isInDoubt } = keepCertain(all, lines, context);
+  if (isInDoubt) rules.messages = [];
+  const { source = sources.find((one) => one === 'state lines') ?? sources[0], group } =
+    found[0]?.events[0] ?? {};
+  const told = lines.filter((line) => line.source === source && line.group === group);
   const traces = context.nodes.map((node) => {
-    return {
-      node,
-      unread: null,
-      lines: lines.filter((line) => line.node === node && line.source === source),
-    };
+    return { node, unread: null, lines: told.filter((line) => line.node === node) };
   });
   return {
-    ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules, findings: found },
+    ...{ events: lines.length, unread: [], diskFailures: [], starts: {}, rules },
+    ...(limits.length > 0 && { limits }),
+    findings: found.map(nameGroup),
     ...tellFirst(traces, found, {
       ...context,
       // All times are from the clock of this machine, which is good enough for a story.
@@ -109,6 +117,13 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
       ...(found.length > 0 && { violatedNs: Number.POSITIVE_INFINITY }),
     }),
   };
+}
+
+function nameGroup(finding: Finding): Finding {
+  const group = finding.events[0]?.group;
+  return group === undefined
+    ? finding
+    : { ...finding, message: `in group ${group}, ${finding.message}` };
 }
 
 function replayObserved(

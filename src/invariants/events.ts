@@ -91,6 +91,8 @@ type CommonEvent =
       readonly configuration?: Configuration;
       /** For a leader, the last replies to its requests for votes, of any term. */
       readonly heard?: readonly HeardReply[];
+      /** For a candidate, the last entry that it names, if it cannot have that entry. */
+      readonly lacks?: LogEnd;
     } & MaybeLogEnd)
   | {
       readonly ev: 'commit';
@@ -118,9 +120,21 @@ type LogEndEvent =
       readonly isHeartbeat?: true;
       /** The entry before those of the request, if the node cannot have it. */
       readonly lacks?: LogEnd;
+      /** If it lacks that entry by its own word, the term in which it stood with another log. */
+      readonly campaignTerm?: number | undefined;
     }
+  | UnclearEvent;
+
+/** The node sent a message that was not understood. `about` describes it. */
+type UnclearEvent = {
+  readonly about?: string;
+} /** It may have voted in this term, and acknowledged entries up to `index`. */ & (
+  | { readonly ev: 'unclear'; readonly index: number }
   /** The leader of this term, or some of its votes or acknowledgements, may have no events. */
-  | { readonly ev: 'gap' };
+  | { readonly ev: 'gap' }
+  /** From now on, any event may be missing. Without `about`, the voters may have changed. */
+  | { readonly ev: 'lostTrack' }
+);
 
 /** Events of a store that traces every change of its log. */
 type EntryEvent =
@@ -180,6 +194,8 @@ export type TraceRecord = RaftEvent & {
   readonly logBase?: readonly [index: number, term: number];
   /** Missing if the node wrote the event itself. */
   readonly source?: TraceSource;
+  /** Only if a program has several Raft groups. */
+  readonly group?: string;
 };
 
 /** One line of a trace. */
@@ -198,6 +214,11 @@ export type TraceLine = TraceRecord & {
 
 /** The lines of one kind. */
 export type Line<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
+
+/** Whether an event only says that others may be missing. */
+export function isUnclear(record: TraceRecord): record is TraceRecord & UnclearEvent {
+  return record.ev === 'unclear' || record.ev === 'gap' || record.ev === 'lostTrack';
+}
 
 /** The end of the log that an event shows; null if it shows none. */
 export function findLogEnd({ lastIndex, lastTerm }: MaybeLogEnd): LogEnd | null {

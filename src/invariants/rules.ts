@@ -10,9 +10,13 @@ export function ruleBehind({ invariant, events }: Finding): Advice | undefined {
   if (invariant === 'acknowledged entries stay' && isAfterRestart) return FORGOTTEN_ENTRIES;
   if (invariant === 'terms never decrease' && last?.ev === 'term' && !isAfterRestart)
     return OLD_TERM;
+  if (invariant === 'log matching' && first?.ev === 'role') return TWO_LOGS;
   if (invariant === 'log matching' && last?.ev === 'acknowledge') return PREVIOUS_ENTRY;
+  if (invariant === 'election restriction' && last?.ev === 'role') return LAST_ENTRY;
   return RULES[invariant];
 }
+
+const OF_COMMITS = [['commit'], ['role'], ['log', 'acknowledge', 'unclear']] as const;
 
 /** The events that a rule needs. Each inner list has alternatives, of which one is enough. */
 const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent['ev'][])[]>>> = {
@@ -22,10 +26,10 @@ const NEEDS: Readonly<Partial<Record<InvariantName, readonly (readonly RaftEvent
   'election restriction': [['vote'], ['role'], ['log', 'acknowledge']],
   'log matching': [['acknowledge']],
   'acknowledged entries stay': [['role'], ['log', 'acknowledge']],
-  'committed on a majority': [['commit'], ['role'], ['log', 'acknowledge']],
-  'leader commits own term': [['commit'], ['role'], ['log', 'acknowledge']],
-  'leader completeness': [['commit'], ['role'], ['log', 'acknowledge']],
-  'committed entries never change': [['commit'], ['role'], ['log', 'acknowledge']],
+  'committed on a majority': OF_COMMITS,
+  'leader commits own term': OF_COMMITS,
+  'leader completeness': OF_COMMITS,
+  'committed entries never change': OF_COMMITS,
   'state machine safety': [['apply']],
 };
 
@@ -35,6 +39,20 @@ export function listDecidableRules(kinds: ReadonlySet<RaftEvent['ev']>): readonl
     .filter(([, needs]) => needs.every((choice) => choice.some((ev) => kinds.has(ev))))
     .map(([name]) => name);
 }
+
+/** Messages do not show the state of a node. */
+export const MESSAGE_RULES: number = Object.keys(NEEDS).length - 1;
+
+const LAST_ENTRY: Advice = {
+  rule: 'A candidate names the index and the term of its last entry (Figure 2, §5.4.1).',
+  look: 'Where does lastLogTerm come from? If a snapshot has replaced the log, it is the term of the snapshot’s last entry.',
+};
+
+const TWO_LOGS: Advice = {
+  ...LAST_ENTRY,
+  alternative:
+    'The campaign was right, and the follower does not compare prevLogTerm with its log.',
+};
 
 const FORGOTTEN_ENTRIES: Advice = {
   rule: 'A server acknowledges an entry only when it is on its disk (Figure 2).',

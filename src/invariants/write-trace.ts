@@ -26,7 +26,7 @@ export class TraceFiles {
     if (buffer.length > MAX_BUFFER_LENGTH) this.#flush(node, buffer);
   }
 
-  close(): void {
+  flush(): void {
     for (const [node, buffer] of this.#buffers) this.#flush(node, buffer);
   }
 
@@ -52,7 +52,7 @@ export class TraceMemory {
     else lines.push(line);
   }
 
-  close(): void {}
+  flush(): void {}
 
   /** The traces of these nodes, as `tracesIn` reads them from files. */
   of(nodes: readonly NodeId[]): readonly NodeTrace[] {

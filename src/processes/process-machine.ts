@@ -46,9 +46,9 @@ export class ProcessMachine implements Machine {
     return this.#child !== null;
   }
 
-  get hasWritten(): boolean {
+  get files(): readonly string[] {
     const { dataFolder } = this.#options;
-    return existsSync(dataFolder) && readdirSync(dataFolder).length > 0;
+    return existsSync(dataFolder) ? readdirSync(dataFolder).sort() : [];
   }
 
   start(): void {

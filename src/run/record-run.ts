@@ -6,6 +6,7 @@ import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster, ClusterConfig, System } from '../contract/system.ts';
+import type { TraceContext } from '../contract/trace-check.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
@@ -13,7 +14,9 @@ import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import { PhaseRunner, type Progress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
+import type { RunRecords } from './records/records.ts';
 import { Stop } from './stop.ts';
+import { RuleWatch } from './verdict/rule-watch.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
 import { TransactionWatch } from './verdict/transaction-watch.ts';
 
@@ -70,18 +73,32 @@ export async function recordRun(
   orders: RunOrders,
   cluster: Cluster,
   files: RecorderFiles | null,
+  checkTraces: RunRecords['checkTraces'],
 ): Promise<Recording> {
   const { config, scenario, onProgress } = orders;
   const beganMs = performance.now();
   const stop = new Stop(orders.stop);
   const workload = findWorkload(config.workload, orders.system.ownOperations);
-  const streamCheck = streamCheckFor(orders, workload, stop);
+  const end = (foundNs: number) => {
+    if (!stop.stopped) orders.onViolation?.(foundNs);
+    stop.set();
+  };
+  const streamCheck = streamCheckFor(orders, workload, end);
+  const checkSoFar = (context: TraceContext) => {
+    cluster.flushTraces?.();
+    return checkTraces(context);
+  };
+  const watchesRules = config.stopOnViolation === true && cluster.flushTraces !== undefined;
+  const rules = watchesRules ? new RuleWatch(config, checkSoFar, end) : null;
   let startNs = 0;
   let phases: PhaseRunner | null = null;
   let failure: string | null = null;
   let mistake: UsageError | null = null;
   const nowNs = () => cluster.clock.nowNs() - startNs;
-  const recorder = new Recorder(files, nowNs, (event) => streamCheck?.push(event));
+  const recorder: Recorder = new Recorder(files, nowNs, (event) => {
+    streamCheck?.push(event);
+    rules?.advance(event.time ?? 0, recorder.observations);
+  });
   try {
     await cluster.start();
     startNs = cluster.clock.nowNs();
@@ -98,6 +115,10 @@ export async function recordRun(
     if (error instanceof UsageError) mistake = error;
   }
   const atNs = nowNs();
+  const requests = cluster
+    .listRepeatedRequests?.()
+    .map((one) => ({ ...one, atNs: one.atNs - startNs }));
+  if (requests?.length) recorder.observe({ type: 'repeated', requests });
   try {
     await cluster.stop();
   } catch (error) {
@@ -118,21 +139,17 @@ export async function recordRun(
 }
 
 /**
- * The check that sets `stop` at the first violation; null if it was not requested, or there is no
+ * The check that calls `end` at the first violation; null if it was not requested, or there is no
  * model.
  */
 function streamCheckFor(
   orders: RunOrders,
   { model, guarantee }: Workload,
-  stop: Stop,
+  end: (foundNs: number) => void,
 ): StreamCheck | TransactionWatch | null {
-  const { config, onViolation } = orders;
+  const { config } = orders;
   const { durationMs, consistency } = config;
   if (config.stopOnViolation !== true || guarantee !== undefined) return null;
-  const end = (foundNs: number) => {
-    stop.set();
-    onViolation?.(foundNs);
-  };
   return consistency === undefined
     ? new StreamCheck({
         model: findOwnOperations(orders)?.model ?? model,

@@ -7,6 +7,7 @@ import type { UsageError } from '../base/errors.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import type { Cluster } from '../contract/system.ts';
+import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
@@ -95,13 +96,18 @@ export async function attemptRun(
     history: join(folder, RUN_FILES.history),
     observations: join(folder, RUN_FILES.observations),
   };
-  const { events: history, observations, refusal } = await recordRun(request, cluster, files);
+  const checkTraces = (context: TraceContext) => system.checkTraces?.(nodesFolder, context) ?? null;
+  const {
+    events: history,
+    observations,
+    refusal,
+  } = await recordRun(request, cluster, files, checkTraces);
   const verdict = writeVerdict(folder, {
     run,
     history,
     observations,
     ownOperations,
-    checkTraces: (context) => system.checkTraces?.(nodesFolder, context) ?? null,
+    checkTraces,
   });
   // Copies of the nodes' disks are large, and needed only to explain a problem.
   if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);

@@ -45,8 +45,8 @@ export function describeExit({ what, detail }: ProgramExit, when?: string): stri
 export interface Machine {
   /** Whether its program runs, paused or not. */
   readonly isUp: boolean;
-  /** Whether a program has ever changed anything on its disk. */
-  readonly hasWritten: boolean;
+  /** The names in its data folder. */
+  readonly files: readonly string[];
   /** Starts the program, unless it runs. */
   start(): void;
   /** Writes a line to the program's standard input. Nothing happens if it is down. */

@@ -45,7 +45,9 @@ export class Lineage {
   /** Whether the log with this end has the entry, or may have it as far as anybody knows. */
   mayHave(end: LogEnd, entry: LogEnd): boolean {
     if (entry.index > end.index) return false;
-    const term = entry.index === end.index ? end.term : this.termAt(end.term, entry.index);
+    // Some programs name the last leader that they followed, and not the term of their last entry.
+    const isLast = entry.index === end.index && !this.#byTerm.has(end.term);
+    const term = isLast ? end.term : this.termAt(end.term, entry.index);
     return term === undefined || term === entry.term;
   }
 

@@ -10,7 +10,7 @@ import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { findHalfWithoutMajority } from '../facts/configuration-facts.ts';
 import type { Leader, Lineage } from '../facts/lineage.ts';
 import { nameEntry } from '../facts/vote-facts.ts';
-import type { Findings } from '../finding.ts';
+import type { Findings, InvariantName } from '../finding.ts';
 import { NodeTerms } from './node-terms.ts';
 
 /** What the replays of all nodes share. */
@@ -40,7 +40,7 @@ export class ObservedReplay {
   #terms: NodeTerms;
   #held: HeldLog | null = null;
   readonly #votedTerms = new Set<number>();
-  readonly #campaigns = new Set<number>();
+  readonly #campaigns = new Map<number, Line<'role'>>();
   readonly #commits: { readonly line: Line<'commit'>; readonly since: TraceLine }[] = [];
 
   constructor(shared: Observations) {
@@ -67,6 +67,9 @@ export class ObservedReplay {
         break;
       case 'acknowledge':
         this.#acknowledge(line);
+        break;
+      case 'unclear':
+        this.#mayAccept(line);
         break;
       case 'commit':
         this.#commit(line);
@@ -108,16 +111,29 @@ export class ObservedReplay {
   }
 
   #vote(line: Line<'vote'>): void {
-    const { facts } = this.#shared;
+    const { facts, gaps } = this.#shared;
     facts.configurations.addVote(line);
     // Many Rafts record the leader of a term as their vote. That elects nobody.
-    if (line.votedFor !== line.node && this.#isLeading(line.votedFor, line.voteTerm, line)) return;
+    const mayLead =
+      (gaps.get(line.voteTerm) ?? line.time) < line.time && line.source === 'messages';
+    const isElected = mayLead || this.#isLeading(line.votedFor, line.voteTerm, line);
+    if (line.votedFor !== line.node && isElected) return;
     this.#terms.vote(line);
     // A vote may be repeated when the log has grown.
     if (line.isCarried || this.#votedTerms.has(line.voteTerm)) return;
     this.#votedTerms.add(line.voteTerm);
     const kept = this.#findKept(line.voteTerm - 1, line);
     if (kept !== null) facts.votes.addVote(line, kept, this.#held?.line);
+  }
+
+  /** It counts for a majority, but binds the node to nothing. */
+  #mayAccept(line: Line<'unclear'>): void {
+    const { facts, lineage } = this.#shared;
+    const { term } = line;
+    const votedFor = lineage.findLeader(term)?.line.node;
+    facts.disks.addSync(term, line.index, line);
+    if (votedFor === undefined) return;
+    facts.configurations.addVote({ ...line, ev: 'vote', voteTerm: term, votedFor });
   }
 
   #role(line: Line<'role'>): void {
@@ -127,8 +143,9 @@ export class ObservedReplay {
       // After a crash, a node may stand again in the same term, with another log.
       const { lastIndex, ...withoutLog } = line;
       facts.votes.addCandidate(this.#campaigns.has(line.term) ? withoutLog : line);
-      this.#campaigns.add(line.term);
+      this.#campaigns.set(line.term, line);
       this.#checkAcknowledgedEntriesStay(line, line.term - 1);
+      this.#checkPossible('election restriction', 'stood for election with', line);
     } else if (line.role === 'leader') {
       // A crash may undo an election that a single node had only logged.
       if (line.source === 'logs' && this.#isLeading(line.node, line.term, line)) return;
@@ -153,7 +170,7 @@ export class ObservedReplay {
     const { facts, lineage } = this.#shared;
     const { index, term } = line;
     facts.disks.addSync(term, index, line);
-    this.#checkPreviousEntry(line);
+    this.#checkPossible('log matching', 'accepted entries that follow', line);
     const entryTerm = lineage.termAt(term, index);
     if (line.isHeartbeat || entryTerm === undefined) return;
     // Threads may send their answers in any order.
@@ -167,15 +184,21 @@ export class ObservedReplay {
   }
 
   /**
-   * The consistency check of AppendEntries (Figure 2): a follower accepts entries only after one
-   * that it has. It is what keeps the Log Matching property, so it is reported under that name. The
-   * property itself needs every entry of every log: see `ClusterFacts.addEntry`.
+   * A candidate names an entry that it has, and a follower accepts entries only after one (Figure 2).
+   * The latter keeps the Log Matching property, so it is reported under that name. The property
+   * itself needs every entry of every log: see `ClusterFacts.addEntry`.
    */
-  #checkPreviousEntry(line: Line<'acknowledge'>): void {
+  #checkPossible(rule: InvariantName, deed: string, line: Line<'acknowledge' | 'role'>): void {
     if (line.lacks === undefined) return;
     const { findings } = this.#shared;
-    const message = `${findings.name(line.node)} accepted entries that follow ${nameEntry(line.lacks)}, although it cannot have that entry`;
-    findings.add('log matching', message, this.#held?.line ?? null, line);
+    const campaign =
+      'campaignTerm' in line ? this.#campaigns.get(line.campaignTerm ?? 0) : undefined;
+    const claimed = campaign && findLogEnd(campaign);
+    const why = claimed
+      ? `it had stood for election in term ${campaign.term} with ${nameEntry(claimed)}, and nothing had replaced that`
+      : 'it cannot have that entry';
+    const message = `${findings.name(line.node)} ${deed} ${nameEntry(line.lacks)}, although ${why}`;
+    findings.add(rule, message, campaign ?? this.#held?.line ?? null, line);
   }
 
   #commit(line: Line<'commit'>): void {
@@ -230,7 +253,9 @@ export class ObservedReplay {
       if (term > held.end.term && !lineage.findLeader(term) && couldReach(term, fromTime))
         return null;
     }
-    return lineage.findKept(held.end, ({ line }) => couldReach(line.term, line.time));
+    return lineage.findKept(held.end, ({ line }) =>
+      couldReach(line.term, Math.min(line.time, gaps.get(line.term) ?? line.time)),
+    );
   }
 
   /** Whether the node was elected in this term before an event. */

@@ -1,39 +1,41 @@
 import type { NodeId } from '../../base/network.ts';
+import { Form, type NodeFinder, type SentMessage } from './form.ts';
 import {
+  type Field,
   getEntries,
   getLastIndex,
   getNumber,
-  hasNumber,
-  isPreVote,
-  type ReadMessage,
+  hasField,
+  simplifyName,
 } from './message-fields.ts';
 
-/** A message, with who sent it to whom. */
-export interface SampleMessage extends ReadMessage {
-  readonly from: NodeId;
-  readonly to: NodeId;
-}
-
-/** The property that numbers a request, and the one in which its reply repeats that number. */
-export interface IdNames {
+/** The paths of the property that numbers a request, and of the one that repeats it in a reply. */
+export interface IdPaths {
   readonly request: string;
   readonly reply: string;
+  /** Whether the name says so. Otherwise, both sides may only have counted alike so far. */
+  readonly isCertain: boolean;
 }
 
-/** How a program answers one kind of request. */
+/** Where a reply names the last entry that the follower has. */
+export interface IndexPath {
+  readonly path: string;
+  /** How much larger its value is than the index of that entry. */
+  readonly offset: number;
+  /** Whether it always named the last entry of the request. Otherwise, the follower may have more. */
+  readonly isExact: boolean;
+}
+
+/** How a program says yes to one kind of request. */
 export interface ReplyForm {
-  /** Of a reply that says yes. */
-  readonly label: string;
-  readonly kind: string;
-  /** Null if the term of a reply, and for entries its `matchIndex`, say what it answers. */
-  readonly ids: IdNames | null;
+  readonly form: Form;
+  /** Null if the term of a reply, and for entries its index, say what it answers. */
+  readonly ids: IdPaths | null;
+  readonly index: IndexPath | null;
 }
 
-/** How a program speaks about its log. */
+/** How a program counts its entries. */
 export interface LogDialect {
-  readonly reply: ReplyForm;
-  /** Whether `matchIndex` in a reply is the last entry that the follower acknowledges. */
-  readonly hasMatchIndex: boolean;
   /** `prevLogIndex` for a log that has no entry yet. */
   readonly emptyIndex: number;
   /** How much larger `lastLogIndex` is than `prevLogIndex` for the same entry. */
@@ -44,164 +46,310 @@ export interface LogDialect {
 
 /** How one program spells the messages of Figure 2. */
 export interface Dialect {
-  readonly voteLabel: string;
-  readonly voteReply: ReplyForm;
-  readonly appendKind: string;
-  /** Null if the messages do not show which entries a node has. */
+  readonly vote: Form;
+  readonly grant: ReplyForm;
+  readonly append: Form;
+  /** Null if the replies do not show what they acknowledge. */
+  readonly ack: ReplyForm | null;
+  /** Null if the messages do not show where a log ends. */
   readonly log: LogDialect | null;
-  /** The labels of all messages in the sample. Others may be votes or entries in another form. */
-  readonly labels: ReadonlySet<string>;
+  /** Requests that change neither a vote nor a log: pre-votes, and heartbeats of their own type. */
+  readonly harmless: readonly Form[];
+  /** The term whose leader was chosen without an election, if there is one. */
+  readonly unelectedTerm: number | null;
 }
 
-/** The first term in which entries were sent. */
-export interface FirstTerm {
+/** The messages of a new cluster that accepted a write, became quiet, lost its leader, and went on. */
+export interface Sample {
+  readonly messages: readonly SentMessage[];
+  /** How many of them were sent before it lost its leader. */
+  readonly calmLength: number;
+  readonly findNode: NodeFinder;
+}
+
+/** A term in which entries were sent. */
+export interface Reign {
   readonly leader: NodeId;
   readonly term: number;
   /** Its AppendEntries requests. */
-  readonly appends: readonly SampleMessage[];
+  readonly appends: readonly SentMessage[];
+  /** The messages before the first of them. */
+  readonly before: readonly SentMessage[];
 }
 
-/** Null if no message looks like AppendEntries. */
-export function findFirstTerm(sample: readonly SampleMessage[]): FirstTerm | null {
-  const kinds = new Set(
-    sample
-      .filter((one) => hasNumber(one, 'prevLogIndex') && hasNumber(one, 'prevLogTerm'))
-      .map(({ kind }) => kind),
-  );
-  const first = sample.find(
-    (one) => kinds.has(one.kind) && hasNumber(one, 'term') && getEntries(one).length > 0,
-  );
-  if (first === undefined) return null;
-  const term = getNumber(first, 'term');
-  const appends = sample.filter(
-    (one) => one.kind === first.kind && getNumber(one, 'term') === term,
-  );
-  // Otherwise, requests cannot be distinguished from replies.
-  const isOneWay = appends.every(({ from }) => from === first.from);
-  return isOneWay ? { leader: first.from, term, appends } : null;
+const VOTE: readonly Field[] = ['term', 'lastLogIndex', 'lastLogTerm'];
+const APPEND: readonly Field[] = ['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
+
+const getTerm = (message: SentMessage) => getNumber(message, 'term');
+
+/** The terms that had a leader, earliest first. Empty if no message looks like AppendEntries. */
+export function findReigns(messages: readonly SentMessage[]): readonly Reign[] {
+  const withEntries = messages.filter((one) => hasField(one, 'term') && getEntries(one).length > 0);
+  const { kind } = findMostCommon(withEntries, (one) => one.kind)[0] ?? {};
+  // Replies may have the kind of their requests.
+  const all = messages.filter((one) => one.kind === kind && !one.isYes);
+  if (!all.some((one) => hasField(one, 'prevLogIndex') && hasField(one, 'prevLogTerm'))) return [];
+  return [...new Set(withEntries.map(getTerm))].flatMap((term) => {
+    const leader = all.find((one) => getTerm(one) === term && getEntries(one).length > 0)?.from;
+    const appends = all.filter(
+      (one) =>
+        one.from === leader &&
+        getTerm(one) === term &&
+        (hasField(one, 'prevLogIndex') ||
+          hasField(one, 'entries') ||
+          !hasField(one, 'lastLogIndex')),
+    );
+    const [first] = appends;
+    const before = first && messages.slice(0, messages.indexOf(first));
+    return before ? { leader: first.from, term, appends, before } : [];
+  });
 }
 
 /**
- * Learns a program's messages from what they do, and not from their names: a vote request is what
- * a node sent last before it began to lead. That excludes pre-votes, however they are called.
+ * Learns a program's messages from what they do, and not from their names: a request for a vote is
+ * what a node sent last before it began to lead. That excludes pre-votes, however they are called.
  *
- * @param sample all messages of a new cluster that accepted a write, became quiet, and then lost its
- *   leader
- * @returns null if the program is not recognised as a Raft
+ * @returns null if the sample has no election with the messages of Figure 2
  */
-export function learnDialect(sample: readonly SampleMessage[]): Dialect | null {
-  const first = findFirstTerm(sample);
-  const firstAppend = first?.appends[0];
-  if (!first || !firstAppend) return null;
-  const { leader, term, appends } = first;
-  const before = sample.slice(0, sample.indexOf(firstAppend));
-  const replyKinds = new Set(sample.filter(({ isYes }) => isYes).map(({ kind }) => kind));
-  const withLog = new Set(
-    sample.filter((one) => hasNumber(one, 'lastLogIndex')).map(({ label }) => label),
+export function learnDialect(sample: Sample): Dialect | null {
+  const { messages, findNode } = sample;
+  const reigns = findReigns(messages);
+  const [first] = reigns;
+  const ballots = reigns.map((reign) => findBallots(messages, reign));
+  const votes = findMostCommon(ballots.flat(), label);
+  const appends = reigns.flatMap((reign) => reign.appends);
+  const answers = messages.filter(
+    (one) => one.isYes && reigns.some(({ leader }) => leader === one.to),
   );
-  const vote = before.findLast(
-    (one) =>
-      one.from === leader &&
-      getNumber(one, 'term') === term &&
-      withLog.has(one.label) &&
-      !replyKinds.has(one.kind) &&
-      !isPreVote(one),
+  const later = answers.filter((one) =>
+    reigns.some(({ leader, before }) => leader === one.to && !before.includes(one)),
   );
-  const answers = sample.filter((one) => one.to === leader && one.isYes);
-  const lastAnswer = answers.at(-1);
-  if (vote === undefined || lastAnswer === undefined) return null;
-  const acks = answers.filter((one) => one.label === lastAnswer.label && !before.includes(one));
-  const ids = findIdNames(appends, acks);
-  const votes = sample.filter((one) => one.from === leader && one.label === vote.label);
-  const early = new Set(before.filter(({ isYes }) => isYes).map(({ label }) => label));
-  const grants = answers.filter((one) => early.has(one.label) && !isPreVote(one));
-  const byId = ids && grants.find((reply) => findRequests(votes, reply, ids).length > 0);
-  const grant =
-    byId ??
-    grants.findLast((one) => one.label !== lastAnswer.label && getNumber(one, 'term') === term);
-  if (grant === undefined) return null;
-  const reply = { label: lastAnswer.label, kind: lastAnswer.kind, ids };
+  const [ack] = findMostCommon(later, (one) => `${one.kind} ${one.fields.success}`);
+  if (first === undefined || votes.length === 0 || ack === undefined) return null;
+  const isLikeAck = (one: SentMessage) =>
+    one.kind === ack.kind && one.fields.success === ack.fields.success;
+  const ids = findIds(appends, answers.filter(isLikeAck));
+  const byId = ids ? findReplies(votes, answers, ids) : [];
+  const others = answers.filter((one) => !isLikeAck(one));
+  const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
+  if (grants.length === 0) return null;
+  const acks = findAcks(appends, answers.filter(isLikeAck), ids);
+  const log = learnLog(sample, [first, ...reigns.slice(1)], votes);
+  const index = findIndex(reigns, acks);
+  const toReply = (replies: readonly SentMessage[], own: Omit<ReplyForm, 'form'>) => {
+    return { form: new Form(replies, ['term'], findNode), ...own };
+  };
+  // Without its zeros, a request differs from other messages only by its kind.
+  const kinds = [votes, appends, grants, acks].map(([one]) => one?.kind);
+  const isShared = (kind: string | undefined) => kinds.filter((one) => one === kind).length > 1;
   return {
-    voteLabel: vote.label,
-    voteReply: { label: grant.label, kind: grant.kind, ids: byId ? ids : null },
-    appendKind: firstAppend.kind,
-    log: learnLog(sample, first, vote, reply, acks),
-    labels: new Set(sample.map(({ label }) => label)),
+    vote: new Form(votes, VOTE, findNode, isShared(kinds[0]) ? 'lastLogIndex' : 'term'),
+    grant: toReply(grants, { ids: byId.length > 0 ? ids : null, index: null }),
+    append: new Form(appends, APPEND, findNode, isShared(kinds[1]) ? 'prevLogIndex' : 'term'),
+    ack: log && acks.length > 0 && (ids || index) ? toReply(acks, { ids, index }) : null,
+    log,
+    harmless: [findPreVotes(reigns, ballots), findHeartbeats(sample, first)]
+      .filter((examples) => examples.length > 0)
+      .map((examples) => new Form(examples, VOTE, findNode)),
+    unelectedTerm: ballots[0]?.length === 0 ? first.term : null,
   };
 }
 
-/** The first request for votes of another node, after the first leader's term. */
-export function findNextCampaign(
-  sample: readonly SampleMessage[],
-  { leader, term }: FirstTerm,
-  voteLabel: string,
-): SampleMessage | undefined {
-  return sample.find(
-    (one) => one.label === voteLabel && one.from !== leader && getNumber(one, 'term') > term,
+/** The last request for a vote that a leader sent to each node before it led. */
+function findBallots(messages: readonly SentMessage[], reign: Reign): readonly SentMessage[] {
+  const kinds = new Set(messages.filter(isAsking).map(({ kind }) => kind));
+  const requests = reign.before.filter(
+    (one) =>
+      one.from === reign.leader &&
+      getTerm(one) === reign.term &&
+      kinds.has(one.kind) &&
+      !one.isYes &&
+      (isAsking(one) || !APPEND.slice(1).some((field) => hasField(one, field))),
   );
+  return [...new Map(requests.map((one) => [one.to, one])).values()];
+}
+
+/** Whether a message looks like a request for a vote or a pre-vote. */
+export function isAsking(message: SentMessage): boolean {
+  return hasField(message, 'lastLogIndex') && !message.isYes;
+}
+
+/** What each winner had asked all voters just before it asked for their votes. */
+function findPreVotes(
+  reigns: readonly Reign[],
+  ballots: readonly (readonly SentMessage[])[],
+): readonly SentMessage[] {
+  const found = reigns.flatMap(({ before }, i) =>
+    (ballots[i] ?? []).map((ballot) => {
+      const last = before
+        .slice(0, before.indexOf(ballot))
+        .findLast((one) => one.from === ballot.from && one.to === ballot.to && !one.isYes);
+      return last && getTerm(last) >= getTerm(ballot) - 1 && hasField(last, 'term') ? last : null;
+    }),
+  );
+  const preVotes = findMostCommon(
+    found.filter((one) => one !== null),
+    label,
+  );
+  return preVotes.length === found.length && preVotes.some(isAsking) ? preVotes : [];
+}
+
+/** What the leader keeps sending while nothing happens, if that is only numbers and flags. */
+function findHeartbeats(sample: Sample, { leader, appends }: Reign): readonly SentMessage[] {
+  const others = findRest(sample).filter(
+    (one) => one.from === leader && hasField(one, 'term') && !appends.includes(one),
+  );
+  const beats = findMostCommon(others, ({ kind }) => kind);
+  const hasOneText = (path: string) => new Set(beats.map((one) => one.values.get(path))).size === 1;
+  const isPlain = (one: SentMessage) =>
+    !hasField(one, 'prevLogIndex') &&
+    [...one.values].every(
+      ([path, value]) => typeof value !== 'string' || path in one.ids || hasOneText(path),
+    );
+  return beats.every(isPlain) ? beats : [];
+}
+
+/** The messages between the last entries and the loss of the leader. */
+export function findRest({ messages, calmLength }: Sample): readonly SentMessage[] {
+  const calm = messages.slice(0, calmLength);
+  return calm.slice(calm.findLastIndex((one) => getEntries(one).length > 0) + 1);
 }
 
 /**
- * Programs count entries from 0 or from 1, and some send the length of a log for its last index.
- * Two elections show that: one with empty logs, and one with logs whose end is known.
+ * Programs count entries from 0 or from 1, and some send the length of a log for its last index. An
+ * election with logs whose end is known shows that, and one with empty logs confirms it.
  */
 function learnLog(
-  sample: readonly SampleMessage[],
-  first: FirstTerm,
-  vote: SampleMessage,
-  reply: ReplyForm,
-  acks: readonly SampleMessage[],
+  sample: Sample,
+  [first, ...later]: readonly [Reign, ...Reign[]],
+  votes: readonly SentMessage[],
 ): LogDialect | null {
-  const { appends } = first;
+  const calm = new Set(sample.messages.slice(0, sample.calmLength));
+  const appends = first.appends.filter((one) => calm.has(one));
   const ends = appends.map(getLastIndex);
   // Some heartbeats name entry 0, whatever the log has.
-  const withEntries = appends.filter((one) => getEntries(one).length > 0);
-  const emptyIndex = Math.min(...withEntries.map((one) => getNumber(one, 'prevLogIndex')));
-  const lastIndexOffset = getNumber(vote, 'lastLogIndex') - emptyIndex;
-  const next = findNextCampaign(sample, first, vote.label);
-  const isCalibrated =
-    next !== undefined &&
-    hasNumber(next, 'lastLogTerm') &&
-    getNumber(next, 'lastLogIndex') - Math.max(...ends) === lastIndexOffset;
-  const matches = acks.map((one) => getNumber(one, 'matchIndex'));
-  const hasMatchIndex =
-    acks.some((one) => hasNumber(one, 'matchIndex')) &&
-    matches.every((index) => ends.includes(index)) &&
-    matches.at(-1) === Math.max(...ends);
-  if (!isCalibrated || (reply.ids === null && !hasMatchIndex)) return null;
+  const withEntries = [first, ...later]
+    .flatMap((reign) => reign.appends)
+    .filter((one) => getEntries(one).length > 0);
+  const starts = withEntries.map((one) => getNumber(one, 'prevLogIndex'));
+  const emptyIndex = Math.min(...starts);
+  const next = sample.messages
+    .slice(sample.calmLength)
+    .find((one) => one.kind === votes[0]?.kind && one.from !== first.leader && isAsking(one));
+  if (next === undefined || getNumber(next, 'lastLogTerm') !== first.term) return null;
+  const lastIndexOffset = getNumber(next, 'lastLogIndex') - Math.max(...ends);
+  const isConfirmed = votes
+    .filter((one) => getTerm(one) === first.term)
+    .every((one) => getNumber(one, 'lastLogIndex') === emptyIndex + lastIndexOffset);
+  // Otherwise, one element of `entries` is not one entry.
+  const hasNoHoles = starts.every(
+    (start) =>
+      start === emptyIndex ||
+      withEntries.some((one, i) => (starts[i] ?? 0) < start && start <= getLastIndex(one)),
+  );
+  if (Math.abs(lastIndexOffset) > 1 || !isConfirmed || !hasNoHoles) return null;
   // A commit index that is too small does no harm, so the largest difference counts.
   const offset = Math.max(
     ...appends.map((one, i) => getNumber(one, 'leaderCommit') - Math.max(...ends.slice(0, i + 1))),
   );
-  const hasCommit = appends.some((one) => hasNumber(one, 'leaderCommit'));
+  const hasCommit = appends.some((one) => hasField(one, 'leaderCommit'));
   const commitOffset = hasCommit && (offset === 0 || offset === 1) ? offset : null;
-  return { reply, hasMatchIndex, emptyIndex, lastIndexOffset, commitOffset };
+  return { emptyIndex, lastIndexOffset, commitOffset };
 }
 
-/** The properties by which each reply belongs to exactly one request; null if there are none. */
-function findIdNames(
-  requests: readonly SampleMessage[],
-  replies: readonly SampleMessage[],
-): IdNames | null {
-  const candidates = [
-    { request: 'msgid', reply: 'inreplyto' },
-    ...Object.keys(replies[0]?.ids ?? {})
-      .filter((name) => name !== 'msgid')
-      .map((name) => ({ request: name, reply: name })),
-  ];
-  const fits = (ids: IdNames) =>
-    new Set(replies.map((reply) => reply.ids[ids.reply])).size > 1 &&
-    replies.every((reply) => findRequests(requests, reply, ids).length === 1);
-  return candidates.find(fits) ?? null;
+/** The property of the replies that follows the ends of the requests, whatever its name. */
+function findIndex(reigns: readonly Reign[], acks: readonly SentMessage[]): IndexPath | null {
+  const terms = reigns.map(({ leader, term, appends }) => {
+    const ends = appends.map(getLastIndex);
+    const isOwn = (one: SentMessage) => one.to === leader && (one.fields.term ?? term) === term;
+    return { ends, top: Math.max(...ends), replies: acks.filter(isOwn) };
+  });
+  const last = terms.findLast(({ replies }) => replies.length > 0);
+  const paths = new Set(acks.flatMap(({ values }) => [...values.keys()]));
+  const found = [...paths].flatMap((path) => {
+    const read = (replies: readonly SentMessage[] = [], offset = 0) =>
+      replies.map((one) => Number(one.values.get(path) ?? 0) - offset);
+    const offset = Math.max(...read(last?.replies)) - (last?.top ?? 0);
+    const fits = terms.every(({ ends, replies }) =>
+      read(replies, offset).every((one) => ends.includes(one)),
+    );
+    // The last requests may have had no reply yet.
+    const isExact = terms.every(({ ends, top, replies }) => {
+      const [asked, got] = [ends, read(replies, offset)].map((all) =>
+        all.filter((one) => one < top),
+      );
+      return `${asked?.sort()}` === `${got?.sort()}`;
+    });
+    return fits && Math.abs(offset) <= 1 && new Set(read(acks)).size > 1
+      ? { path, offset, isExact }
+      : [];
+  });
+  const others = found.filter(({ path }) => path !== acks[0]?.paths.term);
+  const named = others.find(({ path }) => path === acks.at(-1)?.paths.matchIndex);
+  return named ?? others.find(({ isExact }) => isExact) ?? others[0] ?? null;
 }
 
-function findRequests(
-  requests: readonly SampleMessage[],
-  reply: SampleMessage,
-  ids: IdNames,
-): readonly SampleMessage[] {
-  const id = reply.ids[ids.reply];
-  return requests.filter(
-    (one) => one.to === reply.from && id !== undefined && one.ids[ids.request] === id,
+/** The properties by which each reply belongs to one request; null if there are none. */
+function findIds(appends: readonly SentMessage[], replies: readonly SentMessage[]): IdPaths | null {
+  const nameOf = (path: string) => simplifyName(path.split('.').at(-1) ?? '');
+  const candidates = Object.keys(replies.at(-1)?.ids ?? {}).flatMap((reply) =>
+    Object.keys(appends[0]?.ids ?? {}).flatMap((request) => {
+      const isCertain = nameOf(reply) === 'inreplyto';
+      const isPair = isCertain || (nameOf(reply) === nameOf(request) && nameOf(reply) !== 'msgid');
+      return isPair ? { request, reply, isCertain } : [];
+    }),
   );
+  const fits = (ids: IdPaths) => {
+    const key = ({ from, to, ids: own }: SentMessage) => `${from} ${to} ${own[ids.request]}`;
+    // A request in another form may have got a reply in the usual one.
+    const answered = replies.filter((reply) => appends.some((one) => isReply(reply, one, ids)));
+    return (
+      new Set(appends.map(key)).size === appends.length &&
+      answered.length > (ids.isCertain ? 0 : replies.length / 2)
+    );
+  };
+  return candidates.sort((a, b) => Number(b.isCertain) - Number(a.isCertain)).find(fits) ?? null;
+}
+
+/** Replies with other flags than those to requests with entries may promise less. */
+function findAcks(
+  appends: readonly SentMessage[],
+  replies: readonly SentMessage[],
+  ids: IdPaths | null,
+): readonly SentMessage[] {
+  const withEntries = appends.filter((one) => getEntries(one).length > 0);
+  const [usual] = findMostCommon(ids ? findReplies(withEntries, replies, ids) : replies, label);
+  const acks = ids ? findReplies(appends, replies, ids) : replies;
+  return acks.filter((one) => usual !== undefined && label(one) === label(usual));
+}
+
+/** The last yes to each request. An earlier one may be a promise of less. */
+function findReplies(
+  requests: readonly SentMessage[],
+  replies: readonly SentMessage[],
+  ids: IdPaths | null,
+): readonly SentMessage[] {
+  return requests.flatMap((one) => replies.findLast((reply) => isReply(reply, one, ids)) ?? []);
+}
+
+function isReply(reply: SentMessage, request: SentMessage, ids: IdPaths | null): boolean {
+  if (reply.from !== request.to || reply.to !== request.from) return false;
+  const id = ids && request.ids[ids.request];
+  if (ids !== null && (id === undefined || id !== reply.ids[ids.reply])) return false;
+  return hasField(reply, 'term') ? getTerm(reply) === getTerm(request) : ids !== null;
+}
+
+/** The kind of a message, and its flags. A flag may turn a vote into something else. */
+function label({ kind, values }: SentMessage): string {
+  return `${kind} ${[...values].flatMap(([path, value]) => (value === true ? path : [])).sort()}`;
+}
+
+/** The largest set of messages with one key. */
+function findMostCommon(
+  messages: readonly SentMessage[],
+  getKey: (message: SentMessage) => string,
+): readonly SentMessage[] {
+  const keys = messages.map(getKey);
+  const sets = [...new Set(keys)].map((key) => messages.filter((_, i) => keys[i] === key));
+  return sets.reduce((best, set) => (set.length > best.length ? set : best), []);
 }

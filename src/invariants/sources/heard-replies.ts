@@ -1,6 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import type { HeardReply } from '../events.ts';
-import { getLastIndex, getNumber, hasNumber, type ReadMessage } from './message-fields.ts';
+import { getLastIndex, getNumber, hasField, type ReadMessage } from './message-fields.ts';
 
 /** Enough for some campaigns. */
 const MAX_VOTES = 16;
@@ -32,7 +32,7 @@ export class HeardReplies {
     const heard = { from, term, isYes, inTerm: this.term, lastIndex };
     this.#appends.set(
       isYes ? from : -from,
-      hasNumber(reply, 'matchIndex')
+      hasField(reply, 'matchIndex')
         ? { ...heard, matchIndex: getNumber(reply, 'matchIndex') }
         : heard,
     );

@@ -15,140 +15,282 @@ const USUAL_NAMES = {
 export type Field = keyof typeof USUAL_NAMES;
 export const FIELDS = Object.keys(USUAL_NAMES) as readonly Field[];
 
-/** The names that a program has for some fields, if they are not the usual ones. */
+/** A program's names for some fields. `not reject` names a flag that says the opposite. */
 export type FieldNames = Readonly<Partial<Record<Field, string>>>;
 
-/** What matters of the body of a message between two nodes. */
+/** What a user has said about a program's messages. */
+export interface RaftNames extends FieldNames {
+  /** The property that distinguishes several Raft groups. */
+  readonly group?: string | undefined;
+  /** The types of messages that are not part of Raft. */
+  readonly ignore?: readonly string[] | undefined;
+  /** Names that hold in one type of message, by that type. */
+  readonly types?: Readonly<Record<string, FieldNames>>;
+}
+
+/** A list is a value too: its length for `entries`, and otherwise its JSON. */
+export type Value = string | number | boolean;
+
+/** One message of a program, without its envelope. */
 export interface ReadMessage {
   readonly fields: Readonly<Partial<Record<Field, unknown>>>;
-  /** Its type, with whatever else says which method it belongs to. */
-  readonly kind: string;
-  /** Its kind, and the names of all flags that are true. A flag may turn a vote into a pre-vote. */
-  readonly label: string;
-  /** The values of properties that may connect a request with its reply, by simplified name. */
+  readonly paths: Readonly<Partial<Record<Field, string>>>;
+  /** All properties by path, except those that are 0, false or empty, which Go may leave out. */
+  readonly values: ReadonlyMap<string, Value>;
+  /** The properties that may connect a request with its reply, by path. */
   readonly ids: Readonly<Record<string, string>>;
+  /** Its types, and the objects in which it has a term. */
+  readonly kind: string;
+  /** Describes the batch that it came in; empty if it came alone. */
+  readonly envelope: string;
+  readonly group: string | undefined;
+  /** All terms that it names, at any depth. */
+  readonly terms: readonly number[];
   /** Whether it grants a vote or accepts entries. */
   readonly isYes: boolean;
-  /** Some programs send snapshots inside of AppendEntries. */
-  readonly hasSnapshot: boolean;
 }
 
 const KIND = /^(type|kind|method|rpc|(msg|message|rpc)type|phase|mode|stage)$/;
 const ID = /^inreplyto$|(id|seq|nonce)$/;
 /** `LeaderTerm` and `IsSuccess` mean the same as `Term` and `Success`. */
-const PREFIX = /^(is|leader|candidate|follower)(?=.)/;
-/** Fields may be inside a property such as `args`. */
-const MAX_DEPTH = 2;
+const PREFIXES = ['', 'is', 'leader', 'candidate', 'follower'];
+/** Nodes forward the requests of clients, and their answers, in Maelstrom's words. */
+const CLIENT_NAME = /^(key|txn)$/;
+const CLIENT_VALUE = /^(c\d+|read|write|cas|txn|(read|write|cas|txn)_ok|error)$/;
+/** More than this is data, such as a snapshot. */
+const MAX_LEAVES = 100;
+const MAX_DEPTH = 6;
+const MIN_DATA_LENGTH = 16;
 /** Keeps the cache small if a program uses its data as the names of properties. */
-const MAX_CACHED_NAMES = 1000;
+const MAX_CACHED_PATHS = 1000;
 
-/** Gives `prevLogIndex`, `prev_log_index` and `PrevLogIndex` one spelling. */
+/** Gives `prevLogIndex`, `prev_log_index` and `prevLog.index` one spelling. */
 export function simplifyName(name: string): string {
-  return name.toLowerCase().replaceAll(/[-_?]/g, '');
+  return name.toLowerCase().replaceAll(/[-_?.]/g, '');
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What the name of a property says about its value. */
+/** A path in messages. */
 interface Property {
+  readonly path: string;
+  /** The path of the object that has it. */
+  readonly owner: string;
+  readonly depth: number;
+  /** Simplified: its own name, and that name after the name of its owner. */
   readonly name: string;
+  readonly longName: string;
   readonly isKind: boolean;
   readonly isId: boolean;
-  readonly isSnapshot: boolean;
-  /** The fields that it may be. Among the properties of a message, the lowest rank wins. */
-  readonly fields: readonly { readonly field: Field; readonly rank: number }[];
+  readonly children: Map<string, Property>;
 }
+
+type Leaf = readonly [Property, unknown];
+
+/** The fields that each simplified name may stand for. The lowest rank wins. */
+type Glossary = ReadonlyMap<string, readonly { field: Field; rank: number; isNot: boolean }[]>;
 
 /** Finds the fields of Figure 2 in the bodies of messages. */
 export class MessageReader {
-  readonly #names: readonly (readonly [Field, readonly string[]])[];
-  readonly #properties = new Map<string, Property>();
+  readonly #names: RaftNames;
+  readonly #groupName: string | undefined;
+  readonly #glossary: Glossary;
+  readonly #byType: ReadonlyMap<string, Glossary>;
+  readonly #root = makeProperty('');
+  #cachedPaths = 0;
 
-  constructor(own: FieldNames) {
-    this.#names = FIELDS.map((field) => {
-      const names = own[field] === undefined ? USUAL_NAMES[field] : [own[field]];
-      return [field, names.map(simplifyName)];
-    });
+  constructor(names: RaftNames) {
+    this.#names = names;
+    this.#groupName = names.group && simplifyName(names.group);
+    this.#glossary = makeGlossary(names);
+    this.#byType = new Map(
+      Object.entries(names.types ?? {}).map(([type, own]) => [
+        type,
+        makeGlossary({ ...names, ...own }),
+      ]),
+    );
   }
 
-  read(body: object): ReadMessage {
-    const fields: Partial<Record<Field, unknown>> = {};
-    const ranks: Partial<Record<Field, number>> = {};
-    const ids: Record<string, string> = {};
-    const [kinds, flags]: [string[], string[]] = [[], []];
-    let hasSnapshot = false;
-    this.#forEachProperty(body, (property, value) => {
-      for (const { field, rank } of property.fields) {
-        if (rank > (ranks[field] ?? rank)) continue;
-        ranks[field] = rank;
-        fields[field] = value;
-      }
-      hasSnapshot ||= property.isSnapshot && Boolean(value);
-      if (value === true) flags.push(property.name);
-      else if (isRecord(value)) kinds.push(property.name);
-      else if (typeof value !== 'string' && typeof value !== 'number') return;
-      else if (property.isKind) kinds.push(String(value));
-      else if (property.isId) ids[property.name] = String(value);
-    });
-    const kind = kinds.sort().join(' ');
-    const label = flags.length === 0 ? kind : `${kind} ${flags.sort().join(' ')}`;
-    const isYes = fields.voteGranted === true || fields.success === true;
-    return { fields, kind, label, ids, isYes, hasSnapshot };
+  /** The messages in a body: several for a batch, and none for the traffic of clients. */
+  read(body: unknown, shared: readonly Leaf[] = [], envelope = ''): readonly ReadMessage[] {
+    const leaves = [...this.#listLeaves(body), ...shared];
+    const types = leaves.flatMap(([{ isKind }, value]) => (isKind ? String(value) : []));
+    if (types.some((type) => this.#names.ignore?.includes(type))) return [];
+    const message = this.#readLeaves(leaves, types, envelope);
+    const { term, success, voteGranted, entries } = message.fields;
+    if ((term ?? success ?? voteGranted ?? entries) !== undefined) return [message];
+    const batches = leaves.filter(([, value]) => isBatch(value));
+    if (batches.length > 0) {
+      const rest = leaves.filter((leaf) => !batches.includes(leaf) && !leaf[0].isKind);
+      return batches.flatMap(([{ path }, parts]) =>
+        (parts as unknown[]).flatMap((part) =>
+          this.read(part, rest, `${envelope}${types} ${path}`),
+        ),
+      );
+    }
+    return message.terms.length === 0 && leaves.some(isOfClient) ? [] : [message];
   }
 
   /** The term of an entry; undefined if it has none. */
   readTerm(entry: unknown): number | undefined {
-    const { term } = isRecord(entry) ? this.read(entry).fields : {};
-    return typeof term === 'number' ? term : undefined;
+    if (!isRecord(entry)) return undefined;
+    const isTerm = (key: string) =>
+      this.#glossary.get(this.#getChild(this.#root, key).name)?.[0]?.field === 'term';
+    return toNumber(entry[Object.keys(entry).find(isTerm) ?? '']);
   }
 
-  /** Visits the properties of an object and of the objects in it. Outer ones hide inner ones. */
-  #forEachProperty(body: object, visit: (property: Property, value: unknown) => void): void {
-    const seen = new Set<string>();
-    let objects = [body as Readonly<Record<string, unknown>>];
-    for (let depth = 0; depth <= MAX_DEPTH && objects.length > 0; depth++) {
-      const inner: typeof objects = [];
-      for (const object of objects) {
-        for (const key of Object.keys(object)) {
-          const property = this.#properties.get(key) ?? this.#learnProperty(key);
-          const value = object[key];
-          if (!seen.has(property.name)) visit(property, value);
-          seen.add(property.name);
-          if (isRecord(value)) inner.push(value);
-        }
+  /** The texts and names in an entry; none if it is a client's command. */
+  listWords(entry: unknown): readonly string[] {
+    const leaves = this.#listLeaves(entry);
+    return leaves.some(isOfClient) ? [] : (JSON.stringify(entry)?.match(/\w+/g) ?? []);
+  }
+
+  #readLeaves(leaves: readonly Leaf[], types: readonly string[], envelope: string): ReadMessage {
+    const glossary = types.map((type) => this.#byType.get(type)).find(Boolean) ?? this.#glossary;
+    const fields: Partial<Record<Field, unknown>> = {};
+    const paths: Partial<Record<Field, string>> = {};
+    const ranks: Partial<Record<Field, number>> = {};
+    const [kinds, terms]: [string[], number[]] = [[...types], []];
+    // A flag that says the opposite is left out if it is false.
+    for (const [meaning] of glossary.values()) if (meaning?.isNot) fields[meaning.field] = true;
+    for (const [{ name, longName, path, owner, depth }, raw] of leaves) {
+      for (const { field, rank, isNot } of glossary.get(longName) ?? glossary.get(name) ?? []) {
+        const value = toFieldValue(field, raw);
+        if (value === undefined) continue;
+        if (field === 'term') terms.push(value as number);
+        if (field === 'term' && owner !== '') kinds.push(owner);
+        if (100 * depth + rank >= (ranks[field] ?? Number.POSITIVE_INFINITY)) continue;
+        ranks[field] = 100 * depth + rank;
+        fields[field] = isNot ? !value : value;
+        paths[field] = path;
       }
-      objects = inner;
     }
+    const values = new Map<string, Value>();
+    const ids: Record<string, string> = {};
+    let group = this.#groupName === undefined ? undefined : '0';
+    for (const [{ path, name, longName, isId }, raw] of leaves.toReversed()) {
+      const value = path === paths.entries ? (fields.entries as unknown[]).length : toValue(raw);
+      if (name === this.#groupName || longName === this.#groupName) group = String(value || 0);
+      else if (value) values.set(path, value);
+      if (isId) ids[path] = String(raw);
+      if (typeof value === 'string' && !isId) terms.push(...findTerms(value));
+    }
+    const isYes = fields.voteGranted === true || fields.success === true;
+    const kind = [...new Set(kinds)].sort().join(' ');
+    return { fields, paths, values, ids, kind, envelope, group, terms, isYes };
   }
 
-  #learnProperty(key: string): Property {
-    const name = simplifyName(key);
-    const fields = this.#names.flatMap(([field, names]) => {
-      const [exact, short] = [names.indexOf(name), names.indexOf(name.replace(PREFIX, ''))];
-      if (exact >= 0) return [{ field, rank: exact }];
-      return short >= 0 ? [{ field, rank: names.length + short }] : [];
-    });
-    const roles = { isKind: KIND.test(name), isId: ID.test(name), isSnapshot: /snap/.test(name) };
-    const property = { name, fields, ...roles };
-    if (this.#properties.size < MAX_CACHED_NAMES) this.#properties.set(key, property);
+  /** The values in an object and in the objects in it, also in those that are sent as text. */
+  #listLeaves(body: unknown): readonly Leaf[] {
+    const leaves: Leaf[] = [];
+    const visit = (property: Property, raw: unknown) => {
+      const value = parseText(raw);
+      const keys = isRecord(value) && property.depth < MAX_DEPTH ? Object.keys(value) : null;
+      if (keys === null || leaves.length + keys.length > MAX_LEAVES) leaves.push([property, value]);
+      else for (const key of keys) visit(this.#getChild(property, key), (value as never)[key]);
+    };
+    visit(this.#root, body);
+    return leaves;
+  }
+
+  #getChild(owner: Property, key: string): Property {
+    const known = owner.children.get(key);
+    if (known !== undefined) return known;
+    const property = makeProperty(key, owner);
+    if (++this.#cachedPaths <= MAX_CACHED_PATHS) owner.children.set(key, property);
     return property;
   }
 }
 
-/** A number in a message. Go can leave out a field whose value is 0. */
-export function getNumber({ fields }: ReadMessage, field: Field): number {
-  const value = fields[field];
-  return typeof value === 'number' ? value : 0;
+function makeProperty(key: string, owner?: Property): Property {
+  const name = simplifyName(key);
+  return {
+    path: owner?.path ? `${owner.path}.${key}` : key,
+    owner: owner?.path ?? '',
+    depth: (owner?.depth ?? -1) + 1,
+    ...{ name, longName: `${owner?.name ?? ''}${name}`, children: new Map() },
+    ...{ isKind: KIND.test(name), isId: ID.test(name) },
+  };
 }
 
-export function hasNumber({ fields }: ReadMessage, field: Field): boolean {
-  return typeof fields[field] === 'number';
+function makeGlossary(own: FieldNames): Glossary {
+  const glossary = new Map<string, NonNullable<ReturnType<Glossary['get']>>>();
+  const taken = FIELDS.map((field) => own[field] && simplifyName(own[field]));
+  for (const field of FIELDS) {
+    const [, not, given] = /^(not\s+)?(.+)$/.exec(own[field] ?? '') ?? [];
+    const usual = PREFIXES.flatMap((prefix) => USUAL_NAMES[field].map((name) => prefix + name));
+    for (const [rank, name] of (given === undefined ? usual : [given])
+      .map(simplifyName)
+      .entries()) {
+      if (given === undefined && taken.includes(name)) continue;
+      glossary.set(name, [
+        ...(glossary.get(name) ?? []),
+        { field, rank, isNot: not !== undefined },
+      ]);
+    }
+  }
+  return glossary;
+}
+
+/** Undefined if a value of this type cannot be the field. */
+function toFieldValue(field: Field, value: unknown): unknown {
+  if (field === 'entries') return value === null ? [] : Array.isArray(value) ? value : undefined;
+  if (field !== 'success' && field !== 'voteGranted') return toNumber(value);
+  return typeof value === 'boolean' ? value : undefined;
+}
+
+/** Protocol Buffers write 64-bit numbers as text. */
+function toNumber(value: unknown): number | undefined {
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : undefined;
+}
+
+function toValue(raw: unknown): Value {
+  if (typeof raw !== 'object') return toNumber(raw) ?? (raw as Value);
+  return raw === null || Object.keys(raw).length === 0 ? '' : JSON.stringify(raw);
+}
+
+function parseText(value: unknown): unknown {
+  if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
+  try {
+    return JSON.parse(value);
+  } catch {
+    return value;
+  }
+}
+
+/** The terms of the messages in a list. */
+function findTerms(text: string): readonly number[] {
+  if (!isNested(text) || !/prev|last|success|grant/i.test(text)) return [];
+  return [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
+}
+
+function isBatch(value: unknown): boolean {
+  return Array.isArray(value) && value.length > 0 && value.map(parseText).every(isRecord);
+}
+
+function isOfClient([{ name }, value]: Leaf): boolean {
+  return CLIENT_NAME.test(name) || (typeof value === 'string' && CLIENT_VALUE.test(value));
+}
+
+/** Whether a value is a list or a large object that has objects or lists in it. */
+export function isNested(value: Value | undefined): boolean {
+  return typeof value === 'string' && /^(\{|\[.*[[{])/.test(value);
+}
+
+/** A number in a message. Go can leave out a field whose value is 0. */
+export function getNumber({ fields }: ReadMessage, field: Field): number {
+  return (fields[field] as number | undefined) ?? 0;
+}
+
+export function hasField({ fields }: ReadMessage, field: Field): boolean {
+  return fields[field] !== undefined;
 }
 
 export function getEntries({ fields: { entries } }: ReadMessage): readonly unknown[] {
-  return Array.isArray(entries) ? entries : [];
+  return (entries as readonly unknown[] | undefined) ?? [];
 }
 
 /** The last entry that an AppendEntries request covers. */
@@ -156,6 +298,12 @@ export function getLastIndex(request: ReadMessage): number {
   return getNumber(request, 'prevLogIndex') + getEntries(request).length;
 }
 
-export function isPreVote({ label }: ReadMessage): boolean {
-  return /pre.?(vote|elect)/i.test(label);
+/** Whether a message has room for entries: a list, or a long text that is no id. */
+export function isBulky({ values, ids, kind }: ReadMessage): boolean {
+  return [...values].some(
+    ([path, value]) =>
+      typeof value === 'string' &&
+      (/^[[{]/.test(value) ||
+        (value.length >= MIN_DATA_LENGTH && !(path in ids) && !kind.includes(value))),
+  );
 }

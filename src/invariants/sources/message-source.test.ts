@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { checkMessages, learn, type Script, type Spelling } from '../testing/conversation.ts';
+import {
+  checkMessages,
+  learn,
+  type Program,
+  type Script,
+  type Spelling,
+} from '../testing/conversation.ts';
 
 type Play = (script: Script, restart: (node: number) => void) => void;
 
@@ -246,7 +252,9 @@ describe.each([
   test.each([{ type: 'PreVote' }, { preVote: true }, { canvass: true }, { phase: 'poll' }])(
     'a pre-vote with %o is no vote',
     (mark) => {
-      const prelude = (script: Script) => script.askVote(1, 2, 1, [0, 0], mark)();
+      const prelude: Program['prelude'] = (script, from, term, end) => {
+        for (const to of [1, 2, 3]) if (to !== from) script.askVote(from, to, term, end, mark)();
+      };
       const play: Play = (script) => {
         for (const from of [1, 2]) script.askVote(from, 3, 2, [2, 1], mark)();
         script.askVote(2, 3, 2, [2, 1])();
@@ -258,15 +266,18 @@ describe.each([
   );
 });
 
-test('if replies do not say what they acknowledge, only the rules of elections are checked', () => {
+test('if replies do not say what they acknowledge, each counts for all requests before it', () => {
   const spell = without('msg_id', 'in_reply_to', 'matchIndex');
-  const { findings, rules } = checkMessages((script) => script.append(1, 2, 1, [2, 1], [1], 3)(), {
-    spell,
-  });
-  expect(findings).toEqual([]);
-  expect(rules).toEqual({
-    messages: ['terms never decrease', 'one vote per term', 'election safety'],
-  });
+  expect(learn({ spell }).obstacle).toMatch(/neither the id of the request nor the index/);
+  const commit = (script: Script) => script.append(1, 3, 1, [2, 1], [1], 3);
+  const inTime: Play = (script) => {
+    script.append(1, 2, 1, [2, 1], [1], 2)();
+    commit(script);
+  };
+  expect(checkMessages(inTime, { spell }).findings).toEqual([]);
+  const { findings, rules } = checkMessages(commit, { spell });
+  expect(findings[0]?.invariant).toBe('committed on a majority');
+  expect(rules?.messages).toHaveLength(7);
 });
 
 test('logs are understood if they begin with an entry, and heartbeats name entry 0', () => {
@@ -275,11 +286,15 @@ test('logs are understood if they begin with an entry, and heartbeats name entry
     const names = ['prevLogIndex', 'lastLogIndex', 'matchIndex'];
     return Object.assign({ ...body }, ...names.map(shift));
   };
-  const prelude = (script: Script) => {
+  const prelude = (script: Script, candidate: number) => {
+    if (candidate !== 1) return;
     script.askVote(1, 2, 1, [0, 0])();
     script.append(1, 2, 1, [-1, 0], []);
   };
-  expect(learn({ spell, prelude })?.log).toMatchObject({ emptyIndex: 1, lastIndexOffset: 0 });
+  expect(learn({ spell, prelude }).dialect?.log).toMatchObject({
+    emptyIndex: 1,
+    lastIndexOffset: 0,
+  });
 });
 
 test('a flag in the replies to heartbeats does not hide the other replies', () => {
@@ -297,10 +312,10 @@ test('a flag in the replies to heartbeats does not hide the other replies', () =
 
 test('other names of fields are recognised only if the user gives them', () => {
   const spell = rename((name) => ({ term: 'epoch', prevLogIndex: 'after' })[name] ?? name);
-  expect(learn({ spell })).toBeNull();
-  expect(learn({ spell, fieldNames: { term: 'epoch', prevLogIndex: 'after' } })?.log).toMatchObject(
-    { commitOffset: 0 },
-  );
+  expect(learn({ spell }).dialect).toBeNull();
+  expect(
+    learn({ spell, names: { term: 'epoch', prevLogIndex: 'after' } }).dialect?.log,
+  ).toMatchObject({ commitOffset: 0 });
 });
 
 test('the story names the nodes, and marks the wrong event and what it contradicts', () => {

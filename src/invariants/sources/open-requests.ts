@@ -1,12 +1,14 @@
 import type { NodeId } from '../../base/network.ts';
-import type { ReplyForm } from './dialect.ts';
-import { getLastIndex, getNumber, type ReadMessage } from './message-fields.ts';
+import type { IndexPath, ReplyForm } from './dialect.ts';
+import { getLastIndex, getNumber, hasField, type ReadMessage } from './message-fields.ts';
 
 /** A request that reached a node. */
 export interface OpenRequest {
   readonly message: ReadMessage;
   /** The highest term in which the node had promised something when the request arrived. */
   readonly promisedTerm: number;
+  /** False for a request in another form, such as a pre-vote, whose reply may look the same. */
+  readonly isUnderstood: boolean;
 }
 
 interface Slot extends OpenRequest {
@@ -21,42 +23,39 @@ interface Slot extends OpenRequest {
  * acknowledges: only its request does.
  */
 export class OpenRequests {
-  readonly #form: ReplyForm;
-  readonly #hasIndex: boolean;
+  readonly #reply: ReplyForm;
   readonly #slots = new Map<string, Slot>();
 
-  /** @param hasIndex whether the requests are AppendEntries */
-  constructor(form: ReplyForm, hasIndex: boolean) {
-    this.#form = form;
-    this.#hasIndex = hasIndex;
+  constructor(reply: ReplyForm) {
+    this.#reply = reply;
   }
 
   add(from: NodeId, request: OpenRequest): void {
-    const { ids } = this.#form;
-    const content = describeRequest(request.message, this.#hasIndex);
-    const key = `${from} ${ids === null ? content : request.message.ids[ids.request]}`;
+    const { ids, index } = this.#reply;
+    const describe = ({ message }: OpenRequest) =>
+      `${getNumber(message, 'term')} ${ids || index ? getLastIndex(message) : ''}`;
+    const key = `${from} ${ids === null ? describe(request) : request.message.ids[ids.request]}`;
     const known = this.#slots.get(key);
     if (known === undefined) {
       this.#slots.set(key, { ...request, count: 1, isAmbiguous: false });
       return;
     }
     known.count += 1;
-    const { message } = known;
-    const isSame =
-      message.kind === request.message.kind && describeRequest(message, this.#hasIndex) === content;
-    known.isAmbiguous ||= !isSame;
+    known.isAmbiguous ||= !request.isUnderstood || describe(known) !== describe(request);
   }
 
   /** The request that a message of the node answers; null if there is none, or if that is unclear. */
   take(to: NodeId, reply: ReadMessage): OpenRequest | null {
-    const { ids } = this.#form;
-    const index = this.#hasIndex ? getNumber(reply, 'matchIndex') : '';
-    const key = `${to} ${ids === null ? `${getNumber(reply, 'term')} ${index}` : reply.ids[ids.reply]}`;
+    const { ids, index } = this.#reply;
+    const term = getNumber(reply, 'term');
+    const content = `${term} ${index === null ? '' : readIndex(reply, index)}`;
+    const key = `${to} ${ids === null ? content : reply.ids[ids.reply]}`;
     const slot = this.#slots.get(key);
     if (slot === undefined) return null;
-    // Without ids, a reply may repeat the `matchIndex` of an earlier one.
-    if ((ids !== null || !this.#hasIndex) && --slot.count === 0) this.#slots.delete(key);
-    return slot.isAmbiguous ? null : slot;
+    // Without ids, a reply may repeat the index of an earlier one.
+    if ((ids !== null || index === null) && --slot.count === 0) this.#slots.delete(key);
+    const isOtherTerm = hasField(reply, 'term') && term !== getNumber(slot.message, 'term');
+    return slot.isAmbiguous || !slot.isUnderstood || (isOtherTerm && !ids?.isCertain) ? null : slot;
   }
 
   clear(): void {
@@ -64,6 +63,7 @@ export class OpenRequests {
   }
 }
 
-function describeRequest(request: ReadMessage, hasIndex: boolean): string {
-  return `${getNumber(request, 'term')} ${hasIndex ? getLastIndex(request) : ''}`;
+/** The last entry that a reply says the follower has. */
+export function readIndex({ values }: ReadMessage, { path, offset }: IndexPath): number {
+  return Number(values.get(path) ?? 0) - offset;
 }

@@ -14,7 +14,7 @@ export interface Offer {
 export class PossibleLog {
   /** The highest possible index of each term. */
   readonly #byTerm = new Map<number, number>();
-  /** Up to this index, the node may have any entry, for example from a snapshot. */
+  /** Up to this index, the node may have any entry, because entries may not show their terms. */
   #anyUpTo: number;
   /** Requests that do not fit yet. Another thread may handle a later request first. */
   #waiting: Offer[] = [];
@@ -27,9 +27,16 @@ export class PossibleLog {
     this.#anyUpTo = Math.max(this.#anyUpTo, index);
   }
 
-  /** The node may lead this term, and so create the term's entries. */
-  lead(term: number): void {
-    this.#byTerm.set(term, Number.POSITIVE_INFINITY);
+  /** The node may have the entries of a term up to this index. Default: all, as their leader */
+  allow(term: number, index: number = Number.POSITIVE_INFINITY): void {
+    this.#byTerm.set(term, Math.max(index, this.#byTerm.get(term) ?? index));
+  }
+
+  /** The node may have got whatever another one may have. */
+  allowAllOf(other: PossibleLog): void {
+    other.#settle();
+    this.allowAnyUpTo(other.#anyUpTo);
+    for (const [term, index] of other.#byTerm) this.allow(term, index);
   }
 
   receive(offer: Offer): void {
@@ -53,9 +60,7 @@ export class PossibleLog {
 
   #accept({ prev, ends }: Offer): boolean {
     if (!this.#has(prev)) return false;
-    for (const { index, term } of ends) {
-      this.#byTerm.set(term, Math.max(index, this.#byTerm.get(term) ?? index));
-    }
+    for (const { index, term } of ends) this.allow(term, index);
     return true;
   }
 

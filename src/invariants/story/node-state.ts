@@ -1,6 +1,6 @@
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import type { TraceSource } from '../../contract/trace-check.ts';
-import { findLogEnd, type LogEnd, type Role, type TraceLine } from '../events.ts';
+import { findLogEnd, isUnclear, type LogEnd, type Role, type TraceLine } from '../events.ts';
 import { TracedLog } from '../replay/traced-log.ts';
 
 /** What one node has in memory and on disk, according to its trace so far. */
@@ -28,7 +28,7 @@ export class NodeState {
 
   add(line: TraceLine): void {
     // A server that failed to start has no term.
-    if (line.incarnation > 0 && line.ev !== 'gap') this.term = line.term;
+    if (line.incarnation > 0 && !isUnclear(line)) this.term = line.term;
     if ('logBase' in line) this.#logBase = line.logBase;
     if ('configuration' in line) this.isJoint = line.configuration.outgoing.length > 0;
     this.#source = line.source;

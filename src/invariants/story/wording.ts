@@ -19,7 +19,10 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
       return `has saved a log that ends with entry ${line.lastIndex} of term ${line.lastTerm}`;
     case 'acknowledge':
       return `acknowledges entries up to ${line.index} in term ${line.term}`;
+    case 'unclear':
+      return isNeeded ? `sends an unclear message in term ${line.term}` : null;
     case 'gap':
+    case 'lostTrack':
       return null;
     case 'vote':
       // Messages show a node's own vote only when it begins to lead.

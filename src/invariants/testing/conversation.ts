@@ -1,9 +1,10 @@
 import type { NodeId } from '../../base/network.ts';
 import { checkObserved, type StoreTraceCheck } from '../check-traces.ts';
 import type { TraceLine } from '../events.ts';
-import { type Dialect, learnDialect } from '../sources/dialect.ts';
-import { type FieldNames, MessageReader } from '../sources/message-fields.ts';
+import type { NodeFinder } from '../sources/form.ts';
+import { MessageReader, type RaftNames } from '../sources/message-fields.ts';
 import { MessageSource } from '../sources/message-source.ts';
+import { learnReading, type RawSample, type Reading } from '../sources/reading.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 type End = readonly [index: number, term: number];
@@ -72,25 +73,26 @@ export class Script {
 
 export interface Program {
   readonly spell?: Spelling;
-  readonly fieldNames?: FieldNames;
-  /** Messages before the first election. */
-  readonly prelude?: (script: Script) => void;
+  readonly names?: RaftNames;
+  /** Messages before each election. */
+  readonly prelude?: (script: Script, candidate: NodeId, term: number, end: End) => void;
 }
 
-export function learn({
-  spell = (body) => body,
-  fieldNames = {},
-  prelude,
-}: Program = {}): Dialect | null {
-  const reader = new MessageReader(fieldNames);
-  const sample: Parameters<typeof learnDialect>[0][number][] = [];
-  const script = new Script((from, to, body) =>
-    sample.push({ ...reader.read(spell(body)), from, to }),
-  );
-  prelude?.(script);
+/** The nodes are n1, n2, and so on. */
+export const findNode: NodeFinder = (name) =>
+  Number(/^n([1-5])$/.exec(String(name))?.[1]) || undefined;
+
+/** Learns a program from two terms. */
+export function learn({ spell = (body) => body, names = {}, prelude }: Program = {}): Reading {
+  const messages: RawSample['messages'][number][] = [];
+  const script = new Script((from, to, body) => messages.push({ from, to, body: spell(body) }));
+  prelude?.(script, 1, 1, [0, 0]);
   script.begin();
-  script.askVote(2, 3, 2, [2, 1]);
-  return learnDialect(sample);
+  const calmLength = messages.length;
+  prelude?.(script, 2, 2, [2, 1]);
+  for (const to of [1, 3]) script.askVote(2, to, 2, [2, 1])();
+  for (const to of [1, 3]) script.append(2, to, 2, [2, 1], [2], 2)();
+  return learnReading({ messages, calmLength, findNode }, names);
 }
 
 /** Checks the messages that `play` adds after those of `Script.begin`. All arrive at once. */
@@ -98,11 +100,11 @@ export function checkMessages(
   play: (script: Script, restart: (node: NodeId, hasLostPower?: boolean) => void) => void,
   program: Program = {},
 ): StoreTraceCheck {
-  const { spell = (body) => body, fieldNames = {} } = program;
-  const dialect = learn(program);
+  const { spell = (body) => body, names = {} } = program;
+  const { dialect } = learn(program);
   if (dialect === null) throw new Error('the program was not recognised');
   const lines: TraceLine[] = [];
-  const source = new MessageSource(dialect, new MessageReader(fieldNames), (node, record) => {
+  const source = new MessageSource(dialect, new MessageReader(names), findNode, (node, record) => {
     lines.push({ time: lines.length, node, ...record });
   });
   const nodes = [1, 2, 3];

@@ -15,7 +15,8 @@ interface Message {
 /** Who watches the cluster. */
 export interface ModelWatch {
   started(node: NodeId): void;
-  sent(from: NodeId, to: NodeId, body: Body): () => void;
+  /** Gets several messages if they leave together. */
+  sent(from: NodeId, to: NodeId, bodies: readonly Body[]): () => void;
   saved(node: NodeId, state: RaftState): void;
 }
 
@@ -28,6 +29,7 @@ const HABITS = [
   'records the leader as its vote',
   'commits what all nodes have',
   'sends snapshots',
+  'sends batches',
 ] as const;
 /** Ways in which correct Rafts differ. */
 type Habit = (typeof HABITS)[number];
@@ -224,7 +226,7 @@ export class ModelCluster {
   readonly #random: Random;
   /** How many of 1000 steps are crashes. Elections are three times as frequent. */
   readonly #turmoil: number;
-  readonly #network: (Message & { readonly arrive: () => void })[] = [];
+  readonly #network: (() => void)[] = [];
 
   constructor(count: number, random: Random, watch: ModelWatch) {
     this.watch = watch;
@@ -255,17 +257,31 @@ export class ModelCluster {
 
   #send(message: Message | undefined): void {
     if (message === undefined) return;
-    const arrive = this.watch.sent(message.from, message.to, message.body);
+    const { from, to } = message;
+    const sender = this.nodes[from - 1] as ModelNode;
+    const others = sender.outbox.filter(
+      (one) => one.to === to && this.habits.includes('sends batches'),
+    );
+    sender.outbox = sender.outbox.filter((one) => !others.includes(one));
+    const batch = [message, ...others];
+    const arrive = this.watch.sent(
+      from,
+      to,
+      batch.map(({ body }) => body),
+    );
     const copies = this.#random.pick([0, 1, 1, 1, 1, 1, 1, 2]);
-    for (let copy = 0; copy < copies; copy++) this.#network.push({ ...message, arrive });
+    for (let copy = 0; copy < copies; copy++) {
+      this.#network.push(() => {
+        arrive();
+        this.nodes[to - 1]?.inbox.push(...batch);
+      });
+    }
   }
 
   #deliver(): void {
     // Most messages arrive soon. The others may stay in the network for a long time.
     const network = this.#network;
-    const message = this.#random.chance(80) ? network.pop() : this.#take(network, true);
-    message?.arrive();
-    if (message !== undefined) this.nodes[message.to - 1]?.inbox.push(message);
+    (this.#random.chance(80) ? network.pop() : this.#take(network, true))?.();
   }
 
   #take<T>(queue: T[], isAnyOrder: boolean): T | undefined {

@@ -17,6 +17,8 @@ export interface MessageLine {
   readonly atNs: number;
   readonly from: string;
   readonly to: string;
+  /** Whether it arrived a second time at `atNs`. */
+  readonly repeated?: boolean | undefined;
   readonly text: string;
 }
 
@@ -84,10 +86,10 @@ export async function readMessages(folder: string, atNs: number): Promise<readon
     const sentNs = Number(/^{"time":(\d+(?:\.\d+)?)/.exec(line)?.[1] ?? 0) - startNs;
     if (sentNs > atNs + MESSAGES_AFTER_NS) break;
     if (sentNs < atNs - MESSAGES_BEFORE_NS) continue;
-    const { from, to } = JSON.parse(line) as Pick<MessageLine, 'from' | 'to'>;
+    const { from, to, repeated } = JSON.parse(line) as MessageLine;
     // The body comes last. Parsing it would round its long numbers.
     const body = line.slice(line.indexOf('"body":') + '"body":'.length, line.lastIndexOf('}'));
-    near.push({ atNs: sentNs, from, to, text: body.slice(0, MAX_LENGTH) });
+    near.push({ atNs: sentNs, from, to, repeated, text: body.slice(0, MAX_LENGTH) });
     if (near.length > MAX_MESSAGES) near.shift();
   }
   return near;

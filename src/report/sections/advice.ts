@@ -15,6 +15,15 @@ export function advice(given: VerdictFile['advice']): Html {
   ]);
 }
 
+/** It comes before the guess, which is wrong if one of these is. */
+export function assumptions({ assumptions: all }: VerdictFile): Html {
+  if (all === undefined) return null;
+  return h('div', { class: 'advice' }, [
+    h('h2', null, 'What this verdict assumes'),
+    all.map((one) => h('p', null, one)),
+  ]);
+}
+
 /** The guess about a violation, beside the few events that it rests on. */
 export function diagnosis(verdict: VerdictFile, nodeNames?: readonly string[]): Html {
   const { clues = [] } = verdict;

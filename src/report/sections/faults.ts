@@ -139,6 +139,7 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
         rules.join(', ') || 'none',
       ],
     ),
+    ...(verdict.invariants?.limits ?? []).map((limit): Fact => ['Not checked in full', limit]),
   ];
 }
 

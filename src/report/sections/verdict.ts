@@ -13,7 +13,7 @@ import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { diagnosis } from './advice.ts';
+import { assumptions, diagnosis } from './advice.ts';
 import { anomalyFigure } from './cycle.ts';
 import { expectedViolation } from './expected-violation.ts';
 import { logExcerpt, pageHeadline } from './headline.ts';
@@ -190,6 +190,7 @@ export function verdictSection(
     simplestRun(simplest),
     // The clues tell the circumstances that matter.
     clues.length === 0 && situation,
+    assumptions(verdict),
     diagnosis(verdict, nodeNames),
     storyTable(verdict, (node) => nodeName(node, nodeNames)),
     clues.length > 0 && situation,

@@ -224,8 +224,13 @@ function messageTable(messages: readonly MessageLine[]): Html {
     { title: 'To' },
     { title: 'Message' },
   ];
-  const rows = messages.map(({ atNs, from, to, text }) => ({
-    cells: [moment(atNs), from, to, h('code', null, text)],
+  const rows = messages.map(({ atNs, from, to, repeated, text }) => ({
+    cells: [
+      moment(atNs),
+      from,
+      to,
+      [repeated === true && 'Delivered again: ', h('code', null, text)],
+    ],
   }));
   const title = `The last ${countNoun(messages.length, 'message')} between nodes before it`;
   return details(title, table('All are in nodes/messages.jsonl', columns, rows));

@@ -52,7 +52,8 @@ export interface RunConfig {
 }
 
 /** The system that was tested. The verdict requires all evidence that it offers. */
-export interface SystemRecord extends Pick<System, 'canSetTimeouts' | 'hasOnlyDriver'> {
+export interface SystemRecord
+  extends Pick<System, 'canSetTimeouts' | 'hasOnlyDriver' | 'durableFiles'> {
   readonly name: string;
   readonly abilities: readonly Ability[];
   readonly evidence: readonly Evidence[];
@@ -75,6 +76,7 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     evidence: [...system.evidence],
     ...(system.canSetTimeouts && { canSetTimeouts: true }),
     ...(system.hasOnlyDriver && { hasOnlyDriver: true }),
+    ...(system.durableFiles && { durableFiles: system.durableFiles }),
     ...(nodeNames === undefined ? {} : { nodeNames }),
     ...(roles === undefined ? {} : { roles }),
     ...(impossibleErrors === undefined ? {} : { impossibleErrors }),

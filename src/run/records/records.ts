@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
-import type { ClientTraffic } from '../../contract/system.ts';
+import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -52,6 +52,8 @@ export type RunObservation =
   | { readonly type: 'messages'; readonly count: number }
   /** Where the requests went. Only for a user's client. */
   | ({ readonly type: 'client traffic' } & ClientTraffic)
+  /** Times are on the run's clock. Only if there were any. */
+  | { readonly type: 'repeated'; readonly requests: readonly RepeatedRequest[] }
   /** How busy the machine was after the faults. Only for containers. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);

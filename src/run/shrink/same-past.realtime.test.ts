@@ -23,7 +23,12 @@ async function recordUntil(system: System, steps: Scenario, untilMs: number) {
   if (cluster === undefined) throw new Error('expected a simulated system');
   const stop = new Stop();
   const onProgress = ({ elapsedMs }: { elapsedMs: number }) => elapsedMs > untilMs && stop.set();
-  const { events } = await recordRun({ system, config, scenario, stop, onProgress }, cluster, null);
+  const { events } = await recordRun(
+    { system, config, scenario, stop, onProgress },
+    cluster,
+    null,
+    () => null,
+  );
   return events.filter(({ time = 0 }) => time < untilMs * NS_PER_MS);
 }
 

@@ -31,7 +31,11 @@ export async function simulate(
     if (elapsedMs >= untilMs) end.set();
   };
   const orders = { system, config, scenario, stop: end, onProgress };
-  const { events: history, observations, refusal } = await recordRun(orders, cluster, null);
+  const {
+    events: history,
+    observations,
+    refusal,
+  } = await recordRun(orders, cluster, null, checkTraces);
   if (refusal !== null) throw refusal;
   const ownOperations = findOwnOperations(orders);
   const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);

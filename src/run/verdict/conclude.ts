@@ -24,12 +24,14 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import { leaderChanges } from '../watch.ts';
+import { listAssumptions } from './assumptions.ts';
 import { findBypass } from './bypass.ts';
 import { checkEvents, checkGuarantee, checkOwnEvents, wordOperations } from './check-history.ts';
 import { judge } from './judge.ts';
 import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
 import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
+import { findCalmEndNs } from './rule-watch.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import {
@@ -153,6 +155,8 @@ export function conclude(records: RunRecords): VerdictFile {
   const isDuringFaults = (atNs: number) =>
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
   const judgement = judge(facts);
+  const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
+  const assumptions = listAssumptions(facts, config, repeated);
   return {
     format: run.format,
     runId: run.runId,
@@ -181,6 +185,7 @@ export function conclude(records: RunRecords): VerdictFile {
     },
     check,
     ...(story.length === 0 ? {} : { story }),
+    ...(assumptions.length === 0 ? {} : { assumptions }),
     ...(clues.length === 0 ? {} : { clues }),
     ...(advice === null ? {} : { advice }),
     ...(facts.stream === null ? {} : { stream: facts.stream }),
@@ -313,6 +318,7 @@ function readTraces(
           answeredNs: read.answeredNs + traceNs,
         },
       }),
+    ...(traceNs !== undefined && { calmUntilNs: traceNs + findCalmEndNs(faults) }),
     nodes,
     nodeNames: run.config.system.nodeNames,
     // In containers, trace times come from wall clocks, which may be skewed.

@@ -59,8 +59,8 @@ export class SimProgramDisk {
     return this.#affectedCalls;
   }
 
-  get hasChanged(): boolean {
-    return this.#volume.hasChanged;
+  get names(): readonly string[] {
+    return this.#volume.names;
   }
 
   setProblem(problem: DiskProblem): void {

@@ -13,15 +13,14 @@ export class Volume {
   readonly #open = new Map<number, { readonly entry: Entry; count: number }>();
   #lastNumber = this.#names.root.number;
   #bytesSinceCount = 0;
-  #hasChanged = false;
 
   constructor() {
     this.closeAll();
   }
 
-  /** Whether anything was ever written, created or removed. */
-  get hasChanged(): boolean {
-    return this.#hasChanged;
+  /** What the top folder contains. */
+  get names(): readonly string[] {
+    return [...this.#names.root.entries.keys()];
   }
 
   open(entry: Entry): void {
@@ -77,7 +76,6 @@ export class Volume {
   ): void {
     for (const [{ folder }] of changes) folder.modifiedMs = nowMs;
     this.#names.change(...changes);
-    this.#hasChanged = true;
   }
 
   /** Changes what is in a file. @throws WasiError if it would not fit on the disk */
@@ -85,7 +83,6 @@ export class Volume {
     this.#makeRoom(newSize - file.content.size);
     change();
     file.modifiedMs = nowMs;
-    this.#hasChanged = true;
   }
 
   /** As on ext4, any sync writes all names that changed before. */

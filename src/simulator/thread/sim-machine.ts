@@ -42,8 +42,8 @@ export class SimMachine implements Machine {
     return this.#run !== null && !this.#run.isOver;
   }
 
-  get hasWritten(): boolean {
-    return this.#disk.hasChanged;
+  get files(): readonly string[] {
+    return this.#disk.names;
   }
 
   get clock(): { readonly monotonicMs: number; readonly wallMs: number } {

@@ -70,7 +70,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
     const node = await start();
     expect(await ask(node, 'append log a')).toEqual(['append: done']);
     expect(await ask(node, 'append /data/log b')).toEqual(['append: done']);
-    expect(node.machine.hasWritten).toBe(true);
+    expect(node.machine.files).not.toEqual([]);
     await node.machine.kill();
     node.machine.start();
     expect(await ask(node, 'read log')).toEqual(['read: ab']);

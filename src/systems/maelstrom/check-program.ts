@@ -123,10 +123,10 @@ async function invoke(session: Session, operation: Invocation): Promise<Completi
   }
 }
 
-function diskFinding({ hasWritten }: ProgramCluster): ClientFinding {
+function diskFinding({ files }: ProgramCluster): ClientFinding {
   const fix =
     'no node has written to the folder in SPLITBRAIN_DATA, so runs kill nodes only if you name the fault';
-  return { name: 'nodes keep their data', problem: hasWritten ? null : fix, isWarning: true };
+  return { name: 'nodes keep their data', problem: files.length > 0 ? null : fix, isWarning: true };
 }
 
 async function leaderFinding(cluster: ProgramCluster): Promise<ClientFinding> {

@@ -12,6 +12,14 @@ const POLL_MS = 50;
 /** No workload uses it. */
 const KEY = 'k0';
 
+/** A write that no workload sees, and its message. */
+export function makeProbeWrite(workload: string): { write: Invocation; request: Body } {
+  const write = usesLists(workload)
+    ? transactionOf(['append', KEY, 0])
+    : { f: 'write', key: KEY, value: 0 };
+  return { write, request: toRequest(workload, write) };
+}
+
 /**
  * Waits until a node accepts a write.
  *
@@ -23,10 +31,7 @@ export async function waitForFirstWrite(
   clock: Scheduler,
   electionTimeoutMs = 0,
 ): Promise<string | null> {
-  const write = usesLists(workload)
-    ? transactionOf(['append', KEY, 0])
-    : { f: 'write', key: KEY, value: 0 };
-  const request = toRequest(workload, write);
+  const { write, request } = makeProbeWrite(workload);
   return await waitForWrite({
     nodes: programs,
     clock,

@@ -11,6 +11,7 @@ import type {
   Observation,
   Order,
   OrderReply,
+  RepeatedRequest,
   Session,
   SessionOptions,
 } from '../../contract/system.ts';
@@ -20,8 +21,8 @@ import { NetworkedCluster } from '../../simulator/networked-cluster.ts';
 import { noticeEvent } from '../raft-moments.ts';
 import { RareMessages } from './message-counts.ts';
 import { BoundedFile } from './node-log.ts';
-import { usesKeys, usesLists } from './operations.ts';
-import { usesLinks, waitForFirstWrite } from './probes.ts';
+import { findForwardedKey, usesKeys, usesLists } from './operations.ts';
+import { makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
 import { ClusterNodes, type NodesConfig, type ProgramRuntime } from './program-cluster-nodes.ts';
 import { listNodeNames } from './program-definition.ts';
 import type { ProgramNode } from './program-node.ts';
@@ -40,6 +41,8 @@ export interface ProgramClusterConfig extends NodesConfig, Pick<ClusterConfig, '
 }
 
 const CONTROL_TIMEOUT_MS = 1000;
+const MAX_REPEATED = 10_000;
+const MAX_TEXT = 300;
 const MESSAGES_FILE = 'messages.jsonl';
 const MESSAGES_BYTES = 32 * 1024 * 1024;
 
@@ -57,6 +60,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly #observer: ProgramObserver;
   readonly #ambush: Ambush;
   readonly #rareMessages = new RareMessages();
+  readonly #repeated: RepeatedRequest[] = [];
   #isStopped = false;
 
   constructor(config: ProgramClusterConfig, runtime: ProgramRuntime) {
@@ -93,12 +97,29 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       nodes: new Map(this.#programs.all.map((program) => [program.name, program])),
       onMistake: (id, problem) => this.#programs.reportMistake(id, problem),
       onSent: ({ from, to, body, text }) => {
-        this.#messages?.write(
-          `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}","body":${text}}\n`,
-        );
+        const record = (flag: string) =>
+          this.#messages?.write(
+            `{"time":${runtime.timeMs() * NS_PER_MS},"from":"${from.name}","to":"${to.name}",${flag}"body":${text}}\n`,
+          );
+        record('');
         const onArrival = config.watch?.sent(from.id, to.id, body);
         if (this.#rareMessages.add(body.type)) this.#ambush.noticed(from.id, rare);
-        return onArrival;
+        let arrivals = 0;
+        return () => {
+          onArrival?.();
+          if (++arrivals === 1) return;
+          record('"repeated":true,');
+          const key = findForwardedKey(body);
+          if (key === null || this.#repeated.length >= MAX_REPEATED) return;
+          const atNs = runtime.clock.nowNs();
+          this.#repeated.push({
+            atNs,
+            from: from.id,
+            to: to.id,
+            key,
+            text: text.slice(0, MAX_TEXT),
+          });
+        };
       },
     });
     this.#observer = new ProgramObserver(
@@ -113,9 +134,11 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     return this.#router.network;
   }
 
-  /** Whether any node has written to its disk. */
-  get hasWritten(): boolean {
-    return this.#programs.all.some(({ machine }) => machine.hasWritten);
+  /** The files of the first node that has any. */
+  get files(): readonly string[] {
+    return (
+      this.#programs.all.map(({ machine }) => machine.files).find((all) => all.length > 0) ?? []
+    );
   }
 
   /** The types of the messages that the nodes have sent each other. */
@@ -147,7 +170,15 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     await Promise.all(this.#programs.all.map((program) => program.close()));
     this.#messages?.close();
     this.#runtime.close();
-    this.#config.watch?.close();
+    this.flushTraces();
+  }
+
+  flushTraces(): void {
+    this.#config.watch?.flush();
+  }
+
+  listRepeatedRequests(): readonly RepeatedRequest[] {
+    return this.#repeated;
   }
 
   session(i: number, { home, pinnedTo, timeoutMs }: SessionOptions): Session {
@@ -230,6 +261,21 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   async observe(hasTraffic = false): Promise<readonly Observation[]> {
     return await this.#observer.observe(() => this.clock.nowNs(), hasTraffic);
+  }
+
+  /** Lets several clients write through each node at once. */
+  async writeTogether(): Promise<void> {
+    const programs = this.#programs.all.slice(0, 3);
+    const { request } = makeProbeWrite(this.#config.workload);
+    const write = (program: ProgramNode, i: number) =>
+      this.#router.request(
+        this.#router.nextClient(),
+        clientHostOf(i),
+        program,
+        request,
+        CONTROL_TIMEOUT_MS,
+      );
+    await Promise.all([...programs, ...programs, ...programs].map(write));
   }
 
   /** Whether it matters if messages between the programs are lost. */

@@ -9,7 +9,7 @@ import {
 import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { FIELDS, type FieldNames } from '../../invariants/sources/message-fields.ts';
+import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.ts';
 import { DEFINITION_FILE, problemIn, SHARED_FIELDS, textField } from '../definition-file.ts';
 
 /** A program that runs as a node, as a user describes it. */
@@ -32,7 +32,7 @@ export interface ProgramDefinition {
   /** What it promises about transactions. */
   readonly consistency?: Consistency | undefined;
   /** Its names for the fields of Raft's messages. Null if Raft's rules must not be checked. */
-  readonly raftFields?: FieldNames | null;
+  readonly raftNames?: RaftNames | null;
 }
 
 export const NODE_COUNT = 3;
@@ -46,7 +46,7 @@ const EXPECTED = {
   nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
   workload: 'what the nodes do, if they are no key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
-  raft: `off, or the program's names for some of ${FIELDS.join(', ')}`,
+  raft: `off, or the program's names for some of ${FIELDS.join(', ')}, also under a type of message, or group or ignore`,
 } as const;
 
 const isNodeCount = (text: string): boolean => {
@@ -55,18 +55,30 @@ const isNodeCount = (text: string): boolean => {
 
 const { name, ...sharedFields } = SHARED_FIELDS;
 
+const raftText = textField(EXPECTED.raft);
+const fieldNames = Object.fromEntries(FIELDS.map((field) => [field, raftText.optional()]));
+const raftNames = z
+  .object({
+    ...fieldNames,
+    group: raftText.optional(),
+    ignore: z.union([raftText, z.array(raftText)], EXPECTED.raft).optional(),
+  })
+  .catchall(z.partialRecord(z.enum(FIELDS), raftText, EXPECTED.raft));
+
+/** Every key that is no field is a type of message. */
+function toRaftNames({ group, ignore = [], ...rest }: z.infer<typeof raftNames>): RaftNames {
+  const pick = (type: string) => Object.entries(rest).filter(([, value]) => typeof value === type);
+  const types = Object.fromEntries(pick('object')) as NonNullable<RaftNames['types']>;
+  return { ...Object.fromEntries(pick('string')), group, ignore: [ignore].flat(), types };
+}
+
 const file = z.strictObject({
   name,
   node: textField(EXPECTED.node),
   nodes: textField(EXPECTED.nodes, isNodeCount).default(String(NODE_COUNT)),
   workload: textField(EXPECTED.workload).optional(),
   latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
-  raft: z
-    .union(
-      [z.literal('off'), z.partialRecord(z.enum(FIELDS), textField(EXPECTED.raft), EXPECTED.raft)],
-      EXPECTED.raft,
-    )
-    .optional(),
+  raft: z.union([z.literal('off'), raftNames], EXPECTED.raft).optional(),
   ...sharedFields,
 });
 
@@ -87,7 +99,7 @@ export function readProgramDefinition(
   return {
     ...{ name, command: node, nodeCount: Number(nodes), consistency, settings },
     folder: resolve(dirname(path)),
-    raftFields: raft === 'off' ? null : raft,
+    raftNames: raft === 'off' ? null : toRaftNames(raft),
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
     ...(latency !== undefined && { latencyMs: durationMsOf(latency) }),
     ...(workload !== undefined && { workload }),

@@ -8,18 +8,14 @@ import { toEnvironment } from '../../containers/project/environment.ts';
 import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
+import type { NodeFinder } from '../../invariants/sources/form.ts';
 import { describeCode } from '../describe-code.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { usesKeys } from './operations.ts';
 import { ProgramCluster } from './program-cluster.ts';
 import { listNodeNames, type ProgramDefinition, splitWords } from './program-definition.ts';
-import {
-  describeRaft,
-  type NodeFinder,
-  RaftProbe,
-  RaftWatch,
-  type RecognisedRaft,
-} from './raft-watch.ts';
+import { describeRaft, isRecognised, RaftProbe } from './raft-probe.ts';
+import { type ProbedRaft, RaftWatch } from './raft-watch.ts';
 import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
 
 const OPERATION_TIMEOUT_MS = 1000;
@@ -45,8 +41,10 @@ interface Capabilities {
   readonly usesLinks: boolean;
   /** Whether they write to their disks. */
   readonly hasDisk: boolean;
-  /** Null or missing if they are not recognised as a Raft. */
-  readonly raft?: RecognisedRaft | null;
+  /** Null or missing if Raft's rules must not be checked. */
+  readonly raft?: ProbedRaft | null;
+  /** The files of one node. */
+  readonly files?: readonly string[];
   /** Of the messages that they have sent each other. */
   readonly messageTypes?: readonly string[];
 }
@@ -71,15 +69,18 @@ export async function programSystem(
     isKeyValue ? 'register' : workload,
   );
   const isSimulated = runsInSimulator(definition);
-  const failoverMs = capabilities.raft?.failoverMs ?? null;
+  const failoverMs = isRecognised(capabilities.raft) ? capabilities.raft.failoverMs : null;
+  const raft = capabilities.raft && describeRaft(capabilities.raft);
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
     makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities);
   return {
     name,
     cluster: isSimulated ? 'sim' : 'processes',
     ...listProgramCapabilities(isSimulated, capabilities),
-    ...(capabilities.hasDisk ? {} : { remarks: [IN_MEMORY] }),
-    ...(capabilities.raft && { raft: describeRaft(capabilities.raft) }),
+    ...(capabilities.hasDisk
+      ? { durableFiles: capabilities.files ?? [] }
+      : { remarks: [IN_MEMORY] }),
+    ...(raft && { raft }),
     // As processes, the time differs from one start to the next, and so would the faults of a seed.
     ...(isSimulated && failoverMs !== null && { failoverMs }),
     ...(isSimulated && { messageTypes: weighMessageTypes(capabilities) }),
@@ -121,9 +122,9 @@ export async function programSystem(
  * only a Raft has any. Those of elections count three times, because other faults rarely delay them.
  */
 function weighMessageTypes({ raft, messageTypes = [] }: Capabilities): readonly string[] {
-  if (!raft) return [];
+  if (!isRecognised(raft)) return [];
   const words =
-    raft.dialect && `${raft.dialect.voteLabel} ${raft.dialect.voteReply.kind}`.split(' ');
+    raft.dialect && `${raft.dialect.vote.kind} ${raft.dialect.grant.form.kind}`.split(' ');
   return messageTypes.flatMap((type) => (words?.includes(type) ? [type, type, type] : type));
 }
 
@@ -141,7 +142,9 @@ function makeCluster(
   // The cluster's clock never goes back, unlike the time of day.
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
-  const watch = raft && new RaftWatch(raft, nodesFolder, makeNodeFinder(nodes.length), nowNs);
+  const watch = isRecognised(raft)
+    ? new RaftWatch(raft, nodesFolder, makeNodeFinder(nodes.length), nowNs)
+    : null;
   return {
     cluster: new ProgramCluster({ ...shared, latencyMs: definition.latencyMs, watch }, runtime),
     watch,
@@ -169,19 +172,20 @@ async function probeCapabilities(
   const environment = toEnvironment(chooseSettings(definition, {}));
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const { raftFields = {} } = definition;
-  const watch = raftFields && new RaftProbe(raftFields, makeNodeFinder(nodes.length));
+  const { raftNames = {} } = definition;
+  const watch = raftNames && new RaftProbe(raftNames, makeNodeFinder(nodes.length));
   const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();
-    const { hasWritten: hasDisk } = cluster;
+    const { files } = cluster;
+    const hasDisk = files.length > 0;
     const raft = (await watch?.recognise(cluster, electionTimeoutMs)) ?? null;
     // This comes last, because some programs end when they get a message that they do not know.
     const tellsLeader = await cluster.canTellLeader();
     const transfersLeadership = tellsLeader && (await cluster.canTransferLeadership());
     const { messageTypes } = cluster;
-    return { usesLinks, hasDisk, tellsLeader, transfersLeadership, raft, messageTypes };
+    return { usesLinks, hasDisk, files, tellsLeader, transfersLeadership, raft, messageTypes };
   } finally {
     await cluster.stop();
   }
@@ -195,7 +199,7 @@ export function listProgramCapabilities(
   const evidence: Evidence[] = [];
   if (tellsLeader) evidence.push('leader');
   if (isSimulated) evidence.push('clocks');
-  if (raft) evidence.push('raft');
+  if (isRecognised(raft)) evidence.push('raft');
   return {
     abilities: new Set([
       ...(isSimulated ? SIMULATOR : PROCESSES),
@@ -205,7 +209,7 @@ export function listProgramCapabilities(
     abilitiesOnRequest: new Set([
       ...(usesLinks ? [] : LINKS),
       // Raft must cope with messages that are repeated or out of order (§5.1). Others need not.
-      ...(raft && isSimulated ? [] : (['lossy'] as const)),
+      ...(isRecognised(raft) && isSimulated ? [] : (['lossy'] as const)),
       ...(hasDisk ? [] : NEED_DISK),
     ]),
   };

@@ -61,7 +61,7 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
       [isUp, starts] = [true, starts + 1];
     },
     write: (line) => later(1, () => handle(line)),
-    ...{ hasWritten: true, kill, close: kill, pause: () => {}, resume: () => {} },
+    ...{ files: ['log'], kill, close: kill, pause: () => {}, resume: () => {} },
     ...(hasDisk && { setDiskProblem: (problem: DiskProblem) => (disk = problem) }),
   };
   return machine;

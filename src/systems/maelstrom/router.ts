@@ -27,7 +27,7 @@ export interface RouterOptions {
   readonly nodes: ReadonlyMap<string, ProgramNode>;
   /**
    * Called with each message between nodes when it is sent, whether it will arrive or not. It may
-   * return what to call when the message arrives.
+   * return what to call each time the message arrives.
    */
   readonly onSent: (message: SentMessage) => (() => void) | undefined;
   /** Called if a node sends a message to somebody who does not exist. */

@@ -53,7 +53,7 @@ export function guessCut(records: Records, { node, index }: Line<'acknowledge'>)
 /** For `log matching`, if a follower accepted entries after one that it cannot have. */
 export function diagnoseMismatch({ events }: Finding, records: Records): Diagnosis | null {
   const wrong = events.at(-1);
-  if (wrong?.ev !== 'acknowledge' || wrong.lacks === undefined) return null;
+  if (wrong?.ev !== 'acknowledge' || wrong.lacks === undefined || wrong.campaignTerm) return null;
   const { node, time, lacks } = wrong;
   const name = records.name(node);
   const held = events.length > 1 ? events[0] : undefined;

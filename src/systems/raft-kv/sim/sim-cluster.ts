@@ -135,7 +135,11 @@ export class SimCluster extends NetworkedCluster implements Cluster {
 
   async stop(): Promise<void> {
     for (const node of this.#simNodes.values()) node.kill();
-    this.#traces.close();
+    this.flushTraces();
+  }
+
+  flushTraces(): void {
+    this.#traces.flush();
   }
 
   session(i: number, options: SessionOptions): Session {

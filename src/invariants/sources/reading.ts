@@ -1,0 +1,183 @@
+import { listDecidableRules, MESSAGE_RULES } from '../rules.ts';
+import {
+  type Dialect,
+  findReigns,
+  findRest,
+  isAsking,
+  learnDialect,
+  type Sample,
+} from './dialect.ts';
+import type { NodeFinder, SentMessage } from './form.ts';
+import {
+  FIELDS,
+  type Field,
+  getEntries,
+  getLastIndex,
+  getNumber,
+  hasField,
+  MessageReader,
+  type RaftNames,
+} from './message-fields.ts';
+
+/** The messages of a new cluster, as they were sent. See `Sample`. */
+export interface RawSample {
+  readonly messages: readonly (Pick<SentMessage, 'from' | 'to'> & { readonly body: object })[];
+  readonly calmLength: number;
+  readonly findNode: NodeFinder;
+}
+
+/** How the messages of a program are read. */
+export interface Reading {
+  /** Null if they are not read at all. */
+  readonly dialect: Dialect | null;
+  /** Why some rules are not checked; null if all are, or if nothing looks like Raft. */
+  readonly obstacle: string | null;
+  /** The value of `raft` in splitbrain.yaml that turns them on; null if none was found. */
+  readonly fix: string | null;
+}
+
+const RAFT_WORD = /vote|append.?entr|prev.?log|(^|[\s._])term$/i;
+/** More missing fields have too many combinations of names to try. */
+const MAX_GUESSED_FIELDS = 2;
+const MAX_SPARE_NAMES = 12;
+
+/** Learns how to read a program. If that works only in part, it says why, and what would help. */
+export function learnReading(raw: RawSample, names: RaftNames): Reading {
+  const sample = readSample(raw, names);
+  const groups = findGroups(sample);
+  if (groups !== null) {
+    const obstacle = 'its messages belong to several Raft groups';
+    return { dialect: null, obstacle, fix: groups.path && formatNames({ group: groups.path }) };
+  }
+  const dialect = learnDialect(sample);
+  const words = sample.messages.flatMap(({ kind, values }) => [kind, ...values.keys()]);
+  const isLikeRaft = dialect !== null || words.some((word) => RAFT_WORD.test(word));
+  if (countRules(dialect) === MESSAGE_RULES || !isLikeRaft) {
+    return { dialect, obstacle: null, fix: null };
+  }
+  const missing = FIELDS.filter(
+    (field) => field !== 'matchIndex' && !sample.messages.some((one) => hasField(one, field)),
+  );
+  if (missing.length === 0 || (dialect !== null && `${missing}` === 'voteGranted')) {
+    return { dialect, obstacle: explainLimit(dialect), fix: null };
+  }
+  const obstacle = `no message has a field like ${missing.join(', ')}`;
+  return { dialect, obstacle, fix: formatNames(guessNames(raw, names, missing, dialect)) };
+}
+
+/** How many rules the messages of this dialect can decide. */
+export function countRules(dialect: Dialect | null): number {
+  if (dialect === null) return 0;
+  const { log, ack } = dialect;
+  return listDecidableRules(
+    new Set([
+      ...(['term', 'vote', 'role', 'unclear'] as const),
+      ...(ack === null ? [] : (['acknowledge'] as const)),
+      ...((log?.commitOffset ?? null) === null ? [] : (['commit'] as const)),
+    ]),
+  ).length;
+}
+
+/** With several groups, only the one with the most entries is read. */
+export function readSample(
+  { messages, calmLength, findNode }: RawSample,
+  names: RaftNames,
+): Sample {
+  const reader = new MessageReader(names);
+  const read = messages.map(({ from, to, body }) =>
+    reader.read(body).map((message) => ({ ...message, from, to })),
+  );
+  const { group } =
+    read
+      .slice(0, calmLength)
+      .flat()
+      .findLast((one) => getEntries(one).length > 0) ?? {};
+  const own = read.map((parts) =>
+    parts.filter((one) => group === undefined || one.group === group),
+  );
+  return { messages: own.flat(), calmLength: own.slice(0, calmLength).flat().length, findNode };
+}
+
+function explainLimit(dialect: Dialect | null): string {
+  if (dialect === null) {
+    return 'its messages show no election with the requests and replies of Figure 2, followed by entries';
+  }
+  if (dialect.log === null) {
+    return 'lastLogIndex, lastLogTerm, prevLogIndex and the number of entries do not add up after a lost leader';
+  }
+  return dialect.ack === null
+    ? 'replies to AppendEntries have neither the id of the request nor the index of the last entry'
+    : 'leaderCommit does not reach the last entry while all nodes have it';
+}
+
+/**
+ * While nothing happens, one Raft sends one heartbeat again and again. Several groups send several.
+ *
+ * @returns the property that distinguishes them, if there is one; null for one group
+ */
+function findGroups(sample: Sample): { readonly path: string | null } | null {
+  const [first] = findReigns(sample.messages);
+  const rest = findRest(sample).filter((one) => hasField(one, 'leaderCommit') && !one.isYes);
+  const beats = rest.filter(
+    (one) => hasField(one, 'prevLogIndex') || one.kind === first?.appends[0]?.kind,
+  );
+  const describe = (one: SentMessage) =>
+    `${one.from} ${getNumber(one, 'term')} ${getLastIndex(one)}`;
+  const count = (some: readonly SentMessage[]) => new Set(some.map(describe)).size;
+  const last = beats.slice(Math.floor(beats.length / 2));
+  if (count(last) < 2) return null;
+  const votes = sample.messages.filter(isAsking);
+  const fieldPaths = last.flatMap(({ paths }) => Object.values(paths));
+  const path = [...new Set(last.flatMap(({ values }) => [...values.keys()]))].find((one) => {
+    const get = (message: SentMessage) => message.values.get(one) ?? 0;
+    const classes = [...new Set(last.map(get))].map((value) =>
+      last.filter((m) => get(m) === value),
+    );
+    return (
+      !fieldPaths.includes(one) &&
+      classes.every((members) => members.length > 1 && count(members) === 1) &&
+      new Set(votes.map(get)).size > 1 &&
+      !last.every((message) => sample.findNode(String(get(message))) === message.from)
+    );
+  });
+  if (path !== undefined) return { path: path.split('.').slice(-2).join('.') };
+  // Some heartbeats name entry 0, whatever the log has.
+  const isOneLeader = new Set(last.map(({ from }) => from)).size === 1;
+  return isOneLeader && count(last.filter((one) => getLastIndex(one) > 0)) < 2
+    ? null
+    : { path: null };
+}
+
+/** Tries the other properties of the messages as the missing fields, and returns the best. */
+function guessNames(
+  raw: RawSample,
+  names: RaftNames,
+  missing: readonly Field[],
+  dialect: Dialect | null,
+): RaftNames {
+  const { messages } = readSample(raw, names);
+  const known = new Set(messages.flatMap(({ paths }) => Object.values(paths)));
+  const spare = [...new Set(messages.flatMap(({ values }) => [...values.keys()]))]
+    .filter((path) => !known.has(path))
+    .map((path) => path.split('.').at(-1) ?? path);
+  const placeholders = Object.fromEntries(missing.map((field) => [field, 'ITS_NAME']));
+  if (missing.length > MAX_GUESSED_FIELDS) return placeholders;
+  const guesses = missing.reduce<RaftNames[]>(
+    (all, field) =>
+      all.flatMap((some) =>
+        spare.slice(0, MAX_SPARE_NAMES).map((name) => ({ ...some, [field]: name })),
+      ),
+    [{}],
+  );
+  const counts = guesses.map((guess) =>
+    countRules(learnDialect(readSample(raw, { ...names, ...guess }))),
+  );
+  const best = Math.max(...counts);
+  return (best > countRules(dialect) && guesses[counts.indexOf(best)]) || placeholders;
+}
+
+function formatNames(names: RaftNames): string {
+  return `{ ${Object.entries(names)
+    .map(([field, name]) => `${field}: ${name}`)
+    .join(', ')} }`;
+}

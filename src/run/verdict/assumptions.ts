@@ -1,0 +1,46 @@
+import { nodeName } from '../../base/network.ts';
+import { formatSeconds } from '../../base/time.ts';
+import type { RepeatedRequest } from '../../contract/system.ts';
+import type { RunConfig } from '../plan/config.ts';
+import type { RunFacts } from './judge.ts';
+import { takesDown } from './restarts.ts';
+
+const MAX_FILES = 3;
+
+/** What a violation rests on, if a correct store may differ in it. Each is a sentence. */
+export function listAssumptions(
+  { check, invariants, faults }: Pick<RunFacts, 'check' | 'invariants' | 'faults'>,
+  { system }: RunConfig,
+  repeated: readonly RepeatedRequest[],
+): readonly string[] {
+  const [counterexample] = check?.counterexamples ?? [];
+  const [broken] = invariants?.rules === undefined ? [] : invariants.findings;
+  const atNs = broken?.atNs ?? counterexample?.atNs;
+  if (atNs === undefined && broken === undefined) return [];
+  const isBefore = (timeNs: number | null) => timeNs !== null && timeNs <= (atNs ?? timeNs);
+  const assumptions: string[] = [];
+  if (broken !== undefined && counterexample === undefined) {
+    const off =
+      invariants?.rules?.logs === undefined
+        ? "add 'raft: off' to splitbrain.yaml"
+        : 'remove raftEvent from the client';
+    assumptions.push(
+      `No client noticed it. The rule assumes the Raft of Figure 2: one group, with all nodes as fixed voters. If yours differs, ${off}.`,
+    );
+  }
+  const keys = [counterexample?.key, counterexample?.key?.replace(/^[a-z]+/, '')];
+  const repeat = repeated.findLast((one) => keys.includes(one.key) && isBefore(one.atNs));
+  if (repeat !== undefined) {
+    const [from, to] = [repeat.from, repeat.to].map((node) => nodeName(node, system.nodeNames));
+    assumptions.push(
+      `A request must take effect once, even if it arrives twice. At ${formatSeconds(repeat.atNs, 3)}, 'lossy' delivered this message about key ${keys[0]} from ${from} to ${to} again: ${repeat.text}`,
+    );
+  }
+  const files = system.durableFiles?.slice(0, MAX_FILES).join(', ');
+  if (files && faults.some((fault) => takesDown(fault) && isBefore(fault.startNs))) {
+    assumptions.push(
+      `The nodes must survive crashes, because they wrote ${files} to their disks. If they keep their data only in memory, choose other faults: --faults partition`,
+    );
+  }
+  return assumptions;
+}
