@@ -68,6 +68,9 @@ type DoubtFinding =
       readonly okReads: number;
       readonly okWrites: number;
       readonly needed: number;
+      /** Only for the warm-up: how long it waited for them, and its most frequent error. */
+      readonly waitedNs?: number;
+      readonly error?: string | undefined;
     }
   | TimeoutsFinding
   | {
