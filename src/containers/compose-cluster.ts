@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from 'node:path';
-import type { Session, SessionOptions } from '../../workloads/workload.ts';
+import type { SessionOptions } from '../../workloads/workload.ts';
 import type { Clock } from '../base/clock.ts';
 import { HarnessError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
@@ -11,6 +11,7 @@ import type {
   ClientTraffic,
   Cluster,
   ClusterConfig,
+  ClusterSession,
   Link,
   NodeId,
   Observation,
@@ -126,7 +127,7 @@ export class ComposeCluster implements Cluster {
     }
   }
 
-  session(i: number, options: SessionOptions): Session {
+  session(i: number, options: SessionOptions): ClusterSession {
     const { layout, clients, offered } = this.#parts;
     const running = this.#requireRunning();
     const host = clientHostOf(i);

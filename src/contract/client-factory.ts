@@ -1,5 +1,5 @@
-import type { Session, SessionOptions } from '../../workloads/workload.ts';
-import type { NodeId, NodeStatus, Order, OrderReply } from './system.ts';
+import type { SessionOptions } from '../../workloads/workload.ts';
+import type { ClusterSession, NodeId, NodeStatus, Order, OrderReply } from './system.ts';
 
 /** How to reach a node from this machine. */
 export interface NodeAddress {
@@ -57,7 +57,7 @@ export interface ClientFactory {
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
-  ): Session;
+  ): ClusterSession;
   /**
    * Whether this node leads. Null if it does not answer in time; undefined if the store never
    * reports it.

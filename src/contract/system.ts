@@ -331,6 +331,15 @@ export interface System {
   checkTraces?(nodesFolder: string, context: TraceContext): TraceCheck;
 }
 
+/** A session with a running store. */
+export interface ClusterSession extends Session {
+  /**
+   * Opens its connection ahead of the first operation, if that takes time. It never rejects: after
+   * a failure, the first operation tries again.
+   */
+  connect?(): Promise<void>;
+}
+
 /** A cluster whose nodes keep their traces in memory. */
 export interface ClusterInMemory {
   readonly cluster: Cluster;
@@ -369,7 +378,7 @@ export interface Cluster {
   /** Stops everything and leaves nothing behind. May be called at any time, and twice. */
   stop(): Promise<void>;
   /** A new session of client `i` (from 0), which runs on `clientHostOf(i)`. */
-  session(i: number, options: SessionOptions): Session;
+  session(i: number, options: SessionOptions): ClusterSession;
   /** Kills the node's process. Its writes survive, even those that were not synced. */
   crash(node: NodeId): Promise<void>;
   /**

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { Session, SessionOptions } from '../../workloads/workload.ts';
+import type { SessionOptions } from '../../workloads/workload.ts';
 import type { Clock } from '../base/clock.ts';
 import { HarnessError, UsageError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
@@ -13,6 +13,7 @@ import type {
   ClientTraffic,
   Cluster,
   ClusterConfig,
+  ClusterSession,
   Link,
   NodeId,
   Observation,
@@ -92,7 +93,7 @@ export class KubernetesCluster implements Cluster {
     await this.#stopping;
   }
 
-  session(i: number, options: SessionOptions): Session {
+  session(i: number, options: SessionOptions): ClusterSession {
     const host = clientHostOf(i);
     const addresses = this.nodes.map((node) => this.#getAddress(host, node));
     return this.#clients.session(addresses, options, (node) => this.#offered.add(host, node));

@@ -15,12 +15,17 @@ import type { Recorder } from './clients/recorder.ts';
 import { Steering } from './clients/steering.ts';
 import { watchMachine } from './machine-watch.ts';
 import type { RunConfig } from './plan/config.ts';
-import { type PhasePlan, planPhases } from './plan/phases.ts';
+import { findWarmUpMs, needsReads, type PhasePlan, phasesOf, planPhases } from './plan/phases.ts';
+import type { RunObservation } from './records/records.ts';
 import type { PhaseName } from './records/results.ts';
 import { Stop } from './stop.ts';
 import { countMessages } from './verdict/propagation.ts';
 import { rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
+
+/** The warm-up may last this much longer than planned, or so many timeouts of an operation. */
+const MAX_DELAY_MS = 30_000;
+const MAX_DELAY_TIMEOUTS = 15;
 
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
@@ -36,6 +41,7 @@ const USUAL_TIMEOUT_MS = 2000;
 export interface Progress {
   readonly phase: string;
   readonly elapsedMs: number;
+  /** The duration of the run, plus the time by which its warm-up is longer than planned. */
   readonly totalMs: number;
   readonly ok: number;
   readonly fail: number;
@@ -55,12 +61,13 @@ export class PhaseRunner {
   readonly #steering: Steering;
   readonly #cluster: Cluster;
   readonly #recorder: Recorder;
-  readonly #startNs: number;
   readonly #plan: PhasePlan;
   readonly #clients: readonly Client[];
   readonly #context: ClientContext;
-  readonly #watch: Watch;
   readonly #inForce = new Map<string, string>();
+  #startNs = 0;
+  /** By how much the warm-up is longer than planned. */
+  #delayMs = 0;
   #phase: PhaseName | null = null;
   #isComplete = false;
   readonly #onProgress: (progress: Progress) => void;
@@ -70,7 +77,6 @@ export class PhaseRunner {
     scenario: Scenario,
     cluster: Cluster,
     recorder: Recorder,
-    startNs: number,
     onProgress: (progress: Progress) => void,
     workload: Workload,
   ) {
@@ -78,15 +84,14 @@ export class PhaseRunner {
     this.#scenario = scenario;
     this.#cluster = cluster;
     this.#recorder = recorder;
-    this.#startNs = startNs;
     this.#onProgress = onProgress;
     this.#plan = planPhases(config.durationMs);
     const { concurrency, operationTimeoutMs, rate, keys } = config;
     const random = new Random(config.seed).fork('workload');
     const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
     const generator = workload.generator(random.fork('generator'), { keys, rate, nowNs });
-    const ordersEndNs = startNs + (this.#plan.warmUpMs + this.#plan.faultsMs) * NS_PER_MS;
-    const steering = new Steering({ clock: cluster.clock, concurrency, rate, ordersEndNs });
+    const getOrdersEndNs = () => this.#getEndsNs().faults;
+    const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });
     this.#steering = steering;
     const shared = {
       cluster,
@@ -102,15 +107,26 @@ export class PhaseRunner {
       { length: concurrency },
       (_, i) => new Client(this.#context, i, random.fork(`worker ${i}`)),
     );
-    this.#watch = new Watch(cluster, startNs, (seen) => recorder.observe(seen), getTraits(config));
   }
 
   get isComplete(): boolean {
     return this.#isComplete;
   }
 
+  /** Waits until each client has connected, or has failed to. */
+  async connect(stop: StopSignal): Promise<void> {
+    const connecting = this.#clients.flatMap((client) => client.connect() ?? []);
+    if (connecting.length === 0) return;
+    const done = new Stop(stop);
+    void Promise.allSettled(connecting).then(() => done.set());
+    await sleepUntil(this.#cluster.clock, Infinity, done);
+  }
+
   /** Runs all phases. A stop ends them early. */
-  async run(stop: StopSignal): Promise<void> {
+  async run(startNs: number, stop: StopSignal): Promise<void> {
+    this.#startNs = startNs;
+    const record = (seen: RunObservation) => this.#recorder.observe(seen);
+    const watch = new Watch(this.#cluster, startNs, record, getTraits(this.#config));
     const ended = new Stop();
     // The first failure stops everything else, because the cluster may be gone.
     const anyStop = new Stop(stop);
@@ -124,7 +140,7 @@ export class PhaseRunner {
       broken = error;
       anyStop.set();
     });
-    const watching = this.#watch.run(ended, () => this.#report()).catch(failed);
+    const watching = watch.run(ended, () => this.#report(watch)).catch(failed);
     const working = this.#phases(anyStop)
       .catch(failed)
       .finally(() => ended.set());
@@ -134,17 +150,16 @@ export class PhaseRunner {
   }
 
   async #phases(stop: Stop): Promise<void> {
-    const { warmUpMs, faultsMs, healedMs } = this.#plan;
-    const faultsNs = this.#startNs + warmUpMs * NS_PER_MS;
-    const healedNs = faultsNs + faultsMs * NS_PER_MS;
-    const finalNs = healedNs + healedMs * NS_PER_MS;
     this.#begin('warm-up');
-    const working = this.#clients.map((client) => client.work(finalNs, stop));
+    const working = this.#clients.map((client) =>
+      client.work(() => this.#getEndsNs().healed, stop),
+    );
     let clients = Promise.all(working);
     // Errors of the clients are thrown where `clients` is awaited, so they must end what comes
     // before.
     clients.catch(() => stop.set());
-    await sleepUntil(this.#cluster.clock, faultsNs, stop);
+    await this.#warmUp(stop);
+    const { warmUp: faultsNs, faults: healedNs, healed: finalNs } = this.#getEndsNs();
     if (!stop.stopped) this.#begin('faults');
     await this.#faults(faultsNs, healedNs, stop);
     await sleepUntil(this.#cluster.clock, healedNs, stop);
@@ -158,10 +173,10 @@ export class PhaseRunner {
     // So can a long timeout of an operation that began during a fault.
     const stuckMs = Math.max(0, this.#config.operationTimeoutMs - USUAL_TIMEOUT_MS);
     const lateNs = this.#cluster.clock.nowNs() - healedNs + stuckMs * NS_PER_MS;
-    if (lateNs > HEALING_SHARE * healedMs * NS_PER_MS) {
+    if (lateNs > HEALING_SHARE * this.#plan.healedMs * NS_PER_MS) {
       const goOn = async (client: Client, i: number) => {
         await working[i];
-        await client.work(finalNs + lateNs, stop);
+        await client.work(() => finalNs + lateNs, stop);
       };
       clients = Promise.all(this.#clients.map(goOn));
     }
@@ -171,6 +186,28 @@ export class PhaseRunner {
     this.#begin('final');
     await this.#finish(stop);
     if (lookBack !== null) this.#recorder.observe({ type: 'machine', ...lookBack() });
+  }
+
+  /** Waits for the planned time, and then until the verdict has enough operations. */
+  async #warmUp(stop: StopSignal): Promise<void> {
+    const { reads } = this.#context.workload;
+    const hasReads = needsReads(reads, this.#config);
+    const { warmUpMs } = this.#plan;
+    const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
+    for (;;) {
+      await sleepUntil(this.#cluster.clock, this.#getEndsNs().warmUp, stop);
+      const [phase] = phasesOf(this.#recorder.events, reads, hasReads, 0);
+      if (stop.stopped || phase?.enoughNs !== undefined || this.#delayMs >= limitMs) return;
+      this.#delayMs = findWarmUpMs(this.#plan, warmUpMs + this.#delayMs + 1) - warmUpMs;
+    }
+  }
+
+  /** When the phases end on the cluster's clock, as far as that is known. */
+  #getEndsNs(): Readonly<Record<'warmUp' | 'faults' | 'healed', number>> {
+    const { warmUpMs, faultsMs, healedMs } = this.#plan;
+    const warmUp = this.#startNs + (warmUpMs + this.#delayMs) * NS_PER_MS;
+    const faults = warmUp + faultsMs * NS_PER_MS;
+    return { warmUp, faults, healed: faults + healedMs * NS_PER_MS };
   }
 
   #begin(phase: PhaseName): void {
@@ -228,14 +265,14 @@ export class PhaseRunner {
     if (count !== null) this.#recorder.observe({ type: 'messages', count });
   }
 
-  #report(): void {
+  #report(watch: Watch): void {
     const { evidence, nodeNames } = this.#config.system;
     this.#onProgress({
       phase: this.#phase ?? '',
       elapsedMs: (this.#cluster.clock.nowNs() - this.#startNs) / NS_PER_MS,
-      totalMs: this.#config.durationMs,
+      totalMs: this.#config.durationMs + this.#delayMs,
       ...this.#recorder.counts,
-      leader: evidence.includes('leader') ? (this.#watch.leader?.node ?? null) : undefined,
+      leader: evidence.includes('leader') ? (watch.leader?.node ?? null) : undefined,
       ...(nodeNames === undefined ? {} : { nodeNames }),
       faults: [...this.#inForce.values()],
     });

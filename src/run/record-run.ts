@@ -101,13 +101,14 @@ export async function recordRun(
   });
   try {
     await cluster.start();
+    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, workload);
+    await phases.connect(stop);
     startNs = cluster.clock.nowNs();
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
     recorder.observe({ type: 'start', traceNs });
-    phases = new PhaseRunner(config, scenario, cluster, recorder, startNs, onProgress, workload);
-    await phases.run(stop);
+    await phases.run(startNs, stop);
   } catch (error) {
     if (error instanceof RestartError) {
       recorder.observe({ type: 'failed restart', node: error.node, message: error.message });

@@ -20,7 +20,7 @@ it('sends final reads to any node, even if the scenario chose one for its last o
   });
   Object.assign(cluster, { session });
   const workload = workloadByName('register');
-  const steering = new Steering({ clock, concurrency: 1, rate: 1, ordersEndNs: 5e9 });
+  const steering = new Steering({ clock, concurrency: 1, rate: 1, getOrdersEndNs: () => 5e9 });
   steering.steer({ nodes: [2] });
   const context = {
     ...{ cluster, workload, steering, concurrency: 1, operationTimeoutMs: 100 },
@@ -33,7 +33,7 @@ it('sends final reads to any node, even if the scenario chose one for its last o
   };
   const client = new Client(context, 0, new Random(1));
   const stop = { stopped: false };
-  await client.work(5e9, stop);
+  await client.work(() => 5e9, stop);
   expect(new Set(usedNodes)).toEqual(new Set([2]));
   await clock.sleep(5000);
   await client.doUntilOk({ f: 'read', key: 'x', value: null }, 20e9, stop);

@@ -11,7 +11,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import { listNodesWithClients, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { Cluster, ClusterSession, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
@@ -48,6 +48,8 @@ export class Client {
   #steeredTo: NodeId | null = null;
   #process: number;
   #session: Session;
+  /** The session below what the workload adds. */
+  #store: ClusterSession | undefined;
 
   constructor(context: ClientContext, index: number, random: Random) {
     const nodes = listNodesWithClients(context, context.cluster.nodes);
@@ -64,16 +66,21 @@ export class Client {
     return this.#pinnedTo !== null;
   }
 
+  /** Opens the connection for the first operation. Undefined if the session has none to open. */
+  connect(): Promise<void> | undefined {
+    return this.#store?.connect?.();
+  }
+
   /** Continues as a new process that uses only this node. */
   pinTo(node: NodeId): void {
     this.#pinnedTo = node;
     this.#beginProcess();
   }
 
-  /** Does one operation after another until `untilNs` on the cluster's clock. */
-  async work(untilNs: number, stop: StopSignal): Promise<void> {
+  /** Does one operation after another until a time on the cluster's clock, which may move. */
+  async work(getEndNs: () => number, stop: StopSignal): Promise<void> {
     const { generator, steering } = this.#context;
-    while (await steering.waitForNext(this.#random, untilNs, stop)) {
+    while (await steering.waitForNext(this.#random, getEndNs(), stop)) {
       if (!this.#obey()) continue;
       await this.#do(generator.next(this.#process, steering.workOf(this.#index)));
     }
@@ -149,6 +156,7 @@ export class Client {
       timeoutMs: operationTimeoutMs,
       random: this.#random.fork(`process ${this.#process}`),
     });
+    this.#store = store;
     return workload.client?.(store, this.#process) ?? store;
   }
 }

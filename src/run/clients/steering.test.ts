@@ -9,7 +9,12 @@ const END_S = 3;
 /** How many operations the clients do in each second, if the scenario changes their rate for the second one. */
 async function countWith(rate: number, endS = 2, ordersEndNs = Infinity): Promise<number[]> {
   const clock = new Timeline();
-  const steering = new Steering({ clock, concurrency: CLIENTS, rate: 200, ordersEndNs });
+  const steering = new Steering({
+    clock,
+    concurrency: CLIENTS,
+    rate: 200,
+    getOrdersEndNs: () => ordersEndNs,
+  });
   const counts = Array.from({ length: END_S }, () => 0);
   const stop = { stopped: false };
   const work = async (_: unknown, i: number) => {
@@ -48,7 +53,7 @@ test.each([
 
 test('some clients only write, and others only read, until the fault phase ends', async () => {
   const clock = new Timeline();
-  const steering = new Steering({ clock, concurrency: 5, rate: 200, ordersEndNs: 1e9 });
+  const steering = new Steering({ clock, concurrency: 5, rate: 200, getOrdersEndNs: () => 1e9 });
   const works = () => [0, 1, 2, 3, 4].map((client) => steering.workOf(client));
   const all = <T>(work: T): readonly T[] => [work, work, work, work, work];
   expect(works()).toEqual(all(undefined));

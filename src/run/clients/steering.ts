@@ -11,7 +11,7 @@ export interface SteeringOptions {
   /**
    * The end of the fault phase. The scenario's orders end with it, even if a round is not over yet.
    */
-  readonly ordersEndNs: number;
+  readonly getOrdersEndNs: () => number;
 }
 
 /** What the scenario wants the clients to do. Each client checks this before its next operation. */
@@ -47,8 +47,8 @@ export class Steering {
   }
 
   get #orders(): ClientOrders {
-    const { clock, ordersEndNs } = this.#options;
-    return clock.nowNs() < ordersEndNs ? this.#lastOrders : {};
+    const { clock, getOrdersEndNs } = this.#options;
+    return clock.nowNs() < getOrdersEndNs() ? this.#lastOrders : {};
   }
 
   /** The mean pause between two operations of one client. Infinite if the clients must stop. */

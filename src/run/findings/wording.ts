@@ -57,9 +57,12 @@ export function describeFinding(finding: Finding): string {
     case 'check inconclusive':
       return `the check was inconclusive: ${finding.exhausted}`;
     case 'weak phase': {
-      const { phase, okReads, okWrites, needed } = finding;
+      const { phase, okReads, okWrites, needed, waitedNs, error } = finding;
       const counts = `${plural(okReads, 'read')} and ${plural(okWrites, 'write')}`;
-      return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each`;
+      const wait =
+        waitedNs === undefined ? '' : `, and the run waited ${formatSeconds(waitedNs, 0)} for them`;
+      const why = error === undefined ? '' : `; the most frequent error was '${error}'`;
+      return `only ${counts} succeeded in phase '${phase}'; a verdict needs ${needed} of each${wait}${why}`;
     }
     case 'mostly timed out': {
       const { timeout, timedOut, operations, phase } = finding;

@@ -2,13 +2,20 @@ import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
+import type { RunConfig } from './config.ts';
 
 /** How a run's duration is divided, in ms. */
 export interface PhasePlan {
+  /** At least. A longer warm-up delays the other phases, and does not shorten them. */
   readonly warmUpMs: number;
   readonly faultsMs: number;
   readonly healedMs: number;
 }
+
+/** A phase with fewer ok reads or ok writes proves nothing. */
+export const MIN_OK = 5;
+/** A warm-up that needs more than its planned time ends at a multiple of this. */
+const WARM_UP_STEP_MS = 500;
 
 /** A shorter run has no time for two faults aimed at the leader. */
 export const MIN_DURATION_MS = 10_000;
@@ -41,6 +48,26 @@ export function shortestDurationMs(faultsMs: number): number {
   return durationMs;
 }
 
+/** When a warm-up ends that has enough operations after this time, unless it reaches its limit. */
+export function findWarmUpMs({ warmUpMs }: PhasePlan, enoughMs: number): number {
+  return enoughMs <= warmUpMs ? warmUpMs : Math.ceil(enoughMs / WARM_UP_STEP_MS) * WARM_UP_STEP_MS;
+}
+
+/** Whether the workload of a run has reads, so that each phase needs some. */
+export function needsReads(
+  reads: readonly string[],
+  { consistency }: Pick<RunConfig, 'consistency'>,
+): boolean {
+  return reads.length > 0 || consistency !== undefined;
+}
+
+export function hasEnoughOperations(
+  { okReads, okWrites }: PhaseRecord,
+  hasReads: boolean,
+): boolean {
+  return okWrites >= MIN_OK && (okReads >= MIN_OK || !hasReads);
+}
+
 /**
  * The phases of a run, read from the notes in its history, and what clients achieved in each.
  *
@@ -50,6 +77,7 @@ export function shortestDurationMs(faultsMs: number): number {
 export function phasesOf(
   history: readonly HistoryEvent[],
   reads: readonly string[],
+  hasReads: boolean,
   endNs: number,
 ): readonly PhaseRecord[] {
   const phases: { -readonly [K in keyof PhaseRecord]: PhaseRecord[K] }[] = [];
@@ -62,6 +90,7 @@ export function phasesOf(
     } else if (current !== undefined && process !== 'nemesis' && type !== 'invoke') {
       const isRead = f === TXN ? onlyReads(value) : reads.includes(f);
       current[type === 'ok' ? (isRead ? 'okReads' : 'okWrites') : type] += 1;
+      if (hasEnoughOperations(current, hasReads)) current.enoughNs ??= atNs;
     }
   }
   return phases;

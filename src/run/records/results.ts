@@ -51,6 +51,8 @@ export interface PhaseRecord {
   readonly okWrites: number;
   readonly fail: number;
   readonly info: number;
+  /** When the phase had enough successful operations for a verdict. Missing if it never had. */
+  readonly enoughNs?: number;
 }
 
 /** How a run ended, and how much of it was recorded. */

@@ -20,13 +20,25 @@ const SCENARIO: WholeScenario = {
 const listTimes = ({ steps }: WholeScenario) => steps.map(({ atMs }) => atMs);
 
 test('a run is cut after its failure, and each step keeps its moment', () => {
-  const [short, long] = untilFailure(SCENARIO, 15_000);
+  const [short, long] = untilFailure(SCENARIO, 15_000, 100);
   // The warm-up of 19 s takes 1.9 s.
   expect(short?.run.durationMs).toBe(19_000);
   expect(short && listTimes(short)).toEqual([3100, 4100, 10_100, 12_600]);
   expect(long && listTimes(long)).toEqual([0, 1000, 7000, 9500]);
-  expect(short && untilFailure(short, 15_000)).toEqual([]);
+  expect(short && untilFailure(short, 15_000, 100)).toEqual([]);
 });
+
+test.each([
+  ['only the shorter run', 3200, [1500, 2500, 8500, 11_000]],
+  ['both runs', 7200, [0, 1000, 7000, 9500]],
+])(
+  'each step also keeps its moment if the warm-up waits for operations in %s',
+  (_, enoughMs, times) => {
+    const [short] = untilFailure(SCENARIO, 15_000, enoughMs);
+    expect(short?.run.durationMs).toBeLessThan(19_000);
+    expect(short && listTimes(short)).toEqual(times);
+  },
+);
 
 test('the last moments keep the rate, and the rest of a fault that was in force', () => {
   const last = lastMoments(SCENARIO, 15_000, 2000);

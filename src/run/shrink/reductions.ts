@@ -1,7 +1,7 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { RunNeeds, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
-import { MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
+import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
 import { type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { failsLike } from '../verdict/evidence.ts';
@@ -44,34 +44,47 @@ export function planReduced(scenario: WholeScenario, { system, config }: Planned
   return planRun({ seed: scenario.run.seed, system, scenario, stopOnViolation });
 }
 
-/** When a run failed, in ms since its start. Null if only the whole run shows the failure. */
-export function findFailureMs({ invariants, check }: VerdictFile): number | null {
+/**
+ * When a run failed, in ms since its start, as if its warm-up had lasted as long as planned. Null if
+ * only the whole run shows the failure.
+ */
+export function findFailureMs({ invariants, check, phases, ending }: VerdictFile): number | null {
   const [answeredNs, brokenNs] = [check?.counterexamples[0]?.atNs, invariants?.findings[0]?.atNs];
   // For an observed Raft the broken rule is the failure, even if it was seen later.
   const times =
     invariants?.rules && typeof brokenNs === 'number' ? [brokenNs] : [answeredNs, brokenNs];
   const known = times.filter((atNs) => typeof atNs === 'number');
-  return known.length === 0 ? null : Math.ceil(Math.min(...known) / NS_PER_MS);
+  if (known.length === 0) return null;
+  const failedMs = Math.min(...known) / NS_PER_MS;
+  const { warmUpMs } = planPhases(ending.ofNs / NS_PER_MS);
+  const delayMs = Math.min(failedMs, (phases[0]?.endNs ?? 0) / NS_PER_MS) - warmUpMs;
+  return Math.ceil(failedMs - Math.max(0, delayMs));
 }
 
 /**
  * Without the steps that begin after the failure, and as short as that allows. They cannot have
  * caused it, and in the simulator everything before it stays the same.
+ *
+ * @param enoughMs when the warm-up had enough operations
  */
-export function untilFailure(scenario: WholeScenario, failedMs: number): readonly WholeScenario[] {
-  const { warmUpMs } = planPhases(scenario.run.durationMs);
-  const steps = scenario.steps.filter(({ atMs = 0 }) => atMs <= Math.max(0, failedMs - warmUpMs));
+export function untilFailure(
+  scenario: WholeScenario,
+  failedMs: number,
+  enoughMs: number,
+): readonly WholeScenario[] {
+  const plan = planPhases(scenario.run.durationMs);
+  const toMs = failedMs - plan.warmUpMs;
+  const steps = scenario.steps.filter(({ atMs = 0 }) => atMs <= Math.max(0, toMs));
   const cut = steps.length < scenario.steps.length ? [{ ...scenario, steps }] : [];
-  const endsMs = steps.map((step) => warmUpMs + findEndMs(step));
-  const endsInTime = (length: number) => {
-    const phases = planPhases(length);
-    return phases.warmUpMs + phases.faultsMs > Math.max(failedMs, ...endsMs);
-  };
+  // A shorter run may have a shorter warm-up, but each step must keep its moment.
+  const findLaterMs = (length: number) =>
+    findWarmUpMs(plan, enoughMs) - findWarmUpMs(planPhases(length), enoughMs);
+  const endMs = Math.max(toMs, ...steps.map(findEndMs));
+  const endsInTime = (length: number) => planPhases(length).faultsMs > endMs + findLaterMs(length);
   let durationMs = MIN_DURATION_MS;
   while (!endsInTime(durationMs) && durationMs < scenario.run.durationMs) durationMs += 1000;
   if (!isTimed(scenario) || durationMs >= scenario.run.durationMs) return cut;
-  // A shorter run has a shorter warm-up, but each step must keep its moment.
-  const laterMs = warmUpMs - planPhases(durationMs).warmUpMs;
+  const laterMs = findLaterMs(durationMs);
   const moved = steps.map((step) => ({ ...step, atMs: (step.atMs ?? 0) + laterMs }));
   return [withRun({ ...scenario, steps: moved }, { durationMs }), ...cut];
 }

@@ -11,7 +11,7 @@ import { canReplace } from './reductions.ts';
 export interface Repeater {
   /** Whether the same plan always gives the same run. */
   readonly isExact: boolean;
-  /** @param untilMs the time of the run at which it may end early */
+  /** @param untilMs the time at which it may end early, as for `simulate` */
   run(plan: PlannedRun, stop: StopSignal, untilMs: number): Promise<VerdictFile>;
 }
 

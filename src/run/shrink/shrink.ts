@@ -1,4 +1,5 @@
 import { UsageError } from '../../base/errors.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { planPhases } from '../plan/phases.ts';
@@ -91,7 +92,9 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
 
   function cut(failure: FailedRun): readonly WholeScenario[] {
     const failedMs = findMomentMs(failure);
-    return failedMs === null ? [] : untilFailure(failure.scenario, failedMs);
+    if (failedMs === null) return [];
+    const enoughMs = (failure.verdict.phases[0]?.enoughNs ?? 0) / NS_PER_MS;
+    return untilFailure(failure.scenario, failedMs, enoughMs);
   }
 
   async function findShortRun(failure: FailedRun): Promise<FailedRun | null> {

@@ -12,7 +12,8 @@ import { conclude } from '../verdict/conclude.ts';
  * Like `executeRun`, but keeps all records in memory. This is faster, but leaves only the verdict.
  * To get a folder and a report, run the same plan with `executeRun`.
  *
- * @param untilMs ends the run early, at this time since its start
+ * @param untilMs ends the run early, at this time since its start. It does not include the time by
+ *   which the warm-up is longer than planned
  * @throws UsageError if the system does not run in the simulator
  */
 export async function simulate(
@@ -27,8 +28,8 @@ export async function simulate(
   const options = { ...clusterOptionsOf(config, scenario), runId };
   const { cluster, checkTraces } = system.makeClusterInMemory(options);
   const end = new Stop(stop);
-  const onProgress = ({ elapsedMs }: Progress) => {
-    if (elapsedMs >= untilMs) end.set();
+  const onProgress = ({ elapsedMs, totalMs }: Progress) => {
+    if (elapsedMs >= untilMs + totalMs - config.durationMs) end.set();
   };
   const orders = { system, config, scenario, stop: end, onProgress };
   const {

@@ -13,7 +13,7 @@ import { ACKNOWLEDGED_ALONE, adviceFor, adviceOnOrder } from '../findings/advice
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { wasIdleEnough } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
-import { phasesOf } from '../plan/phases.ts';
+import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import type {
   ClueLine,
@@ -33,6 +33,7 @@ import { measurePropagation } from './propagation.ts';
 import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
 import { findCalmEndNs } from './rule-watch.ts';
 import { endlessOutage, serviceProblems } from './service.ts';
+import { endlessOutage, findCommonestError, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import {
   acknowledgedAlone,
@@ -66,7 +67,8 @@ export function conclude(records: RunRecords): VerdictFile {
   const rounds = countRounds(ofType(observations, 'round'));
   const workload = describeWorkload(config.workload, run.operations?.read);
   const { reads, impossibleErrors } = workload;
-  const phases = phasesOf(history, reads, ending.atNs);
+  const hasReads = needsReads(reads, config);
+  const phases = phasesOf(history, reads, hasReads, ending.atNs);
   const leaders = ofType(observations, 'leader').map(({ type, ...leader }) => leader);
   const convergence = ofType(observations, 'convergence').at(-1) ?? null;
   const end = ofType(observations, 'end').at(-1);
@@ -124,6 +126,7 @@ export function conclude(records: RunRecords): VerdictFile {
           unreadKeys,
           convergence: config.system.evidence.includes('state') ? convergence : null,
           roles,
+          warmUpMs: planPhases(config.durationMs).warmUpMs,
           electionTimeoutMs: config.electionTimeoutMs,
           nodeNames: config.system.nodeNames,
         })
@@ -142,7 +145,8 @@ export function conclude(records: RunRecords): VerdictFile {
     failure: end?.failure ?? refusal,
     ending,
     phases,
-    hasReads: reads.length > 0 || config.consistency !== undefined,
+    hasReads,
+    warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
     rounds,
     faults,
     kinds: config.faults,

@@ -15,6 +15,7 @@ import {
   type WrongAnswer,
 } from '../findings/finding.ts';
 import { describeFinding, joinSentence } from '../findings/wording.ts';
+import { hasEnoughOperations, MIN_OK } from '../plan/phases.ts';
 import type {
   Ending,
   InvariantsRecord,
@@ -25,9 +26,6 @@ import type {
 } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 import { takesDown } from './restarts.ts';
-
-/** A phase with fewer ok reads or ok writes proves nothing. */
-const MIN_OK = 5;
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
@@ -56,6 +54,8 @@ export interface RunFacts {
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
   readonly hasReads: boolean;
+  /** The most frequent error of the operations in the warm-up. */
+  readonly warmUpError?: string | undefined;
   /** The rounds of the scenario. */
   readonly rounds: VerdictFile['rounds'];
   readonly faults: readonly FaultRecord[];
@@ -210,11 +210,11 @@ function findDoubts(facts: RunFacts, effects: Effects): Finding[] {
   else if (check.verdict === 'inconclusive') {
     doubts.push({ kind: 'check inconclusive', exhausted: check.exhausted });
   }
-  for (const { name: phase, okReads, okWrites } of phases) {
-    if (phase === 'final') continue;
-    if ((hasReads && okReads < MIN_OK) || okWrites < MIN_OK) {
-      doubts.push({ kind: 'weak phase', phase, okReads, okWrites, needed: MIN_OK });
-    }
+  for (const record of phases) {
+    const { name: phase, okReads, okWrites, endNs } = record;
+    if (phase === 'final' || hasEnoughOperations(record, hasReads)) continue;
+    const wait = phase === 'warm-up' && { waitedNs: endNs, error: facts.warmUpError };
+    doubts.push({ kind: 'weak phase', phase, okReads, okWrites, needed: MIN_OK, ...wait });
   }
   if (rounds.total > 0 && rounds.happened === 0) {
     doubts.push({ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' });

@@ -114,7 +114,7 @@ describe('a run in the simulator', () => {
 
   it('is a violation if the store never elects a leader (seed 1)', async () => {
     const rules = { raft: { adoptsTerm: () => false } };
-    const { sentence } = await flawedRun({ seed: 1, durationMs: 30_000 }, { rules });
+    const { sentence } = await flawedRun({ seed: 1, durationMs: 36_000 }, { rules });
     expect(sentence).toMatch(/^violation: no service: no write succeeded for \d s after .* n1 was/);
   });
 

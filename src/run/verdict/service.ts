@@ -55,6 +55,8 @@ export interface ServiceRecords {
   readonly roles: NodeRoles;
   readonly nodeNames?: NodeNames;
   readonly electionTimeoutMs: number;
+  /** The planned warm-up. The time for which the run then waits for the store is not held against it. */
+  readonly warmUpMs?: number;
 }
 
 /**
@@ -62,11 +64,12 @@ export interface ServiceRecords {
  * served. This is fair only if the machine was not too busy.
  */
 export function serviceProblems(records: ServiceRecords): readonly string[] {
-  const { phases, unreadKeys, convergence, roles } = records;
+  const { phases, unreadKeys, convergence, roles, warmUpMs = Infinity } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const [warmUp, healed, final] = [phaseOf('warm-up'), phaseOf('healed'), phaseOf('final')];
   if (healed === undefined || final === undefined) return [];
-  const before = warmUp === undefined ? [] : outagesIn(records, warmUp);
+  const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
+  const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
   const after = outagesIn(records, healed);
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
@@ -99,16 +102,26 @@ export function endlessOutage(
   const lastedMs = (final.endNs - healed.startNs) / NS_PER_MS;
   const isLong = lastedMs >= Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
   if (countOk([warmUp]) === 0 || countOk([healed, final]) > 0 || !isLong) return [];
-  const errors = new Map<string, number>();
-  for (const { process, type, error, time = 0 } of history) {
-    if (process === 'nemesis' || time < healed.startNs || type === 'invoke') continue;
-    if (error === 'mismatch') return [];
-    if (error !== undefined) errors.set(error, (errors.get(error) ?? 0) + 1);
-  }
-  const [commonest] = [...errors].sort(([, a], [, b]) => b - a);
-  const why = commonest === undefined ? '' : `; the most frequent error was '${commonest[0]}'`;
+  if (history.some(({ error, time = 0 }) => error === 'mismatch' && time >= healed.startNs))
+    return [];
+  const error = findCommonestError(history, healed.startNs);
+  const why = error === undefined ? '' : `; the most frequent error was '${error}'`;
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   return [`no operation succeeded for ${lasted} after the last fault had healed${why}`];
+}
+
+/** The most frequent error of the operations that ended in this time. A mismatch is an answer. */
+export function findCommonestError(
+  history: readonly HistoryEvent[],
+  startNs: number,
+  endNs: number = Infinity,
+): string | undefined {
+  const errors = new Map<string, number>();
+  for (const { error, time = 0 } of history) {
+    if (error === undefined || error === 'mismatch' || time < startNs || time > endNs) continue;
+    errors.set(error, (errors.get(error) ?? 0) + 1);
+  }
+  return [...errors].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
 /** Finds the longest time in a phase in which clients tried to write, but no write was answered. */

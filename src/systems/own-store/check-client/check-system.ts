@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
+import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
@@ -11,7 +11,14 @@ import type {
   NodeAddress,
   PublishedPort,
 } from '../../../contract/client-factory.ts';
-import type { Cluster, ClusterConfig, Link, NodeId, Settings } from '../../../contract/system.ts';
+import type {
+  Cluster,
+  ClusterConfig,
+  ClusterSession,
+  Link,
+  NodeId,
+  Settings,
+} from '../../../contract/system.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
 import { anyWrite, suggestTimeout, waitForFirstWrite } from '../client/first-write.ts';
@@ -209,7 +216,7 @@ class AddressFinder extends UserClientFactory {
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
-  ): Session {
+  ): ClusterSession {
     this.addresses = addresses;
     return super.session(addresses, options, onRequest);
   }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Session, SessionOptions } from '../../../../workloads/workload.ts';
+import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { hasClients } from '../../../base/roles.ts';
 import { within } from '../../../base/within.ts';
@@ -9,7 +9,7 @@ import type {
   NodeReport,
   PublishedPort,
 } from '../../../contract/client-factory.ts';
-import type { NodeId, Order, OrderReply } from '../../../contract/system.ts';
+import type { ClusterSession, NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
 import { AddressGuard } from './address-guard.ts';
 import { listClusterNodes } from './driver/cluster-nodes.ts';
@@ -84,7 +84,7 @@ export class UserClientFactory implements ClientFactory {
     addresses: readonly NodeAddress[],
     options: SessionOptions,
     onRequest: (node: NodeId) => void,
-  ): Session {
+  ): ClusterSession {
     const session = this.#openSession(addresses, options, onRequest);
     if (!this.#isStarting) return session;
     return {
@@ -105,7 +105,7 @@ export class UserClientFactory implements ClientFactory {
     addresses: readonly NodeAddress[],
     { pinnedTo, home, timeoutMs }: SessionOptions,
     onRequest: (node: NodeId) => void,
-  ): Session {
+  ): ClusterSession {
     const { connect, connectCluster } = this.#client;
     if (connectCluster !== undefined && (pinnedTo === undefined || connect === undefined)) {
       return this.#findHost(addresses, onRequest).session(timeoutMs);

@@ -1,4 +1,4 @@
-import type { Session } from '../../../../../workloads/workload.ts';
+import type { ClusterSession } from '../../../../contract/system.ts';
 import { toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
 import { Driver, type DriverOptions } from './driver.ts';
@@ -32,12 +32,16 @@ export class DriverHost {
   }
 
   /** One process of the history. Its outcomes name no node, because only the driver knows it. */
-  session(timeoutMs: number): Session {
+  session(timeoutMs: number): ClusterSession {
     let driver: Driver | null = null;
+    const take = () => {
+      driver ??= this.#free.pop() ?? this.#addDriver();
+      return driver;
+    };
     return {
+      connect: () => take().connect(),
       invoke: async (operation) => {
-        const used = driver ?? this.#free.pop() ?? this.#addDriver();
-        driver = used;
+        const used = take();
         try {
           return await used.perform(operation, timeoutMs);
         } catch (error) {

@@ -261,3 +261,18 @@ test('a client for one node skips nodes without clients, and has its own time to
   for (let i = 0; i < 3; i++) expect((await session.invoke(WRITE)).error).toBe('no');
   expect(requests).toEqual(['0 to 1', '0 to 2', '0 to 1']);
 });
+
+test.each(['connect', 'connectCluster'])(
+  'the first operation uses what %s opened ahead of it, or else tries again',
+  async (name) => {
+    const connect = vi.fn(async () => WORKS).mockRejectedValueOnce(new Error('refused'));
+    const { open } = start({ [name]: connect });
+    const [failed, connected] = [open(), open()];
+    await failed.connect?.();
+    await connected.connect?.();
+    expect(connect).toHaveBeenCalledTimes(2);
+    expect(await connected.invoke(READ)).toMatchObject({ type: 'ok' });
+    expect(connect).toHaveBeenCalledTimes(2);
+    expect(await failed.invoke(READ)).toMatchObject({ type: 'ok' });
+  },
+);

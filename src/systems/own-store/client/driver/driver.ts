@@ -41,11 +41,10 @@ export class Driver {
   async perform(operation: Invocation, timeoutMs: number): Promise<Completion> {
     const { client, connectMs } = this.#options;
     const cluster = await this.#options.cluster;
-    this.#nodes = cluster.nodes;
     if (this.#unfinished !== null) {
       await within(this.#unfinished, connectMs).catch(() => this.#disconnect());
     }
-    const connection = this.#connection ?? (await this.#awaitConnection(cluster, operation));
+    const connection = this.#connection ?? (await awaitConnection(this.#open(cluster), connectMs));
     const outcome = withNames(cluster.nodes, () => perform(client, connection, operation));
     const finish = () => {
       if (this.#connection === connection) this.#unfinished = null;
@@ -58,6 +57,11 @@ export class Driver {
     return await within(outcome, timeoutMs);
   }
 
+  /** Connects ahead of the first operation. If that fails, the operation tries again. */
+  async connect(): Promise<void> {
+    if (this.#connection === null) await this.#open(await this.#options.cluster).catch(() => {});
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#disconnect();
@@ -67,11 +71,12 @@ export class Driver {
    * An attempt to connect goes on after its operation has failed. Otherwise, on a busy machine,
    * drivers that start again and again would keep each other from ever finishing.
    */
-  async #awaitConnection(cluster: ClusterOptions, operation: Invocation): Promise<Connection> {
+  #open(cluster: ClusterOptions): Promise<Connection> {
     const { client, connectMs } = this.#options;
+    this.#nodes = cluster.nodes;
     const connect = async () => {
       const open = () => client.connectCluster?.(cluster);
-      const connection = await openConnection(client, open, operation, MAX_WAITS * connectMs);
+      const connection = await openConnection(open, MAX_WAITS * connectMs);
       this.#connection = connection;
       if (this.#isClosed) this.#disconnect();
       return connection;
@@ -79,7 +84,7 @@ export class Driver {
     this.#connecting ??= withNames(cluster.nodes, connect).finally(() => {
       this.#connecting = null;
     });
-    return await awaitConnection(this.#connecting, connectMs);
+    return this.#connecting;
   }
 
   #disconnect(): void {

@@ -2,23 +2,20 @@ import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { within } from '../../../../base/within.ts';
-import { type Connection, NoConnectionError, type UserClient } from '../user-client.ts';
+import { type Connection, NoConnectionError } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
-import { checkConnection } from './perform.ts';
 
 /**
- * Opens a connection for operations such as `f`.
+ * Opens a connection.
  *
  * @throws NoConnectionError if this fails, because then no operation was sent
  * @throws UsageError if the client violates its contract
  */
 export async function openConnection(
-  client: UserClient,
   connect: () => Connection | Promise<Connection> | undefined,
-  { f }: Invocation,
   timeoutMs: number,
 ): Promise<Connection> {
-  const connecting = (async () => checkConnection(client, (await connect()) as Connection, f))();
+  const connecting = (async () => (await connect()) as Connection)();
   try {
     return await awaitConnection(connecting, timeoutMs);
   } catch (error) {

@@ -34,6 +34,7 @@ export async function perform(
   operation: Invocation,
 ): Promise<Completion> {
   const { f, key, value } = operation;
+  checkConnection(client, connection, f);
   if (f === PROBE) {
     const writes = key !== undefined && typeof connection.write === 'function';
     if (writes) await connection.write(key, value);
@@ -99,11 +100,11 @@ async function callMethod(
 }
 
 /** @throws UsageError if what `connect` returned cannot do operations such as `f` */
-export function checkConnection(client: UserClient, connection: Connection, f: string): Connection {
-  if (typeof connection?.perform === 'function') return connection;
+function checkConnection(client: UserClient, connection: Connection, f: string): void {
+  if (typeof connection?.perform === 'function') return;
   const methods = f === TXN ? (['transact'] as const) : (['read', 'write'] as const);
   const missing = methods.find((name) => typeof connection?.[name] !== 'function');
-  if (missing === undefined) return connection;
+  if (missing === undefined) return;
   const fix =
     typeof connection?.transact === 'function'
       ? "To test transactions instead, add 'consistency: serializable' to splitbrain.yaml"

@@ -1,7 +1,7 @@
 import { TXN } from '../../../../../checker/history/steps.ts';
-import type { Completion, Invocation, Session } from '../../../../../workloads/workload.ts';
+import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import { within } from '../../../../base/within.ts';
-import type { NodeId } from '../../../../contract/system.ts';
+import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
 import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
 import { closeQuietly, openConnection, toFailure } from './attempt.ts';
 import { isDefinite } from './client-error.ts';
@@ -28,7 +28,7 @@ export interface ClientSessionOptions {
  * of a write succeeded without an answer, a second one could overwrite what others wrote in the
  * meantime.
  */
-export class ClientSession implements Session {
+export class ClientSession implements ClusterSession {
   readonly #options: ClientSessionOptions;
   #node: NodeId;
   #connection: Connection | null = null;
@@ -55,6 +55,10 @@ export class ClientSession implements Session {
     }
   }
 
+  async connect(): Promise<void> {
+    await this.#open().catch(() => {});
+  }
+
   close(): void {
     const connection = this.#connection;
     this.#connection = null;
@@ -62,12 +66,17 @@ export class ClientSession implements Session {
   }
 
   async #attempt(operation: Invocation): Promise<Completion> {
+    const { client, timeoutMs } = this.#options;
+    const connection = this.#connection ?? (await this.#open());
+    return await within(perform(client, connection, operation), timeoutMs);
+  }
+
+  async #open(): Promise<Connection> {
     const { client, addresses, timeoutMs, connectMs = timeoutMs } = this.#options;
     const address = addresses[this.#node - 1];
     if (!address) throw new Error(`node ${this.#node} has no clients`);
-    const connect = () => client.connect?.(address);
-    this.#connection ??= await openConnection(client, connect, operation, connectMs);
-    return await within(perform(client, this.#connection, operation), timeoutMs);
+    this.#connection = await openConnection(() => client.connect?.(address), connectMs);
+    return this.#connection;
   }
 
   /**

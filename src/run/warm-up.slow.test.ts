@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import type { Cluster, ClusterSession, System } from '../contract/system.ts';
+import { flawedStore } from '../systems/raft-kv/raft-kv.ts';
+import { planPhases } from './plan/phases.ts';
+import { planRun, type RunOptions } from './plan/plan.ts';
+import type { VerdictFile } from './records/results.ts';
+import { findFailureMs, planReduced, untilFailure } from './shrink/reductions.ts';
+import { simulate } from './simulate/simulate.ts';
+import { plainStore } from './testing/plain-store.ts';
+import { runInFolder } from './testing/run-in-folder.ts';
+
+const run = runInFolder();
+/** Its warm-up is planned to take 1 s. */
+const SHORT: RunOptions = { seed: 1, nodes: 3, durationMs: 10_000, rate: 50, faults: ['pause'] };
+
+function withSessions(
+  change: (session: ClusterSession, cluster: Cluster) => ClusterSession,
+): System {
+  return plainStore({ abilities: ['pause'], evidence: [] }, (cluster) => {
+    const open = cluster.session.bind(cluster);
+    cluster.session = (i, options) => change(open(i, options), cluster);
+  });
+}
+
+/** A store that refuses operations for so long after it got the first one. */
+function readyAfter(delayMs: number): System {
+  let readyNs: number | undefined;
+  return withSessions((session, { clock }) => ({
+    invoke: async (operation) => {
+      readyNs ??= clock.nowNs() + delayMs * 1e6;
+      if (clock.nowNs() >= readyNs) return await session.invoke(operation);
+      return { type: 'fail', value: operation.value, error: 'loading' };
+    },
+  }));
+}
+
+const listSeconds = ({ phases }: VerdictFile) =>
+  phases.slice(0, 3).map(({ startNs, endNs }) => Math.round((endNs - startNs) / 1e8) / 10);
+
+test('a warm-up with enough operations takes its planned time', async () => {
+  const { verdict } = await run({ ...SHORT, system: readyAfter(0) });
+  expect(listSeconds(verdict)).toEqual([1, 7.3, 1.7]);
+});
+
+test('the warm-up waits for enough operations, and the other phases keep their length', async () => {
+  const { verdict } = await run({ ...SHORT, system: readyAfter(12_000) });
+  expect(verdict.sentence).toMatch(/^valid: /);
+  expect(listSeconds(verdict)).toEqual([12.5, 7.3, 1.7]);
+});
+
+test('a warm-up that reaches its limit says what it has seen', async () => {
+  const { verdict } = await run({ ...SHORT, system: readyAfter(31_000) });
+  expect(verdict.sentence).toBe(
+    "inconclusive: only 0 reads and 0 writes succeeded in phase 'warm-up'; a verdict needs 5 of each, " +
+      "and the run waited 31 s for them; the most frequent error was 'loading'",
+  );
+});
+
+test('clients connect before the clock of the run starts', async () => {
+  const system = withSessions((session, { clock }) => {
+    let connecting: Promise<void> | undefined;
+    const connect = () => (connecting ??= clock.sleep(6000));
+    return { connect, invoke: (operation) => connect().then(() => session.invoke(operation)) };
+  });
+  const { verdict } = await run({ ...SHORT, system, faults: [] });
+  expect(verdict.sentence).toMatch(/^valid: /);
+  expect(listSeconds(verdict)[0]).toBe(1);
+});
+
+test.each([
+  ['only in the shorter run', 6, 60_000],
+  ['in both runs', 3, 25_000],
+])(
+  'a run that is cut keeps the moment of its fault if the warm-up waits %s',
+  async (_, rate, durationMs) => {
+    const fault = { kind: 'pause', target: { node: 1 } } as const;
+    const steps = [{ atMs: 2000, action: { type: 'fault', id: 'f', forMs: 500, fault } }] as const;
+    const load = { nodes: 3, workload: 'register', concurrency: 4, rate, keys: 1, settings: {} };
+    const whole = { name: 'pause', expect: [], steps, run: { ...load, seed: 1, durationMs } };
+    const plan = planRun({ seed: 1, system: flawedStore({}), scenario: whole });
+    const verdict = await simulate(plan);
+    const atNs = verdict.faults[0]?.startNs;
+    const check = { counterexamples: [{ atNs }] };
+    const failedMs = findFailureMs({ ...verdict, check } as unknown as VerdictFile) ?? 0;
+    expect(failedMs - planPhases(durationMs).warmUpMs).toBeCloseTo(2000, -1);
+
+    const [short = whole] = untilFailure(whole, failedMs, (verdict.phases[0]?.enoughNs ?? 0) / 1e6);
+    expect(short.run.durationMs).toBe(10_000);
+    const again = await simulate(planReduced(short, plan), undefined, failedMs + 100);
+    expect(listSeconds(again)[0]).toBeGreaterThan(3);
+    expect([again.ending.how, again.faults[0]?.startNs]).toEqual(['interrupted', atNs]);
+  },
+);
