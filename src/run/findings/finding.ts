@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
 import { NS_PER_S } from '../../base/time.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 
@@ -73,6 +74,7 @@ type DoubtFinding =
       readonly error?: string | undefined;
     }
   | TimeoutsFinding
+  | { readonly kind: 'disturbed nodes'; readonly nodes: readonly NodeFacts[] }
   | {
       readonly kind: 'links bypassed';
       readonly operations: number;
@@ -198,6 +200,8 @@ function nameFailure(finding: Finding): string {
       return `only … reads and … writes succeeded in phase '${finding.phase}'`;
     case 'mostly timed out':
       return 'most operations timed out';
+    case 'disturbed nodes':
+      return 'Kubernetes restarted nodes, or kept them down';
     case 'links bypassed':
       return 'the operations did not pass through the links to the nodes';
     case 'scenario missed':
