@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from 'node:path';
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { Clock } from '../base/clock.ts';
+import type { NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
 import { OfferedRequests } from '../base/offered-requests.ts';
@@ -237,6 +238,10 @@ export class ComposeCluster implements Cluster {
     return seen;
   }
 
+  async inspect(): Promise<readonly NodeFacts[]> {
+    return this.nodes.map(this.#requireRunning().inspect);
+  }
+
   async measureClients(): Promise<ClientTraffic | null> {
     const { clients, layout } = this.#parts;
     const otherAddresses = clients.listOtherAddresses?.();
@@ -267,6 +272,7 @@ export class ComposeCluster implements Cluster {
         return await observer.ask(node);
       },
       hasLinkFaults: () => links.hasFaults,
+      inspect: running.inspect,
       describeLog: (node) => containers.describeLog(node),
       fail: (error) => this.#fail(error),
     });

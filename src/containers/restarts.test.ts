@@ -63,6 +63,7 @@ async function outcomeOf(
     processes: { start, state: (node) => (node === 1 ? state : 'running') },
     ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
     hasLinkFaults: () => isCutOff && !isHealed,
+    inspect: () => ({ name: 'a', port: 80, ports: { open: [], local: [] } }),
     describeLog: async () => `The end of its log:\n${log}`,
     fail: (error) => failures.push(error),
   });
@@ -112,7 +113,7 @@ describe('a container that is started again', () => {
   test('may be as slow as timeouts.restart allows', async () => {
     expect(await outcomeOf([{ servesAt: 200_000 }], { restartMs: 100_000 })).toBe('running');
     expect(await outcomeOf([{ servesAt: 200_000 }], { restartMs: 10_000 })).toContain(
-      'raise timeouts.restart in splitbrain.yaml',
+      "raise 'timeouts.restart' in splitbrain.yaml",
     );
   });
 

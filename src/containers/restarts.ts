@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.ts';
+import { advise, type NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError } from '../base/errors.ts';
 import { blameFailedRestart, describeStartMoment } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
@@ -32,6 +33,7 @@ export interface RestartsOptions {
   readonly processes: Pick<NodeProcesses, 'start' | 'state'>;
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
   hasLinkFaults(): boolean;
+  inspect(node: NodeId): NodeFacts;
   describeLog(node: NodeId): Promise<string>;
   fail(error: Error): void;
 }
@@ -74,7 +76,7 @@ export class Restarts {
    * that never serve.
    */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { firstStartMs, restartMs, services, describeLog, fail } = this.#options;
+    const { firstStartMs, restartMs, services, inspect, describeLog, fail } = this.#options;
     const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
     const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
       if (!isHealed) await this.#start(node, true);
@@ -83,10 +85,9 @@ export class Restarts {
       const what =
         exitCode === null ? 'did not open its port' : `kept exiting with code ${exitCode}`;
       const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
-      const maySucceed = exitCode === null && restartMs !== undefined;
-      const fix = maySucceed
-        ? ' If it needs longer, raise timeouts.restart in splitbrain.yaml.'
-        : '';
+      // Only a store of the user's has this timeout.
+      const fix =
+        exitCode === null && restartMs !== undefined ? advise(inspect(node), 'restart') : '';
       const log = await describeLog(node);
       fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };

@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.ts';
+import type { NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import type { OfferedRequests } from '../base/offered-requests.ts';
 import { getPort, hasClients } from '../base/roles.ts';
@@ -16,7 +17,7 @@ import { type Network, startNetwork } from './network/start-network.ts';
 import { type NodeProcesses, watchContainers } from './node-processes.ts';
 import { TOXIPROXY_SERVICE } from './project/derive-project.ts';
 import { type ProjectParts, prepareProject, startServices } from './project/prepare-project.ts';
-import { waitForNodes } from './wait-for-nodes.ts';
+import { inspectNode, waitForNodes } from './wait-for-nodes.ts';
 
 export interface ClusterParts extends ProjectParts {
   readonly clock: Clock;
@@ -48,6 +49,7 @@ export interface RunningCluster extends Network {
   readonly clocks: Clocks | null;
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
+  inspect(node: NodeId): NodeFacts;
 }
 
 /**
@@ -89,7 +91,9 @@ export async function startCluster(
   const served = [...control].flatMap(([node, address]) =>
     hasClients(definition, node) ? address : [],
   );
-  await clients.setUpStore?.(served, signal, project.published);
+  const inspect = (node: NodeId) => inspectNode(starting, node);
+  const runtime = { published: project.published, inspect: async () => layout.nodes.map(inspect) };
+  await clients.setUpStore?.(served, signal, runtime);
   await waitForNodes(starting, 'isAnswering', hooks);
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
@@ -98,7 +102,7 @@ export async function startCluster(
   // the disk.
   await disks?.sync();
   portWatch.onStarted();
-  return { ...network, observer, portWatch, restarting, clocks, disks };
+  return { ...network, observer, portWatch, restarting, clocks, disks, inspect };
 }
 
 function makeProbe(

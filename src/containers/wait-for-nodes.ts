@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { advise, describeNode, type NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError, UsageError } from '../base/errors.ts';
 import { getPort } from '../base/roles.ts';
 import type { ClientFactory } from '../contract/client-factory.ts';
@@ -15,8 +16,8 @@ import type { NodeProcesses } from './node-processes.ts';
  */
 const MIN_START_TIMEOUT_MS = 180_000;
 /**
- * How long a node may listen only on 127.0.0.1, or only on other ports, before this counts as a
- * mistake. Some stores do so for a while before they serve clients. Both times grow with
+ * How long a node may listen only on 127.0.0.1, or only on other ports, before the start
+ * fails. Some stores do so for a while before they serve clients. Both times grow with
  * `timeouts.start`.
  */
 const LOCAL_PORT_TIMEOUT_MS = 20_000;
@@ -50,7 +51,7 @@ export async function waitForNodes(
   need: 'isServing' | 'isAnswering',
   { signal, onDelay }: { signal: AbortSignal; onDelay: (reason: string) => void },
 ): Promise<void> {
-  const { services, definition, observer } = starting;
+  const { services, observer } = starting;
   const beganMs = performance.now();
   let isReported = false;
   for (;;) {
@@ -60,10 +61,7 @@ export async function waitForNodes(
     const [first] = silent;
     if (first === undefined) return;
     if (!isReported && performance.now() - beganMs > DELAY_MS) {
-      const port = getPort(definition, first);
-      const alike = silent.filter((node) => getPort(definition, node) === port);
-      const names = alike.map((node) => services.get(node)).join(', ');
-      onDelay(`waiting for ${names} to ${describeGoal(port)}${explainSilence(starting, first)}`);
+      onDelay(`waiting, because ${describeSilence(starting, first)}`);
       isReported = true;
     }
     for (const node of silent) await checkNode(starting, node, performance.now() - beganMs);
@@ -71,72 +69,41 @@ export async function waitForNodes(
   }
 }
 
+/** What Docker and the kernel know about a node. */
+export function inspectNode(
+  { services, definition, processes, portWatch }: StartingNodes,
+  node: NodeId,
+): NodeFacts {
+  const [name, port] = [services.get(node) ?? '', getPort(definition, node)];
+  if (processes.state(node) === 'down')
+    return { name, port, exitCode: processes.lastExitCode(node) };
+  const { open, local } = portWatch.getPorts(node);
+  return { name, port, ports: { open: [...open], local: [...local] } };
+}
+
 /** Throws an error if the node will never answer. */
 async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number): Promise<void> {
-  const { services, definition, restarting, processes, containers, portWatch } = starting;
-  const name = services.get(node) ?? '';
+  const { definition, restarting, processes, containers, clients } = starting;
+  const facts = { ...inspectNode(starting, node), error: clients.leadsError };
+  const { name, port, exitCode, ports: { open, local } = { open: [], local: [] } } = facts;
+  const advice = advise(facts, 'start');
   if (processes.state(node) === 'down' && !restarting.has(name)) {
-    const code = processes.lastExitCode(node);
-    const how = code === undefined ? '' : `, with code ${code}`;
-    const fix =
-      code === 0 ? " If it is a one-shot job, remove it from 'nodes' in splitbrain.yaml." : '';
-    throw new HarnessError(
-      `${name} exited while it was starting${how}.${fix} ${await containers.describeLog(node)}`,
-    );
+    const how = exitCode === undefined ? '' : `, with code ${exitCode}`;
+    const log = await containers.describeLog(node);
+    throw new HarnessError(`${name} exited while it was starting${how}.${advice} ${log}`);
   }
-  const port = getPort(definition, node);
   const hasWaited = (leastMs: number) =>
     waitedMs > Math.max(leastMs, definition.timeouts?.startMs ?? 0);
-  const { open, local } = portWatch.getPorts(node);
-  if (port !== null && hasWaited(LOCAL_PORT_TIMEOUT_MS) && local.has(port)) {
-    throw new UsageError(
-      `${name} listens on port ${port} only at 127.0.0.1, where nobody else can reach it. ` +
-        'Configure it to listen on 0.0.0.0.',
-    );
-  }
-  if (port !== null && hasWaited(OTHER_PORT_TIMEOUT_MS) && open.size > 0 && !open.has(port)) {
-    throw new UsageError(
-      `${name} does not listen on port ${port}, but on ${[...open].join(', ')}. ` +
-        "Correct 'port' in splitbrain.yaml, or give the node a role with its own port.",
-    );
+  const problem = `after ${Math.floor(waitedMs / 1000)} s, ${describeSilence(starting, node)}.${advice}`;
+  if (typeof port === 'number' && !open.includes(port)) {
+    if (local.includes(port) && hasWaited(LOCAL_PORT_TIMEOUT_MS)) throw new UsageError(problem);
+    if (open.length > 0 && hasWaited(OTHER_PORT_TIMEOUT_MS)) throw new UsageError(problem);
   }
   if (hasWaited(MIN_START_TIMEOUT_MS)) {
-    const what = `${name} did not ${describeGoal(port)} within ${Math.floor(waitedMs / 1000)} s`;
-    const fix = 'If it needs longer, raise timeouts.start in splitbrain.yaml';
-    const log = await containers.describeLog(node);
-    throw new HarnessError(`${what}${explainSilence(starting, node)}. ${fix}. ${log}`);
+    throw new HarnessError(`${problem} ${await containers.describeLog(node)}`);
   }
 }
 
-function describeGoal(port: number | null): string {
-  return port === null ? 'start' : `answer on port ${port}`;
-}
-
-function explainSilence(
-  { services, definition, portWatch, clients }: StartingNodes,
-  node: NodeId,
-): string {
-  const port = getPort(definition, node);
-  if (port === null) return '';
-  const { open } = portWatch.getPorts(node);
-  return whySilent(services.get(node) ?? '', port, open, clients.leadsError ?? null);
-}
-
-/**
- * Why a node does not answer although its port is open: the port is not the one for clients, or the
- * client has a bug. It continues a sentence, and is empty if nothing is known.
- *
- * @param open all ports on which the node listens
- * @param leadsError why the client's `leads` failed
- */
-export function whySilent(
-  name: string,
-  port: number,
-  open: ReadonlySet<number>,
-  leadsError: string | null,
-): string {
-  if (!open.has(port) || leadsError === null) return '';
-  const others = [...open].filter((other) => other !== port).sort((a, b) => a - b);
-  const hint = `. If ${name} serves clients on ${others.join(' or ')}, correct 'port' in splitbrain.yaml`;
-  return `, because the client's leads failed: ${leadsError}${others.length === 0 ? '' : hint}`;
+function describeSilence(starting: StartingNodes, node: NodeId): string {
+  return describeNode({ ...inspectNode(starting, node), error: starting.clients.leadsError });
 }

@@ -1,4 +1,5 @@
 import type { SessionOptions } from '../../workloads/workload.ts';
+import type { NodeFacts } from '../base/diagnosis.ts';
 import type { ClusterSession, NodeId, NodeStatus, Order, OrderReply } from './system.ts';
 
 /** How to reach a node from this machine. */
@@ -16,6 +17,13 @@ export interface PublishedPort {
   readonly service: string;
   /** The port of the service. */
   readonly target: number;
+}
+
+/** What a runtime tells the clients about a cluster that is starting. */
+export interface RuntimeFacts {
+  readonly published?: readonly PublishedPort[];
+  /** As `Cluster.inspect`. */
+  inspect?(): Promise<readonly NodeFacts[]>;
 }
 
 /** How long the suite waits for a store, in ms. */
@@ -45,7 +53,7 @@ export interface ClientFactory {
   setUpStore?(
     controls: readonly NodeAddress[],
     signal: AbortSignal,
-    published?: readonly PublishedPort[],
+    runtime?: RuntimeFacts,
   ): Promise<void>;
   /**
    * Creates a session for `Cluster.session`.

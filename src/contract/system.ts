@@ -3,6 +3,7 @@ import type { Consistency } from '../../checker/transactions/consistency.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import type { Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
+import type { NodeFacts } from '../base/diagnosis.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 import type { Random } from '../base/random.ts';
@@ -441,7 +442,8 @@ export interface Cluster {
   /** The writes of clients that one node forwarded to another, and that `lossy` delivered again. */
   listRepeatedRequests?(): readonly RepeatedRequest[];
   /**
-   * After `heal`, waits for nodes that are slow to start. If one never starts, `failure` resolves.
+   * After `heal`, waits for nodes that are slow to start. If one that a fault has stopped never
+   * starts, `failure` resolves.
    */
   waitForRestarts?(stop: { readonly stopped: boolean }): Promise<void>;
   /** Changes the offset or the rate of a node's clocks. */
@@ -456,6 +458,8 @@ export interface Cluster {
    * @param hasState whether `stateHash` is needed, which may also take longer.
    */
   observe(hasTraffic?: boolean, hasState?: boolean): Promise<readonly Observation[]>;
+  /** What the runtime knows about each node without asking the store. It explains failures. */
+  inspect?(): Promise<readonly NodeFacts[]>;
   /** Null unless the client is the user's. */
   measureClients?(): Promise<ClientTraffic | null>;
 }

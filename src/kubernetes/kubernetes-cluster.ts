@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { SessionOptions } from '../../workloads/workload.ts';
 import type { Clock } from '../base/clock.ts';
+import { advise, describeNode, type NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError, UsageError } from '../base/errors.ts';
 import { clientHostOf } from '../base/network.ts';
 import { OfferedRequests } from '../base/offered-requests.ts';
@@ -30,6 +31,8 @@ import { POD_FAULTS, type PodFault, requirePermission } from './survey.ts';
 
 /** Added to the store's timeouts: Kubernetes may have to pull an image, or to move a volume. */
 const POD_START_MS = 120_000;
+/** The longest time for which the kubelet delays the restart of a container. */
+const MAX_BACK_OFF_MS = 300_000;
 /** After this time, the user is told what the start is waiting for. */
 const DELAY_MS = 5000;
 const POLL_MS = 100;
@@ -56,6 +59,8 @@ export class KubernetesCluster implements Cluster {
   /** The nodes that a fault has restarted, and that have not served since. */
   readonly #restarting = new Set<NodeId>();
   #fail: (error: Error) => void = () => {};
+  /** Whether a wait for the kubelet's restarts has run out of time. */
+  #hasGivenUp = false;
   #logTimer: NodeJS.Timeout | undefined;
   #starting: Promise<void> | null = null;
   #stopping: Promise<void> | null = null;
@@ -157,10 +162,20 @@ export class KubernetesCluster implements Cluster {
       [...this.#restarting]
         .map((node) => this.#getNode(node))
         .find((pod) => pod.state !== 'listening');
-    if (await this.#waitUntil(() => stop.stopped || findLate() === undefined, startMs)) return;
-    const when = `${(POD_START_MS + startMs) / 1000} s after all faults had healed`;
-    const error = findLate()?.makeRestartError(when);
-    if (error !== undefined) this.#fail(error);
+    if (!(await this.#waitUntil(() => stop.stopped || findLate() === undefined, startMs))) {
+      const when = `${(POD_START_MS + startMs) / 1000} s after all faults had healed`;
+      const error = await findLate()?.makeRestartError(when);
+      if (error !== undefined) this.#fail(error);
+    }
+    // The kubelet decides when these start, so one that stays down is no finding about the store.
+    const isWhole = () => ![...this.#pods.values()].some((pod) => pod.isRestarting);
+    if (this.#hasGivenUp) return;
+    const limitMs = MAX_BACK_OFF_MS + startMs - POD_START_MS;
+    this.#hasGivenUp = !(await this.#waitUntil(() => stop.stopped || isWhole(), limitMs));
+  }
+
+  inspect(): Promise<readonly NodeFacts[]> {
+    return Promise.all([...this.#pods.values()].map((pod) => pod.inspect()));
   }
 
   order(node: NodeId, order: Order): Promise<OrderReply | null> {
@@ -195,7 +210,7 @@ export class KubernetesCluster implements Cluster {
     await this.#waitForNodes('isServing');
     const served = this.nodes.filter((node) => hasClients(this.#store, node));
     const addresses = served.map((node) => this.#getAddress('control', node));
-    await this.#clients.setUpStore?.(addresses, signal);
+    await this.#clients.setUpStore?.(addresses, signal, { inspect: () => this.inspect() });
     await this.#waitForNodes('isAnswering');
   }
 
@@ -220,16 +235,13 @@ export class KubernetesCluster implements Cluster {
       const late = this.nodes.find((_, i) => !answers[i]?.[need]);
       if (late === undefined) return;
       const pod = this.#getNode(late);
-      const { leadsError } = this.#clients;
-      const isListening = pod.state === 'listening';
-      const problem = `${pod.name} ${pod.describeProblem()}${isListening && leadsError ? ` (${leadsError})` : ''}`;
+      const error = this.#clients.leadsError;
+      const problem = describeNode({ ...pod.facts, error });
       const waitedMs = performance.now() - beganMs;
       if (waitedMs > this.#store.timeouts.startMs + (pod.isStarting ? POD_START_MS : 0)) {
-        const check = pod.isStarting
-          ? "Look at the pod's events"
-          : "Check 'port' in splitbrain.yaml";
-        const fix = `${check}, or raise timeouts.start`;
-        throw new HarnessError(`${problem}. ${fix}. ${pod.log.describe()}`);
+        const facts = { ...(await pod.inspect()), error };
+        const what = `after ${Math.floor(waitedMs / 1000)} s, ${describeNode(facts)}`;
+        throw new HarnessError(`${what}.${advise(facts, 'start')} ${pod.log.describe()}`);
       }
       if (waitedMs < DELAY_MS || problem === reported) continue;
       this.#config.onDelay?.(`waiting, because ${problem}`);

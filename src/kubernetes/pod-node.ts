@@ -1,4 +1,5 @@
 import { Socket } from 'node:net';
+import { advise, describeNode, type NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError } from '../base/errors.ts';
 import { blameFailedRestart } from '../base/failed-restart.ts';
 import { getPort } from '../base/roles.ts';
@@ -9,6 +10,7 @@ import type { Peer } from './agent/rules.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
 import {
   type ContainerStatus,
+  type EventList,
   findStoreContainer,
   findStoreStatus,
   listAddresses,
@@ -50,6 +52,9 @@ export class PodNode {
   #forward: PortForward | null = null;
   #isPaused = false;
   #isCrashed = false;
+  /** How often a container of the store has ended by itself, or was killed by the kubelet. */
+  #exits = 0;
+  #lastWaitingReason: string | undefined;
 
   constructor(options: PodNodeOptions) {
     const { kubectl, store, node, logFile } = options;
@@ -95,6 +100,11 @@ export class PodNode {
     return !this.#isCrashed && !this.#isRunning && this.#findExit() !== undefined;
   }
 
+  /** Whether the kubelet is starting the store again in the same pod. */
+  get isRestarting(): boolean {
+    return this.#findExit() !== undefined && this.state !== 'listening';
+  }
+
   /** @param pod the one that has the node's name now */
   update(pod: Pod | null): void {
     const isReplaced = pod?.metadata.uid !== this.#pod?.metadata.uid;
@@ -105,6 +115,13 @@ export class PodNode {
     this.#pod = pod;
     if (isReplaced) this.#agent = pod && this.#makeAgent(pod);
     const container = this.#isRunning ? this.#status?.containerID : undefined;
+    const isDeleted =
+      isReplaced || this.#isCrashed || pod?.metadata.deletionTimestamp !== undefined;
+    if (this.#container !== undefined && container !== this.#container && !isDeleted)
+      this.#exits += 1;
+    if (this.#exits > 0 && this.hasExited) {
+      this.#lastWaitingReason = this.#status?.state?.waiting?.reason ?? this.#lastWaitingReason;
+    }
     if (container === this.#container) return;
     this.#container = container;
     this.#forward?.close();
@@ -160,23 +177,51 @@ export class PodNode {
     });
   }
 
-  /** What keeps the node from serving, as the end of a sentence that begins with its name. */
-  describeProblem(): string {
-    if (this.#pod === null) return 'has no pod';
-    if (this.#isCrashed) return 'is still being deleted';
-    if (this.hasExited) return `exits with code ${this.#findExit()?.exitCode}`;
-    if (!this.#isRunning) return `is ${this.#status?.state?.waiting?.reason ?? 'Pending'}`;
+  /** What Kubernetes, the agent and the forward have shown so far. */
+  get facts(): NodeFacts {
+    const { name, port } = this;
+    const restarts =
+      this.#exits === 0
+        ? undefined
+        : { count: this.#exits, waitingReason: this.#lastWaitingReason };
+    const always = { name, port, restarts };
+    if (this.#pod === null) return { ...always, lacks: 'pod' };
+    if (this.#isCrashed) return { ...always, waitingReason: 'Terminating' };
+    const exit = this.#findExit();
+    const isOutOfMemory =
+      exit?.reason === 'OOMKilled' && (restarts !== undefined || this.hasExited);
+    if (!this.#isRunning) {
+      const waitingReason = this.#status?.state?.waiting?.reason ?? (exit ? undefined : 'Pending');
+      return { ...always, waitingReason, exitCode: exit?.exitCode, isOutOfMemory };
+    }
     const report = this.#agent?.report;
-    if (report === null) return 'has no running agent';
-    if (report === undefined || this.state === 'listening')
-      return `does not answer on port ${this.port}`;
-    const others = [...report.ports.open].join(', ');
-    return `does not listen on port ${this.port}${others === '' ? '' : `, but on ${others}`}`;
+    if (report === null) return { ...always, lacks: 'agent' };
+    const [open, local] = [[...(report?.ports.open ?? [])], [...(report?.ports.local ?? [])]];
+    const isDirect = this.#options.store.kubernetes.connect === 'direct';
+    const ports = report && (isDirect ? { open, local } : { open: [...open, ...local], local: [] });
+    return { ...always, ports, isOutOfMemory, isForwardRefused: this.#forward?.isRefused };
+  }
+
+  /** Adds the probe for which the kubelet has killed the store, if the user may list events. */
+  async inspect(): Promise<NodeFacts> {
+    const { facts } = this;
+    const code = facts.restarts || this.hasExited ? this.#findExit()?.exitCode : undefined;
+    // Events may be an hour old, so the last exit must look like the answer to a signal.
+    if (this.#pod === null || code === undefined || (code > 0 && code <= 128)) return facts;
+    const { kubectl } = this.#options;
+    const container = findStoreContainer(this.#pod.spec, this.port).name;
+    const path = `events?fieldSelector=involvedObject.uid=${this.#pod.metadata.uid},reason=Killing`;
+    const events = await kubectl.request<EventList>('get', kubectl.path(path)).catch(() => null);
+    const failedProbe = events?.items
+      .map(({ message = '' }) => /^Container (\S+) failed (\w+) probe/.exec(message))
+      .findLast((match) => match?.[1] === container)?.[2];
+    return { ...facts, failedProbe };
   }
 
   /** It is a finding about the store only if Kubernetes has given it all that it needs. */
-  makeRestartError(when: string): Error {
-    const message = `${this.name} ${this.describeProblem()} ${when}. ${this.log.describe()}`;
+  async makeRestartError(when: string): Promise<Error> {
+    const facts = await this.inspect();
+    const message = `${describeNode(facts)} (${when}).${advise(facts, 'restart')} ${this.log.describe()}`;
     const isSilent = !this.isStarting && !this.#isCrashed;
     const hasFailed = this.hasExited && this.#findExit()?.reason === 'Error';
     return isSilent || hasFailed

@@ -1,5 +1,6 @@
 import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
 import type { Workload } from '../../workloads/index.ts';
+import { isDisturbed } from '../base/diagnosis.ts';
 import { Random } from '../base/random.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { getTraits } from '../contract/runtime.ts';
@@ -168,6 +169,7 @@ export class PhaseRunner {
     // repeated.
     const lookBack = getTraits(this.#config).usesContainers ? watchMachine() : null;
     if (!stop.stopped) this.#begin('healed');
+    if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     // On a busy machine, starting containers again can take all the time in which clients should
     // see the store recover.
     // So can a long timeout of an operation that began during a fault.
@@ -181,7 +183,9 @@ export class PhaseRunner {
       clients = Promise.all(this.#clients.map(goOn));
     }
     // The final reads and the comparison of the nodes must include all nodes.
-    await Promise.all([clients, this.#restore(stop)]);
+    await Promise.all([clients, this.#restoreMembers(stop)]);
+    // A probe that failed during a fault may have restarted its node only now.
+    if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     if (stop.stopped) return;
     this.#begin('final');
     await this.#finish(stop);
@@ -215,8 +219,13 @@ export class PhaseRunner {
     this.#phase = phase;
   }
 
-  async #restore(stop: StopSignal): Promise<void> {
-    if (this.#cluster.waitForRestarts !== undefined) await this.#cluster.waitForRestarts(stop);
+  async #waitForRestarts(stop: StopSignal): Promise<void> {
+    this.#inForce.set('restarts', 'waiting for nodes to start again');
+    await this.#cluster.waitForRestarts?.(stop);
+    this.#inForce.delete('restarts');
+  }
+
+  async #restoreMembers(stop: StopSignal): Promise<void> {
     if (!listFaultKinds(this.#scenario).includes('membership')) return;
     await restoreMembers(this.#cluster, RESTORE_MS, stop, this.#config.system);
   }
@@ -256,6 +265,8 @@ export class PhaseRunner {
     await this.#recordMessages(stop);
     const traffic = this.#cluster.measureClients && (await this.#cluster.measureClients());
     if (traffic) this.#recorder.observe({ type: 'client traffic', ...traffic });
+    const nodes = this.#cluster.inspect && (await this.#cluster.inspect()).filter(isDisturbed);
+    if (nodes?.length) this.#recorder.observe({ type: 'disturbed nodes', nodes });
     this.#isComplete = !stop.stopped;
   }
 

@@ -1,4 +1,4 @@
-/** The properties of pods and StatefulSets that splitbrain reads. */
+/** The properties of pods, events and StatefulSets that splitbrain reads. */
 
 export interface Container {
   readonly name: string;
@@ -58,6 +58,10 @@ export interface Pod {
     readonly containerStatuses?: readonly ContainerStatus[];
     readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
   };
+}
+
+export interface EventList {
+  readonly items: readonly { readonly message?: string }[];
 }
 
 export interface StatefulSet {

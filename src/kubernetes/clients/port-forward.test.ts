@@ -44,7 +44,7 @@ test.each([
   ['it has worked for a while', 'error: lost connection to pod', 6000, 0],
   ['it breaks at once each time', 'error: lost connection to pod', 1000, 6],
 ])('a forward that ends because %s', async (_, message, livesMs, failures) => {
-  const { kubectl, errors, open } = setUp();
+  const { kubectl, errors, forward, open } = setUp();
   for (let i = 0; i < 18; i += 1) {
     await open();
     await vi.advanceTimersByTimeAsync(livesMs);
@@ -53,6 +53,7 @@ test.each([
   }
   expect(kubectl.streams).toHaveLength(18);
   expect(errors).toHaveLength(failures);
+  expect(forward.isRefused).toBe(message.endsWith('refused'));
 });
 
 test('a forward that carries no answer is replaced, and the silence is no error', async () => {

@@ -9,6 +9,7 @@ const STEADY_MS = 5000;
 /** Together with `SILENCE_MS`, less than the 30 s after which a run blames an outage on the store. */
 const BROKEN_MS = 15_000;
 const RETRY_MS = 200;
+const REFUSAL = /connection refused/i;
 /** kubectl also ends if the store refuses or resets a connection inside the pod. */
 const STORE_ERROR =
   /(127\.0\.0\.1|\[::1\]|localhost).*(connection refused|reset by peer|broken pipe)/i;
@@ -23,6 +24,8 @@ export interface PortForwardOptions {
 
 /** Connects to a port of one pod through `kubectl port-forward`, which it restarts when needed. */
 export class PortForward {
+  /** Whether a connection was refused inside the pod, and no answer has come since. */
+  isRefused = false;
   readonly #options: PortForwardOptions;
   #stream: Stream | null = null;
   /** The port on this machine; null if the forward did not open. */
@@ -46,6 +49,7 @@ export class PortForward {
     if (port === null) return null;
     return connect({ host: '127.0.0.1', port, noDelay: true }).on('data', () => {
       this.#unansweredSinceMs = null;
+      this.isRefused = false;
     });
   }
 
@@ -68,6 +72,7 @@ export class PortForward {
       });
       void this.#stream.ended.then((errors) => {
         resolve(null);
+        if (STORE_ERROR.test(errors)) this.isRefused = REFUSAL.test(errors);
         const hasWorked = openMs !== null && performance.now() - openMs > STEADY_MS;
         if (hasWorked || (openMs !== null && STORE_ERROR.test(errors))) this.#brokenSinceMs = null;
         else this.#noteBroken(startMs, errors);

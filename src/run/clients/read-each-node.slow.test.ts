@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Session } from '../../contract/system.ts';
+import type { Session, System } from '../../contract/system.ts';
 import { plainStore } from '../testing/plain-store.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';
 
@@ -44,6 +44,19 @@ it('does not accept a node that fails reads without refusing them', async () => 
   expect(verdict.sentence).toMatch(
     /^inconclusive: .*n2 did not answer reads of 3 of 3 keys \(no\)/,
   );
+});
+
+it.each([
+  ['runs', {}, /\(no\)\. If it refuses reads on purpose, .* definite: true$/],
+  ['is down', { waitingReason: 'CrashLoopBackOff', exitCode: 1 }, /\(no\)$/],
+])('advises to mark the error only if the node answers: it %s', async (_, facts, reason) => {
+  const store = withNode2({});
+  const inspect = async () => [{ name: 'n1' }, { name: 'n2', ...facts }];
+  const makeCluster: System['makeCluster'] = (config) =>
+    Object.assign(store.makeCluster(config), { inspect });
+  const system = { ...store, makeCluster, canSetTimeouts: true };
+  const { verdict } = await run({ seed: 1, system, faults: [], durationMs: 10_000 });
+  expect(verdict.reasons.at(-1)).toMatch(reason);
 });
 
 it('sends nothing to a node without clients, and demands nothing from it', async () => {

@@ -1,5 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import type { Invocation } from '../../../workloads/index.ts';
+import { advise } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import { hasClients, listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -18,7 +19,6 @@ const REFUSAL_S = 5;
 /** How long to try one key, and after how many failures to give up on a node. */
 const READ_MS = 3000;
 const MAX_UNREAD = 3;
-const REFUSAL_FIX = '. If it refuses reads on purpose, its error must be definite';
 
 export interface EachNodeOptions {
   readonly cluster: Cluster;
@@ -123,7 +123,8 @@ async function readThrough(
 ): Promise<string[]> {
   const { clock } = cluster;
   client.pinTo(node);
-  let [tried, unread, why] = [0, 0, ''];
+  let [tried, unread] = [0, 0];
+  let error: string | undefined;
   // The last keys are those that were given up because too many of their writes had an unknown outcome.
   for (const read of reads.toReversed()) {
     if (unread === MAX_UNREAD || clock.nowNs() >= untilNs) break;
@@ -132,14 +133,17 @@ async function readThrough(
     const answer = await client.doUntilOk(read, Math.min(patienceNs, untilNs), stop);
     if (answer?.type === 'ok') continue;
     unread += 1;
-    why = answer?.error ?? 'the run was stopped';
+    error = answer?.error;
   }
   const name = nodeName(node, system.nodeNames);
   const late = reads.length - tried;
   if (unread > 0) {
     const keys = `${unread} of ${plural(tried, 'key')}`;
-    const mayRefuse = !/^(timeout|no connection|the run was stopped)/.test(why);
-    return [`${name} did not answer reads of ${keys} (${why})${mayRefuse ? REFUSAL_FIX : ''}`];
+    const known = (await cluster.inspect?.())?.[node - 1];
+    // Only a client of the user's has timeouts to raise, and errors to mark.
+    const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
+    const problem = `${name} did not answer reads of ${keys} (${error ?? 'the run was stopped'})`;
+    return [advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`];
   }
   return late === 0 ? [] : [`there was no time to read ${plural(late, 'key')} through ${name}`];
 }

@@ -1,4 +1,5 @@
 import { inflect, plural } from '../../../checker/plural.ts';
+import { advise, describeRestarts } from '../../base/diagnosis.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { promiseOf } from './check-summary.ts';
 import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';
@@ -69,6 +70,10 @@ export function describeFinding(finding: Finding): string {
       const which = phase === undefined ? '' : ` of the ${phase}`;
       const when = timeout === 'connect' ? ' while connecting' : '';
       return `most operations${which} timed out${when} (${timedOut} of ${operations}); if the store or its client needs longer, raise 'timeouts.${timeout}' in splitbrain.yaml`;
+    }
+    case 'disturbed nodes': {
+      const advice = finding.nodes.map((facts) => advise(facts, 'restart')).find(Boolean);
+      return `${describeRestarts(finding.nodes)}${advice ? `.${advice}` : ''}`;
     }
     case 'links bypassed': {
       const { operations, requests, otherAddresses } = finding;

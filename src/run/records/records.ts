@@ -1,6 +1,8 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
+import type { ClientTraffic } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -48,6 +50,8 @@ export type RunObservation =
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */
   | { readonly type: 'roles'; readonly roles: NodeRoles }
+  /** The nodes that Kubernetes has restarted by itself, or keeps down at the end. */
+  | { readonly type: 'disturbed nodes'; readonly nodes: readonly NodeFacts[] }
   /** How many messages the nodes sent each other. Only for workloads that spread elements. */
   | { readonly type: 'messages'; readonly count: number }
   /** Where the requests went. Only for a user's client. */

@@ -136,6 +136,7 @@ export function conclude(records: RunRecords): VerdictFile {
     failedRestarts,
     timeouts: config.system.canSetTimeouts ? findTimeouts(history) : null,
     otherRestarts: restarts.length,
+    disturbedNodes: ofType(observations, 'disturbed nodes').at(-1)?.nodes ?? [],
     evidence: config.system.evidence,
     nodeNames: config.system.nodeNames,
     check,

@@ -1,5 +1,6 @@
 import { inflect, plural } from '../../../checker/plural.ts';
 import { SINGLE_OPERATIONS_MODEL } from '../../../checker/transactions/result.ts';
+import { describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
@@ -48,6 +49,8 @@ export interface RunFacts {
   readonly failedRestarts: readonly string[];
   /** How often something else restarted a node. Default: never */
   readonly otherRestarts?: number;
+  /** Those that Kubernetes has restarted by itself, or keeps down. Default: none */
+  readonly disturbedNodes?: readonly NodeFacts[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
   readonly ending: Ending;
@@ -97,9 +100,7 @@ export function judge(facts: RunFacts): Judgement {
   const errors = findErrors(facts);
   if (errors.length > 0) return because('error', errors);
   const doubts = findDoubts(facts, effects);
-  // Timeouts are no doubt by themselves, but the likely cause of those that a complete run has.
-  const cause = facts.timeouts && facts.ending.how === 'complete' ? [facts.timeouts] : [];
-  if (doubts.length > 0) return because('inconclusive', [...cause, ...doubts]);
+  if (doubts.length > 0) return because('inconclusive', [...findCause(facts), ...doubts]);
   const summary = describeValidRun(facts);
   return {
     verdict: 'valid',
@@ -200,6 +201,13 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
   return [{ kind: 'live check unconfirmed', key, event, finalVerdict, exhausted }];
 }
 
+/** Restarts and timeouts are no doubts by themselves, but the likely cause of those that a complete run has. */
+function findCause({ ending, disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
+  if (ending.how !== 'complete') return [];
+  if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
+  return timeouts ? [timeouts] : [];
+}
+
 function findDoubts(facts: RunFacts, effects: Effects): Finding[] {
   const { check, phases, hasReads, rounds } = facts;
   const { how, atNs, ofNs: plannedNs } = facts.ending;
@@ -272,11 +280,15 @@ function findMissingEffects({ areKindsDrawn, faults }: RunFacts, effects: Effect
   });
 }
 
-function describeValidRun({ check, faults, otherRestarts = 0 }: RunFacts): string {
+function describeValidRun(facts: RunFacts): string {
+  const { check, faults, otherRestarts = 0, disturbedNodes = [] } = facts;
+  const why = disturbedNodes.length === 0 ? '' : ` (${describeRestarts(disturbedNodes)})`;
   const effective = faults.filter((fault) => fault.hadEffect).length;
   const events = [
     ...(faults.length === 0 ? [] : [`${plural(effective, 'fault')} hit the cluster`]),
-    ...(otherRestarts === 0 ? [] : [`something else caused ${plural(otherRestarts, 'restart')}`]),
+    ...(otherRestarts === 0
+      ? []
+      : [`something else caused ${plural(otherRestarts, 'restart')}${why}`]),
   ];
   const under = events.length === 0 ? 'without any fault' : `while ${events.join(', and ')}`;
   const { operations, partitions, guarantee } = check ?? { operations: 0, partitions: 0 };

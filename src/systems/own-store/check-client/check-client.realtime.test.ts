@@ -46,6 +46,13 @@ describe('the check of a client', () => {
     expect(findings.filter(({ problem }) => problem !== null)).toEqual([]);
   });
 
+  test('does not blame the error handling of a client that uses another address', async () => {
+    const problems = await problemsOf(() => connectToStore(node));
+    expect(problems).toHaveLength(6);
+    for (const problem of problems)
+      expect(problem).toMatch(/sent nothing to the address .*given\.$/);
+  });
+
   const mistakes: readonly [what: string, mistake: Mistake, problem: string][] = [
     [
       'returns text for a number',

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import { NOT_SUPPORTED } from '../../../../workloads/workload.ts';
+import { explainErrors } from '../../../base/diagnosis.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { ANSWER_CHECKS } from './check-answers.ts';
@@ -86,21 +87,20 @@ export async function checkRefusals(
     nodes.map(async (node) => {
       const trial = await Trial.on(client, node, patience);
       try {
-        const { type, error, isRefused } = await trial.invoke(read);
-        return type === 'ok' || isRefused ? [] : [`${node.name} (${error})`];
+        const { type, error = '', isRefused } = await trial.invoke(read);
+        return type === 'ok' || isRefused ? [] : [[node.name, error] as const];
       } catch (error) {
-        return [`${node.name} (${contractProblem(error)})`];
+        return [[node.name, contractProblem(error)] as const];
       } finally {
         trial.close();
       }
     }),
   );
-  const failed = errors.flat().join(', ');
+  const failed = new Map(errors.flat());
   const problem =
-    failed === ''
+    failed.size === 0
       ? null
-      : `a read failed on ${failed}, so runs will be inconclusive. If these nodes refuse reads on ` +
-        'purpose, as secondaries do, throw the error with definite: true.';
+      : `a read failed, so runs will be inconclusive. ${explainErrors(failed, [], 'read')}`;
   return { name: 'each node answers a read, or refuses it', problem, isWarning: true };
 }
 

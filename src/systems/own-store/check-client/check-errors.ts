@@ -1,8 +1,7 @@
 import type { Completion } from '../../../../workloads/workload.ts';
+import { explainSuccess } from '../../../base/diagnosis.ts';
 import type { Check, Trial } from './trial.ts';
 import type { WireState } from './wire.ts';
-
-const LET_ERRORS_PASS = 'Let the error pass instead of catching it.';
 
 const LOST: readonly (readonly [state: WireState, what: string])[] = [
   ['cut-requests', 'the connection broke before the request arrived'],
@@ -19,7 +18,7 @@ export const ERROR_CHECKS: readonly Check[] = [
         await trial.write(key, 1);
         const read = await trial.during(state, () => trial.read(key));
         if (read.type !== 'ok') return null;
-        return `read returned ${JSON.stringify(read.value)}, though ${what}. ${LET_ERRORS_PASS}`;
+        return `read returned ${JSON.stringify(read.value)}, though ${what}. ${explainSuccess(read.wasDisturbed)}`;
       },
     }),
   ),
@@ -28,7 +27,8 @@ export const ERROR_CHECKS: readonly Check[] = [
       name: `a write does not succeed if ${what}`,
       async run(trial, key) {
         const write = await trial.during(state, () => trial.write(key, 1));
-        if (write.type === 'ok') return `write succeeded, though ${what}. ${LET_ERRORS_PASS}`;
+        if (write.type === 'ok')
+          return `write succeeded, though ${what}. ${explainSuccess(write.wasDisturbed)}`;
         return await checkDefinite(write, trial, key);
       },
     }),

@@ -1,6 +1,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { UsageError } from '../../../base/errors.ts';
 import { RealClock } from '../../../base/real-clock.ts';
 import type { Cluster } from '../../../contract/system.ts';
 import { type Connection, DefiniteError, type UserClient } from '../client/user-client.ts';
@@ -9,7 +10,11 @@ import { type ChosenTimeouts, deriveTimeouts } from '../timeouts.ts';
 import { checkStore } from './check-system.ts';
 
 /** Checks a client on two nodes that share one small store. Returns the problems by check. */
-async function check(client: Partial<UserClient>, chosen: ChosenTimeouts = {}) {
+async function check(
+  client: Partial<UserClient>,
+  chosen: ChosenTimeouts = {},
+  changes: Partial<Cluster> = {},
+) {
   const { port, server } = await startStore();
   const nodes = ['db1', 'db2'];
   const addresses = nodes.map((name) => ({ name, host: '127.0.0.1', port }));
@@ -33,6 +38,7 @@ async function check(client: Partial<UserClient>, chosen: ChosenTimeouts = {}) {
             writeFileSync(join(nodesFolder, '2.log'), 'started\nwaiting for db1\n');
             await clients.close();
           },
+          ...changes,
         };
         return cluster as Cluster;
       },
@@ -66,13 +72,18 @@ test('a node that fails reads without refusing them gets a warning', async () =>
     });
     return (await check({ connect }))['each node answers a read, or refuses it'];
   };
-  expect(await withError(new Error('secondary'))).toMatch(/db2 \(secondary\).* definite: true/);
+  expect(await withError(new Error('secondary'))).toMatch(/db2: secondary\. .* definite: true/);
+  expect(await withError(new Error('read ECONNRESET'))).toMatch(/db2: read ECONNRESET\.$/);
   expect(await withError(new DefiniteError('secondary'))).toBeNull();
 });
 
 test.each<[string, Partial<UserClient>, RegExp]>([
-  ['a node accepts writes', {}, /did not finish connecting .* raise 'timeouts.connect'/],
-  ['setup succeeds', { setup: () => Promise.reject(new Error('no')) }, /raise 'timeouts.setup'/],
+  ['a node accepts writes', {}, /did not finish connecting.* raise 'timeouts.connect'/],
+  [
+    'setup succeeds',
+    { setup: () => Promise.reject(new Error('no')) },
+    /\(timeouts.setup\)\. db1: no; db2: no\.\n/,
+  ],
 ])('if the start fails at "%s", the logs are shown and kept', async (name, client, advice) => {
   const connect = () => new Promise<never>(() => {});
   const problems = await check(
@@ -84,4 +95,12 @@ test.each<[string, Partial<UserClient>, RegExp]>([
   rmSync(kept, { recursive: true });
   expect(problems[name]).toMatch(advice);
   expect(problems[name]).toContain("The end of db2's log:\n  started\n  waiting for db1\n");
+});
+
+test('a mistake that ends the start stays on one line, with the folder of the logs', async () => {
+  const start = () => Promise.reject(new UsageError('db1 does not listen.'));
+  const error = await check({}, {}, { start }).catch((thrown) => thrown);
+  const [, kept = ''] = /logs are in (.*)\.$/.exec(error.message) ?? [];
+  rmSync(kept, { recursive: true });
+  expect(error.message).toBe(`db1 does not listen. The nodes' logs are in ${kept}.`);
 });

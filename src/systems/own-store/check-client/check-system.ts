@@ -6,11 +6,7 @@ import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
-import type {
-  ClientFactory,
-  NodeAddress,
-  PublishedPort,
-} from '../../../contract/client-factory.ts';
+import type { ClientFactory, NodeAddress, RuntimeFacts } from '../../../contract/client-factory.ts';
 import type {
   Cluster,
   ClusterConfig,
@@ -21,7 +17,7 @@ import type {
 } from '../../../contract/system.ts';
 import { listClusterNodes } from '../client/driver/cluster-nodes.ts';
 import { UserClientFactory } from '../client/factory.ts';
-import { anyWrite, suggestTimeout, waitForFirstWrite } from '../client/first-write.ts';
+import { anyWrite, waitForFirstWrite } from '../client/first-write.ts';
 import type { ConnectOptions, UserClient } from '../client/user-client.ts';
 import { type StoreDefinition, usesTransactions } from '../definition.ts';
 import { checkOperations } from '../operations/check-operations.ts';
@@ -93,12 +89,14 @@ export async function checkStore(
     }
     // The cluster saves the logs when it stops.
     await cluster.stop();
-    const logs = `${describeLogs(nodesFolder, definition.nodes)}${keepLogs(nodesFolder)}`;
+    const logs = `${describeLogs(nodesFolder, definition.nodes)}${keepLogs(nodesFolder, '\n')}`;
     const problem = `${failure.problem}${logs}`;
     return [{ ...failure, problem }, judgeNames([failure.problem])].flat();
   } catch (error) {
     await cluster.stop();
-    if (error instanceof Error) error.message += keepLogs(nodesFolder);
+    // A UsageError is printed as one line. Other errors may end with a log.
+    const separator = error instanceof UsageError ? ' ' : '\n';
+    if (error instanceof Error) error.message += keepLogs(nodesFolder, separator);
     throw error;
   } finally {
     await cluster.stop();
@@ -119,16 +117,8 @@ async function findStartFailure(
     return { name: 'setup succeeds', problem: messageOf(error) };
   }
   const transacts = usesTransactions(definition);
-  const reasons = await waitForFirstWrite(cluster, { ...definition, transacts });
-  if (reasons === null) return null;
-  const { connectMs } = definition.timeouts;
-  const hangs = reasons.includes('no connection: timeout')
-    ? ` The nodes listen, but the client did not finish connecting within ${connectMs / 1000} s: it may be waiting for a leader, or for a node that it cannot reach.`
-    : '';
-  return {
-    name: 'a node accepts writes',
-    problem: `${reasons}.${hangs} ${suggestTimeout(reasons)}`,
-  };
+  const problem = await waitForFirstWrite(cluster, { ...definition, transacts });
+  return problem === null ? null : { name: 'a node accepts writes', problem };
 }
 
 interface RunningStore {
@@ -201,11 +191,11 @@ class AddressFinder extends UserClientFactory {
   override async setUpStore(
     controls: readonly NodeAddress[],
     signal: AbortSignal,
-    published?: readonly PublishedPort[],
+    runtime?: RuntimeFacts,
   ): Promise<void> {
     this.addresses = controls;
     try {
-      await super.setUpStore(controls, signal, published);
+      await super.setUpStore(controls, signal, runtime);
     } catch (error) {
       if (error instanceof UsageError) this.setupError = error;
       throw error;

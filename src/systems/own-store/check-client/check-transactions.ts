@@ -1,6 +1,7 @@
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { Step } from '../../../../checker/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
+import { explainSuccess } from '../../../base/diagnosis.ts';
 import type { Check, Trial } from './trial.ts';
 
 /** A transaction with one append needs fewer answers than this. */
@@ -36,9 +37,11 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
   {
     name: 'a transaction does not succeed if its requests are lost',
     async run(trial, key) {
-      const { type } = await trial.during('cut-requests', () => trial.transact(['append', key, 1]));
+      const { type, wasDisturbed } = await trial.during('cut-requests', () =>
+        trial.transact(['append', key, 1]),
+      );
       return type === 'ok'
-        ? 'transact succeeded without a connection. Let the error pass instead of catching it.'
+        ? `transact succeeded without a connection. ${explainSuccess(wasDisturbed)}`
         : null;
     },
   },
@@ -60,7 +63,7 @@ export const TRANSACTION_CHECKS: readonly Check[] = [
 async function checkOutcome(
   trial: Trial,
   key: string,
-  { type, error }: Completion,
+  { type, error, wasDisturbed }: Completion & { readonly wasDisturbed: boolean },
 ): Promise<string | null> {
   const read = await (type === 'ok'
     ? trial.readListBack(key, [1])
@@ -69,7 +72,7 @@ async function checkOutcome(
   const has = (list: readonly number[]) => sameJson(read.value, [['r', key, list]]);
   if (has([])) {
     return type === 'ok'
-      ? 'transact succeeded, though its append is missing. Let the error pass instead of catching it.'
+      ? `transact succeeded, though its append is missing.${wasDisturbed ? ` ${explainSuccess(true)}` : ''}`
       : null;
   }
   if (!has([1]))

@@ -25,11 +25,11 @@ export function describeLogs(nodesFolder: string, nodes: readonly string[]): str
   return logs.map((line) => `\n${line}`).join('');
 }
 
-/** Copies the logs to a folder that stays. Returns a new line that names it, if there are any. */
-export function keepLogs(nodesFolder: string): string {
+/** Copies the logs to a folder that stays. Returns a sentence that names it, if there are any. */
+export function keepLogs(nodesFolder: string, separator: string): string {
   const logs = readdirSync(nodesFolder).filter((file) => file.endsWith('.log'));
   if (logs.length === 0) return '';
   const kept = mkdtempSync(join(tmpdir(), 'splitbrain-logs-'));
   for (const file of logs) copyFileSync(join(nodesFolder, file), join(kept, file));
-  return `\nThe nodes' logs are in ${kept}.`;
+  return `${separator}The nodes' logs are in ${kept}.`;
 }

@@ -117,13 +117,14 @@ export class Trial {
     state: WireState,
     operate: () => Promise<Completion>,
     sparedReplies = 0,
-  ): Promise<Completion> {
+  ): Promise<Completion & { readonly wasDisturbed: boolean }> {
     // Most clients connect at their first operation. This one makes sure that they are connected.
     await this.read('splitbrain-check');
     this.#wire.state = state;
     this.#wire.sparedReplies = sparedReplies;
+    this.#wire.losses = 0;
     try {
-      return await operate();
+      return { ...(await operate()), wasDisturbed: this.#wire.losses > 0 };
     } finally {
       this.#wire.state = 'open';
       this.#session.close();

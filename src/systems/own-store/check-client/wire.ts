@@ -12,6 +12,8 @@ export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply
 export class Wire {
   /** So many replies still arrive, whatever the state is. */
   sparedReplies = 0;
+  /** How many requests and replies it has dropped. */
+  losses = 0;
   #state: WireState = 'open';
   readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
@@ -58,13 +60,15 @@ export class Wire {
     }
     client.on('data', (request) => {
       this.#asking.add(client);
+      if (this.#state !== 'cut-requests') return void node.write(request);
+      this.losses += 1;
       // Some connections break with an error, others only end.
-      if (this.#state === 'cut-requests') client.resetAndDestroy();
-      else node.write(request);
+      client.resetAndDestroy();
     });
     node.on('data', (reply) => {
       const isSpared = this.#state === 'open' || !this.#asking.has(client);
       if (isSpared || this.sparedReplies-- > 0) return void client.write(reply);
+      this.losses += 1;
       if (this.#state !== 'drop-replies') end();
       if (this.#state === 'cut-one-reply') this.state = 'open';
     });

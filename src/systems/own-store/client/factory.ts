@@ -7,7 +7,7 @@ import type {
   ClientFactory,
   NodeAddress,
   NodeReport,
-  PublishedPort,
+  RuntimeFacts,
 } from '../../../contract/client-factory.ts';
 import type { ClusterSession, NodeId, Order, OrderReply } from '../../../contract/system.ts';
 import type { StoreDefinition } from '../definition.ts';
@@ -128,13 +128,14 @@ export class UserClientFactory implements ClientFactory {
   async setUpStore(
     controls: readonly NodeAddress[],
     signal: AbortSignal,
-    published: readonly PublishedPort[] = [],
+    { published = [], inspect }: RuntimeFacts = {},
   ): Promise<void> {
     this.guard.published = published;
     this.#isStarting = true;
     const nodes = listClusterNodes(this.#store, controls);
     const options = controls.map((control) => ({ ...this.#optionsFor(control), nodes }));
-    const setUp = () => setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal);
+    const setUp = () =>
+      setUpStore(this.#client, options, this.#store.timeouts.setupMs, signal, inspect);
     await (this.#client.connectCluster === undefined ? setUp() : withNames(nodes, setUp));
   }
 

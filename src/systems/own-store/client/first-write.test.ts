@@ -33,12 +33,18 @@ test('a store is ready when one of its nodes accepts a write', async () => {
 test('if no node accepts a write, the reason of each node is returned', async () => {
   const refusing = clusterOf((node) => ({ error: `no ${node}` }));
   expect(await waitForFirstWrite(refusing, SERVICES)).toBe(
-    'no node accepted a write on port 4001 within 20 s. a: no 1; b: no 2',
+    'no node accepted a write on port 4001 within 20 s (timeouts.start). a: no 1; b: no 2.',
   );
+});
+
+test('what the runtime knows explains the errors', async () => {
+  const inspect = async () => [{ name: 'b', port: 4001, isForwardRefused: true }];
+  const cluster = { ...clusterOf(() => ({ error: 'socket closed' })), inspect };
+  expect(await waitForFirstWrite(cluster, SERVICES)).toMatch(/b refuses .* 'connect: direct'/);
 });
 
 test('a node without clients gets no write', async () => {
   const roles = { standbys: { nodes: [1], clients: false } };
   const onlyFirst = clusterOf((node) => ({ type: node === 1 ? 'ok' : 'fail', error: 'no' }));
-  expect(await waitForFirstWrite(onlyFirst, { ...SERVICES, roles })).toMatch(/ s\. b: no$/);
+  expect(await waitForFirstWrite(onlyFirst, { ...SERVICES, roles })).toMatch(/\)\. b: no\.$/);
 });

@@ -4,6 +4,7 @@ import { workloads } from '../../../../workloads/index.ts';
 import { transactionOf } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import { forReader } from '../../../base/command-line.ts';
+import { explainErrors } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { nodeName } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
@@ -37,14 +38,14 @@ export async function requireFirstWrite(
     ...Object.entries(config.settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]),
   );
   const [refusal] = refusals;
-  const fix = refusal === undefined ? suggestTimeout(problem) : `${refusal}.`;
-  throw new UsageError(`${problem}. ${fix} To find the reason, run: ${doctor}`);
+  const refused = refusal === undefined ? '' : ` ${refusal}.`;
+  throw new UsageError(`${problem}${refused} To find the reason, run: ${doctor}`);
 }
 
 /**
  * Waits until a node of a started cluster accepts a write from the user's client.
  *
- * @returns null if a node did, otherwise a sentence with the last error of each node
+ * @returns null if a node did, otherwise sentences with the last error of each node, and its cause
  * @throws UsageError if the client violates its contract
  */
 export async function waitForFirstWrite(
@@ -63,25 +64,22 @@ export async function waitForFirstWrite(
     const session = cluster.session(0, { ...options, random: new Random(1) });
     return { name: nodeName(node, nodes), session };
   });
-  return await waitForWrite({
+  const errors = new Map<string, string>();
+  const problem = await waitForWrite({
     nodes: sessions,
     clock: cluster.clock,
     pollMs: POLL_MS,
     timeoutMs: timeouts.startMs,
-    write: async ({ session }) => {
+    write: async ({ name, session }) => {
       const { type, error = '' } = await session.invoke(anyWrite(store));
+      errors.set(name, error);
       return type === 'ok' ? null : { reason: error };
     },
-    describeTimeout: (errors) =>
-      `no node accepted a write on port ${ports} within ${timeouts.startMs / 1000} s. ${errors}`,
+    describeTimeout: () =>
+      `no node accepted a write on port ${ports} within ${timeouts.startMs / 1000} s (timeouts.start)`,
   });
-}
-
-/** Which timeout may be too short, if no node accepted a write for these reasons. */
-export function suggestTimeout(reasons: string): string {
-  const isConnect = reasons.includes('no connection: timeout');
-  const key = isConnect ? 'connect' : /: timeout\b/.test(reasons) ? 'operation' : 'start';
-  return `If the store needs longer, raise 'timeouts.${key}' in splitbrain.yaml.`;
+  if (problem === null) return null;
+  return `${problem}. ${explainErrors(errors, (await cluster.inspect?.()) ?? [], 'write')}`;
 }
 
 /** What decides which operations a client knows. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { explainErrors, type NodeFacts } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import { errorText } from './session/client-error.ts';
@@ -18,24 +19,25 @@ export async function setUpStore(
   nodes: readonly (ConnectOptions & ClusterOptions)[],
   timeoutMs: number,
   signal: AbortSignal,
+  inspect?: () => Promise<readonly NodeFacts[]>,
 ): Promise<void> {
   if (setup === undefined) return;
   const untilMs = performance.now() + timeoutMs;
   for (;;) {
-    const errors: string[] = [];
+    const errors = new Map<string, string>();
     for (const node of nodes) {
       signal.throwIfAborted();
       try {
         await within(Promise.resolve(setup(node)), timeoutMs / MIN_ATTEMPTS);
         return;
       } catch (error) {
-        errors.push(`${node.name}: ${errorText(error)}`);
+        errors.set(node.name, errorText(error));
       }
     }
     if (performance.now() > untilMs) {
+      const why = explainErrors(errors, (await inspect?.()) ?? [], 'setup');
       throw new UsageError(
-        `the client's setup failed on every node for ${timeoutMs / 1000} s. ${errors.join('; ')}. ` +
-          "Check 'port' in splitbrain.yaml, or raise 'timeouts.setup' there if the store needs longer.",
+        `the client's setup failed on every node for ${timeoutMs / 1000} s (timeouts.setup). ${why}`,
       );
     }
     await sleep(POLL_MS);

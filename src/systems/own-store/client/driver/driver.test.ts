@@ -105,7 +105,9 @@ test.each(['127.0.0.1', '127.0.0.2', 'localhost', '::1', '::ffff:127.0.0.1', '0.
     const { open, requests, listAddresses } = start({
       connectCluster: () => connectByName(host, port),
     });
-    await factory.setUpStore(listAddresses(0), signal, [{ port, service: 'db2', target: 6432 }]);
+    await factory.setUpStore(listAddresses(0), signal, {
+      published: [{ port, service: 'db2', target: 6432 }],
+    });
     expect((await open().invoke(WRITE)).type).toBe('ok');
     expect(requests).toEqual(['0 to 2']);
     expect(onConnection).not.toHaveBeenCalled();
@@ -126,7 +128,7 @@ test.each([
     service: one.slice(0, 3),
     target: Number(one.slice(4)),
   }));
-  await factory.setUpStore(listAddresses(0), signal, published);
+  await factory.setUpStore(listAddresses(0), signal, { published });
   const refusal = `splitbrain refused 127.0.0.1:${port}, which the compose file publishes for ${reason}`;
   expect((await open().invoke(WRITE)).error).toContain(refusal);
   expect([...factory.guard.refusals]).toEqual([expect.stringContaining(refusal)]);
@@ -136,7 +138,9 @@ test.each([
 test('a port that splitbrain gave to the client works, even if the compose file publishes it', async () => {
   const { open, listAddresses } = start({ connect: connectToStore });
   const port = stores[0]?.port ?? 0;
-  await factory.setUpStore(listAddresses(0), signal, [{ port, service: 'db2', target: 1 }]);
+  await factory.setUpStore(listAddresses(0), signal, {
+    published: [{ port, service: 'db2', target: 1 }],
+  });
   expect((await open().invoke(WRITE)).type).toBe('ok');
   expect(factory.listOtherAddresses()).toEqual([]);
 });
