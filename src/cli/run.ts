@@ -21,6 +21,7 @@ import { chooseExitCode, EXIT_CODES } from './process/exit-codes.ts';
 import { Interrupt } from './process/interrupt.ts';
 import {
   describePlan,
+  describeRemarks,
   formatSeedTotals,
   printSeed,
   type SeedResult,
@@ -156,7 +157,7 @@ async function runOnce(
     for (const line of describePlan(planned.config, store)) print(line);
     printRecognition(planned);
     const isDrawn = args.faults === undefined && args.scenario === undefined;
-    for (const remark of (isDrawn && system.remarks) || []) print(`  remark      ${remark}`);
+    for (const line of describeRemarks(planned, isDrawn)) print(line);
   }
   const running = executeRun({
     ...planned,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { describePlan } from './output.ts';
+import { describePlan, describeRemarks } from './output.ts';
 
 const system = bundledSystem('sim');
 const options = {
@@ -30,4 +30,13 @@ it('a run of a store that explains no settings begins with all of them', () => {
   const { settingsNotes: _, ...record } = config.system;
   const own = { ...config, system: record, settings: { version: '3.6', reads: 'fast' } };
   expect(describePlan(own, 'etcd')).toContain('  settings    version=3.6, reads=fast');
+});
+
+it('a run lists the risks of its faults, however they were chosen', () => {
+  const own = { ...system, remarks: ['No skew'], risks: { crash: 'hooks run' } };
+  const list = (fault: 'crash' | 'pause', isDrawn: boolean) =>
+    describeRemarks(planRun({ ...options, system: own, faults: [fault] }), isDrawn);
+  expect(list('crash', false)).toEqual(['  remark      hooks run']);
+  expect(list('pause', false)).toEqual([]);
+  expect(list('crash', true)).toHaveLength(2);
 });

@@ -4,6 +4,7 @@ import { forReader } from '../../base/command-line.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
+import type { PlannedRun } from '../../run/plan/plan.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printLine } from '../terminal/print.ts';
 
@@ -54,6 +55,15 @@ function describeSettingLines({ settings, system }: RunConfig): readonly string[
   }
   const values = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   return values.length === 0 ? [] : [line('settings', values.join(', '))];
+}
+
+/** What the system says about the faults of this run, and about those that the seed cannot draw. */
+export function describeRemarks(
+  { system, config }: PlannedRun,
+  isDrawn: boolean,
+): readonly string[] {
+  const risks = config.faults.flatMap((kind) => system.risks?.[kind] ?? []);
+  return [...((isDrawn && system.remarks) || []), ...risks].map((text) => line('remark', text));
 }
 
 function line(name: string, text: string): string {

@@ -50,10 +50,8 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
     ...store,
     cluster: 'kubernetes',
     obstacles: { ...store.obstacles, ...obstacles },
-    remarks: [
-      ...Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
-      ...(risks === null ? [] : [risks]),
-    ],
+    remarks: Object.entries(obstacles).map(([kind, reason]) => `No ${kind}: ${reason}`),
+    ...(risks !== null && { risks: { crash: risks } }),
     version: async () => describeImages(definition, pods),
     makeCluster: (config) => new WritableCluster(config, definition, client),
   };
