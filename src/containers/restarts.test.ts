@@ -65,6 +65,7 @@ async function outcomeOf(
     hasLinkFaults: () => isCutOff && !isHealed,
     inspect: () => ({ name: 'a', port: 80, ports: { open: [], local: [] } }),
     describeLog: async () => `The end of its log:\n${log}`,
+    readLog: async () => log.split('\n'),
     fail: (error) => failures.push(error),
   });
   await restarts.restart(1, false);
@@ -105,6 +106,14 @@ describe('a container that is started again', () => {
       expect(await outcomeOf([start], { log: 'ENOSPC' })).toMatch(/^HarnessError: a .*ENOSPC$/s);
     },
   );
+
+  test('and panics much later is to blame, unless the machine is', async () => {
+    const log = 'panic: no leader\n\ngoroutine 1 [running]:\nmain.main()\n\tmain.go:3';
+    const late = { servesAt: 100, exitsAt: 9000, exitCode: 2 };
+    expect(await outcomeOf([late], { log })).toBe(`UncaughtError: a ended with ${log}`);
+    expect(await outcomeOf([{ ...late, isOutOfMemory: true }], { log })).toMatch(/^HarnessError/);
+    expect(await outcomeOf([late], { log: `ENOSPC\n${log}` })).toMatch(/^HarnessError/);
+  });
 
   test('may be slow', async () => {
     expect(await outcomeOf([{ servesAt: 70_000 }])).toBe('running');

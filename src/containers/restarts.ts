@@ -1,9 +1,15 @@
 import type { Clock } from '../base/clock.ts';
 import { advise, type NodeFacts } from '../base/diagnosis.ts';
 import { HarnessError } from '../base/errors.ts';
-import { blameFailedRestart, describeStartMoment } from '../base/failed-restart.ts';
+import {
+  blameFailedRestart,
+  describeStartMoment,
+  mentionsFullDisk,
+} from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { blameUncaught, findUncaught } from '../base/uncaught.ts';
 import type { NodeId } from '../contract/system.ts';
+import { describeLogEnd } from '../remote/log-end.ts';
 import type { Exit, NodeProcesses } from './node-processes.ts';
 
 /** The default of `RestartsOptions.restartMs`. */
@@ -35,6 +41,7 @@ export interface RestartsOptions {
   hasLinkFaults(): boolean;
   inspect(node: NodeId): NodeFacts;
   describeLog(node: NodeId): Promise<string>;
+  readLog(node: NodeId): Promise<readonly string[]>;
   fail(error: Error): void;
 }
 
@@ -77,6 +84,7 @@ export class Restarts {
    */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { firstStartMs, restartMs, services, inspect, describeLog, fail } = this.#options;
+    const { firstStartMs, restartMs, services, readLog, fail } = this.#options;
     const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
     const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
       if (!isHealed) await this.#start(node, true);
@@ -89,6 +97,11 @@ export class Restarts {
       const fix =
         exitCode === null && restartMs !== undefined ? advise(inspect(node), 'restart') : '';
       const log = await describeLog(node);
+      const maySucceed = exitCode === null && restartMs !== undefined;
+      const fix = maySucceed
+        ? ' If it needs longer, raise timeouts.restart in splitbrain.yaml.'
+        : '';
+      const log = describeLogEnd(await readLog(node));
       fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };
     await Promise.all([...this.#restarts].filter(([node]) => this.#isStarting(node)).map(wait));
@@ -108,7 +121,7 @@ export class Restarts {
   /** Must be called for each node that exits although nobody stopped it. */
   async onExit(exit: Exit): Promise<void> {
     const { node, exitCode } = exit;
-    const { clock, services, describeLog, fail } = this.#options;
+    const { clock, services, readLog, fail } = this.#options;
     const restart = this.#restarts.get(node);
     const answeredNs = restart?.answeredNs ?? null;
     const when =
@@ -121,9 +134,10 @@ export class Restarts {
       restart.exitCode = exitCode;
       if (this.#isRetried(node) || (!restart.isHealed && !this.#canReachPeers(node))) return;
     }
-    const [name, log] = [services.get(node) ?? '', await describeLog(node)];
-    if (when === null) fail(exitError(exit, name, log));
-    else fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
+    const [name, lines] = [services.get(node) ?? '', await readLog(node)];
+    if (when === null) return fail(blameExit(exit, name, lines));
+    const log = describeLogEnd(lines);
+    fail(blameFailedRestart(node, `${name} exited with code ${exitCode} ${when}. ${log}`));
   }
 
   async #start(node: NodeId, isHealed: boolean, exitCode: number | null = null): Promise<void> {
@@ -185,12 +199,10 @@ function isKilledByMachine({ exitCode, isOutOfMemory }: Exit): boolean {
   return isOutOfMemory || exitCode === SIGKILL_EXIT_CODE;
 }
 
-/**
- * The error for a node that exited although nobody stopped it.
- *
- * @param log from `Containers.describeLog`
- */
-function exitError({ exitCode, isOutOfMemory }: Exit, name: string, log: string): HarnessError {
+/** The error for a node that exited although nobody stopped it. */
+function blameExit(exit: Exit, name: string, lines: readonly string[]): Error {
+  const { node, exitCode, isOutOfMemory } = exit;
+  const log = describeLogEnd(lines);
   if (isOutOfMemory) {
     return new HarnessError(
       `${name} ran out of memory and was killed. Raise its memory limit. ${log}`,
@@ -202,5 +214,9 @@ function exitError({ exitCode, isOutOfMemory }: Exit, name: string, log: string)
       `${name} was killed from outside, most likely because this machine ran out of memory. ${log}`,
     );
   }
-  return new HarnessError(`${name} exited unexpectedly with code ${exitCode}. ${log}`);
+  const uncaught = lines.some(mentionsFullDisk) ? null : findUncaught(lines, exitCode);
+  return (
+    (uncaught && blameUncaught(node, name, uncaught)) ??
+    new HarnessError(`${name} exited unexpectedly with code ${exitCode}. ${log}`)
+  );
 }

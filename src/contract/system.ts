@@ -374,7 +374,8 @@ export interface Cluster {
   /**
    * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
    * traces will not explain why. The message then has the node's last log lines. It is a
-   * `RestartError` if the node did not start again after a fault.
+   * `RestartError` if the node did not start again after a fault, and an `UncaughtError` if an
+   * exception or a panic ended it.
    */
   readonly failure: Promise<Error>;
   /** Resolves when every node answers. */

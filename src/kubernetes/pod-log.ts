@@ -1,6 +1,7 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
-import { describeLogEnd, SEARCHED_LINES } from '../remote/log-end.ts';
+import { SEARCHED_LINES } from '../base/uncaught.ts';
+import { describeLogEnd } from '../remote/log-end.ts';
 import type { Kubectl, Stream } from './api/kubectl.ts';
 
 /** So many lines from before the run are saved. */

@@ -1,7 +1,7 @@
 import { plural } from '../../checker/plural.ts';
 import type { ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { tallyText } from '../report/night/tally.ts';
-import { FAILED_RESTART, OUTAGE } from '../run/findings/finding.ts';
+import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../run/findings/finding.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { refutesClaim } from './tally.ts';
@@ -65,6 +65,7 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
 function describeRecovery(failures: readonly FailureRow[]): string {
   const has = (kind: string) => failures.some(({ what }) => what === kind);
   return [
+    ...(has(UNCAUGHT) ? ['a node had an uncaught exception'] : []),
     ...(has(FAILED_RESTART) ? ['a node could not start again'] : []),
     ...(has(OUTAGE) ? ['the store had an outage'] : []),
   ].join(' and ');

@@ -1,5 +1,6 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { constants } from 'node:os';
 import type { Readable, Writable } from 'node:stream';
 import type { Scheduler } from '../base/clock.ts';
 import { LineSplitter } from '../base/line-splitter.ts';
@@ -88,8 +89,8 @@ export class ProcessMachine implements Machine {
       });
       // Unlike `exit`, this comes after the last output.
       child.on('close', (code, signal) => {
-        if (signal === null) end(exitWithCode(code));
-        else end({ what: `was killed by ${signal}`, mayBeMachine: signal === 'SIGKILL' });
+        if (signal === null) return end(exitWithCode(code ?? 0));
+        end({ ...exitWithCode(128 + constants.signals[signal]), what: `was killed by ${signal}` });
       });
     });
   }

@@ -1,7 +1,5 @@
 import { mentionsFullDisk } from '../base/failed-restart.ts';
 
-/** How many of a node's last lines `describeLogEnd` needs. A long stack trace fits into them. */
-export const SEARCHED_LINES = 1000;
 const SHOWN_LINES = 20;
 
 /**

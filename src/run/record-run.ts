@@ -1,9 +1,10 @@
 import type { Workload } from '../../workloads/index.ts';
 import { findWorkload } from '../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../workloads/own/own-operations.ts';
-import { messageOf, UsageError } from '../base/errors.ts';
+import { messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { RestartError } from '../base/failed-restart.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { UncaughtError } from '../base/uncaught.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster, ClusterConfig, System } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
@@ -15,6 +16,7 @@ import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import { PhaseRunner, type Progress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import type { RunRecords } from './records/records.ts';
+import type { RunObservation } from './records/records.ts';
 import { Stop } from './stop.ts';
 import { RuleWatch } from './verdict/rule-watch.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
@@ -110,10 +112,12 @@ export async function recordRun(
     recorder.observe({ type: 'start', traceNs });
     await phases.run(startNs, stop);
   } catch (error) {
-    if (error instanceof RestartError) {
-      recorder.observe({ type: 'failed restart', node: error.node, message: error.message });
-    } else failure = messageOf(error);
-    if (error instanceof UsageError) mistake = error;
+    const finding = toFinding(error);
+    if (finding !== null) recorder.observe(finding);
+    else {
+      failure = messageOf(error);
+      if (error instanceof UsageError) mistake = error;
+    }
   }
   const atNs = nowNs();
   const requests = cluster
@@ -137,6 +141,16 @@ export async function recordRun(
   recorder.close();
   const { events, observations } = recorder;
   return { events, observations, refusal: phases === null ? mistake : null };
+}
+
+/** The record for an error that is the fault of the store; null for any other. */
+function toFinding(error: unknown): RunObservation | null {
+  if (error instanceof RestartError || error instanceof UncaughtError) {
+    const type = error instanceof RestartError ? 'failed restart' : 'uncaught exception';
+    return { type, node: error.node, message: error.message };
+  }
+  // A node may also throw while its cluster starts.
+  return error instanceof ProgramError ? toFinding(error.cause) : null;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Skew } from '../base/clock.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
+import type { Uncaught } from '../base/uncaught.ts';
 
 /** What a machine reports about the program that runs on it. */
 export interface MachineEvents {
@@ -22,13 +23,17 @@ export interface ProgramExit {
   readonly detail?: string;
   /** Whether this machine may be to blame, for example because it ran out of memory. */
   readonly mayBeMachine?: boolean;
+  /** As a shell shows it. Missing if the simulator ended the program. */
+  readonly code?: number;
+  /** The exception or trap that ended it, if the machine saw one. Otherwise only its log can tell. */
+  readonly uncaught?: Uncaught;
 }
 
 /** A shell reports SIGKILL as this exit code. */
 const KILLED_CODE = 137;
 
-export function exitWithCode(code: number | null): ProgramExit {
-  return { what: `exited with code ${code}`, mayBeMachine: code === KILLED_CODE };
+export function exitWithCode(code: number): ProgramExit {
+  return { what: `exited with code ${code}`, code, mayBeMachine: code === KILLED_CODE };
 }
 
 /** @param when a phrase such as `while it was starting again` */

@@ -1,6 +1,7 @@
 import { HarnessError } from '../../base/errors.ts';
 import type { NodeId } from '../../base/network.ts';
-import { describeLogEnd, SEARCHED_LINES } from '../../remote/log-end.ts';
+import { SEARCHED_LINES } from '../../base/uncaught.ts';
+import { describeLogEnd } from '../../remote/log-end.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
 import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
 
@@ -63,6 +64,11 @@ export class Containers {
    * introduces them.
    */
   async describeLog(node: NodeId): Promise<string> {
+    return describeLogEnd(await this.readLog(node));
+  }
+
+  /** The last lines of both streams; none if the engine fails. */
+  async readLog(node: NodeId): Promise<readonly string[]> {
     const name = nodeContainer(this.#layout, node);
     const result = await tryDocker([
       'logs',
@@ -77,7 +83,7 @@ export class Containers {
     // Merges the two streams. The times have a fixed width.
     const lines = stamped.map((line) => ({ time: line.split(' ', 1)[0] ?? '', line }));
     lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
-    return describeLogEnd(lines.map(({ time, line }) => line.slice(time.length + 1)));
+    return lines.map(({ time, line }) => line.slice(time.length + 1));
   }
 
   /**

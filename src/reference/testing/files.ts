@@ -43,7 +43,7 @@ const NIGHT_FOLDER = {
     'One line with all that the night learned. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run of a seed that has failed.',
   'junit.xml':
-    'The claims as tests, for a CI system. Outages and failed restarts fail the test `recovers from faults`.',
+    'The claims as tests, for a CI system. Outages, failed restarts and uncaught exceptions fail the test `recovers from faults`.',
   '<run>/':
     'The folder of a run, with its report. A night keeps one for each failure, for each reason of inconclusive runs, and for one valid run of each claim.',
   'failure-….html': 'What is known about a failure whose run left no records.',

@@ -25,7 +25,7 @@ export interface ClaimRow {
    * `recoveryProblems`.
    */
   readonly inconclusiveRuns?: number;
-  /** How many of its runs had an outage or a failed restart, which do not refute it. */
+  /** How many of its runs had an outage, a failed restart or an uncaught exception. These do not refute it. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   readonly containerRuns: number;
   readonly operations: number;

@@ -1,6 +1,6 @@
 import { inflect } from '../../../checker/plural.ts';
 import { promiseOf } from '../../run/findings/check-summary.ts';
-import { FAILED_RESTART, OUTAGE } from '../../run/findings/finding.ts';
+import { FAILED_RESTART, OUTAGE, UNCAUGHT } from '../../run/findings/finding.ts';
 import type { ClaimRow } from './night-page-data.ts';
 
 /** How many claims came out as their store's splitbrain.yaml expects. */
@@ -41,6 +41,7 @@ export function describeOtherRuns({
   recoveryProblems = {},
 }: ClaimRow): string {
   const counts = [
+    [recoveryProblems[UNCAUGHT] ?? 0, 'with an uncaught exception'],
     [recoveryProblems[FAILED_RESTART] ?? 0, 'with a failed restart'],
     [recoveryProblems[OUTAGE] ?? 0, 'with an outage'],
     [inconclusiveRuns, 'inconclusive'],

@@ -1,6 +1,6 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { FAILED_RESTART } from '../../run/findings/finding.ts';
+import { FAILED_RESTART, UNCAUGHT } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
@@ -22,7 +22,7 @@ export function nextSteps(
 ): Html {
   const advice = suggestNextStep(verdict, violation);
   const doctor =
-    verdict.verdict === 'violation' && !isFailedRestart(verdict) ? doctorCommand(run) : null;
+    verdict.verdict === 'violation' && !hasNodeEnded(verdict) ? doctorCommand(run) : null;
   return h('div', { class: 'next-steps' }, [
     verdict.verdict !== 'valid' && h('h2', null, 'What to do next'),
     properTest(run, verdict),
@@ -37,8 +37,9 @@ export function nextSteps(
   ]);
 }
 
-function isFailedRestart(verdict: VerdictFile): boolean {
-  return readFindings(verdict)[0]?.key === FAILED_RESTART;
+function hasNodeEnded(verdict: VerdictFile): boolean {
+  const key = readFindings(verdict)[0]?.key;
+  return key === FAILED_RESTART || key === UNCAUGHT;
 }
 
 function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Html | null {
@@ -46,7 +47,7 @@ function suggestNextStep(verdict: VerdictFile, violation: Violation | null): Htm
     case 'valid':
       return null;
     case 'violation':
-      if (isFailedRestart(verdict) && verdict.invariants === null) {
+      if (hasNodeEnded(verdict) && (verdict.invariants?.findings.length ?? 0) === 0) {
         return 'Read the whole log of the node. It is in the folder nodes, next to this page.';
       }
       return suggestTraces(verdict, violation);

@@ -6,6 +6,7 @@ import {
   FAILED_RESTART,
   findRecoveryProblem,
   OUTAGE,
+  UNCAUGHT,
   WRONG_ANSWER_KINDS,
 } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
@@ -34,6 +35,7 @@ const MARKS: Readonly<Record<Verdict, string>> = {
 const RECOVERY_MEANINGS = {
   [FAILED_RESTART]: 'A node could not start again after a fault.',
   [OUTAGE]: 'The store did not serve clients, although no fault was in force.',
+  [UNCAUGHT]: 'An uncaught exception or a panic ended a node.',
 };
 
 /** Explains the verdict to someone who sees a report for the first time. */

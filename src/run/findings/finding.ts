@@ -129,13 +129,14 @@ export const WRONG_ANSWER_KINDS = [
 
 export const FAILED_RESTART = 'failed restart';
 export const OUTAGE = 'no service';
+export const UNCAUGHT = 'uncaught exception';
 
-/** A store failed to recover from faults. That is a violation, but its answers may be right. */
-export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE;
+/** A store failed to stay up or to recover. That is a violation, but its answers may be right. */
+export type RecoveryProblem = typeof FAILED_RESTART | typeof OUTAGE | typeof UNCAUGHT;
 
 /** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
-  return key === FAILED_RESTART || key === OUTAGE ? key : null;
+  return key === FAILED_RESTART || key === OUTAGE || key === UNCAUGHT ? key : null;
 }
 
 /** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
@@ -167,6 +168,7 @@ function nameFailure(finding: Finding): string {
     case 'answers out of order':
     case FAILED_RESTART:
     case OUTAGE:
+    case UNCAUGHT:
     case 'incomplete traces':
       return finding.kind;
     case 'harness failure':

@@ -2,7 +2,7 @@ import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts } from '../../base/diagnosis.ts';
 import { formatSeconds, NS_PER_S } from '../../base/time.ts';
 import { promiseOf } from './check-summary.ts';
-import { FAILED_RESTART, type Finding, isInvariant, OUTAGE } from './finding.ts';
+import { FAILED_RESTART, type Finding, isInvariant, OUTAGE, UNCAUGHT } from './finding.ts';
 
 const BUG = 'this is a bug in splitbrain';
 
@@ -24,6 +24,7 @@ export function describeFinding(finding: Finding): string {
     case 'answers out of order':
     case FAILED_RESTART:
     case OUTAGE:
+    case UNCAUGHT:
     case 'incomplete traces':
       return `${finding.kind}: ${finding.detail}`;
     case 'harness failure':

@@ -45,6 +45,8 @@ export type RunObservation =
    * its log.
    */
   | { readonly type: 'failed restart'; readonly node: number; readonly message: string }
+  /** An exception or a panic ended a node, which ends the run. The message has the stack. */
+  | { readonly type: 'uncaught exception'; readonly node: number; readonly message: string }
   /** The final reads are over. */
   | { readonly type: 'final reads'; readonly unreadKeys: number }
   | ({ readonly type: 'convergence' } & Convergence)

@@ -134,6 +134,7 @@ export function conclude(records: RunRecords): VerdictFile {
         ? []
         : endlessOutage({ history, phases }, config.electionTimeoutMs),
     failedRestarts,
+    uncaught: ofType(observations, 'uncaught exception').map(({ message }) => message),
     timeouts: config.system.canSetTimeouts ? findTimeouts(history) : null,
     otherRestarts: restarts.length,
     disturbedNodes: ofType(observations, 'disturbed nodes').at(-1)?.nodes ?? [],

@@ -1,5 +1,6 @@
 import { workerData } from 'node:worker_threads';
 import { messageOf } from '../../base/errors.ts';
+import { ABORTED_CODE } from '../../base/uncaught.ts';
 import { exitWithCode, type ProgramExit } from '../machine.ts';
 import type { ProgramStart, Request } from '../thread/messages.ts';
 import { announceThread, ProgramHost, Stopped } from '../thread/program-host.ts';
@@ -25,6 +26,8 @@ class WasiHost extends ProgramHost implements Host {
 }
 
 const { shared, program: module } = workerData as ThreadData<WebAssembly.Module>;
+// The innermost frames of a panic belong to the runtime of the language.
+Error.stackTraceLimit = 30;
 announceThread(shared);
 for (;;) {
   const host = new WasiHost(shared);
@@ -47,14 +50,25 @@ function run(host: WasiHost, program: ProgramStart): Request {
 
 function toExit(error: unknown): ProgramExit {
   if (error instanceof Exit) return exitWithCode(error.exitCode);
-  return { what: 'crashed', detail: explainTrap(error) };
+  const detail = explainTrap(error);
+  if (!isTrap(error)) return { what: 'crashed', detail };
+  // The other frames are ours, and differ between machines.
+  const stack = (error.stack ?? '').split('\n').filter((line) => line.includes('wasm://'));
+  const uncaught = { reason: `a trap: ${detail}`, stack };
+  return { what: 'crashed', detail, code: ABORTED_CODE, uncaught };
+}
+
+function isTrap(error: unknown): error is Error {
+  return error instanceof WebAssembly.RuntimeError || isStackOverflow(error);
+}
+
+function isStackOverflow(error: unknown): boolean {
+  return error instanceof RangeError && error.message.includes('call stack');
 }
 
 function explainTrap(error: unknown): string {
   const message = messageOf(error);
-  if (error instanceof RangeError && message.includes('call stack')) {
-    return 'stack overflow. Does a function call itself without end?';
-  }
+  if (isStackOverflow(error)) return 'stack overflow. Does a function call itself without end?';
   if (message === 'unreachable') return 'it reached "unreachable", as after a panic or abort()';
   return message;
 }

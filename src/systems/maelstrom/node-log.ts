@@ -1,10 +1,10 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { mentionsFullDisk } from '../../base/failed-restart.ts';
 import { LineSplitter } from '../../base/line-splitter.ts';
+import { ABORTED_CODE, findUncaught, SEARCHED_LINES, type Uncaught } from '../../base/uncaught.ts';
+import type { ProgramExit } from '../../simulator/machine.ts';
 
 const FILE_BYTES = 1024 * 1024;
-/** A stack trace fits into it. */
-const KEPT_LINES = 100;
 const SHOWN_LINES = 5;
 const LAST_LINES = 10;
 const SHOWN_LENGTH = 500;
@@ -76,6 +76,17 @@ export class NodeLog {
     return `Its log ends with:\n${quote(shown)}`;
   }
 
+  /** The exception or panic that ended the program; null if it ended otherwise. */
+  findUncaught({ code, uncaught }: ProgramExit): Uncaught | null {
+    this.#splitter.end();
+    const logged = code === undefined ? null : findUncaught(this.#lines, code);
+    if (uncaught === undefined) return logged;
+    if (code !== ABORTED_CODE) return uncaught;
+    // A program in WebAssembly prints why it aborts, and the trap has the stack.
+    const { reason, stack } = logged ?? { ...uncaught, stack: this.#lines.slice(-SHOWN_LINES) };
+    return { reason, stack: [...stack, ...uncaught.stack] };
+  }
+
   /** Whether a line since the start says that the disk is full, however much of it is shown. */
   get hasFullDisk(): boolean {
     return this.#fullDisk !== undefined;
@@ -98,7 +109,7 @@ export class NodeLog {
     else if (this.#exception.length % EXCEPTION_LINES > 0) this.#exception.push(line);
     if (mentionsFullDisk(line)) this.#fullDisk = line;
     this.#lines.push(line);
-    if (this.#lines.length > 2 * KEPT_LINES) this.#lines = this.#lines.slice(-KEPT_LINES);
+    if (this.#lines.length > 2 * SEARCHED_LINES) this.#lines = this.#lines.slice(-SEARCHED_LINES);
     this.#file?.write(`${new Date(this.#timeMs()).toISOString()} ${line}\n`);
   }
 }

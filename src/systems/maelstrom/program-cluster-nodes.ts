@@ -193,8 +193,10 @@ export class ClusterNodes {
     this.#owner.breakConnections(id);
     if (this.#disksFailed.has(id)) return;
     const when = program.starts === 1 || exit.mayBeMachine ? null : describeStartMoment(servedMs);
-    if (when === null) this.reportMistake(id, describeExit(exit));
-    else this.#fail(program.makeRestartError(describeExit(exit, when)));
+    const uncaught = servedMs === null ? null : program.makeUncaughtError(exit);
+    if (when !== null) this.#fail(program.makeRestartError(describeExit(exit, when)));
+    else if (uncaught !== null) this.#fail(uncaught);
+    else this.reportMistake(id, describeExit(exit));
   }
 
   #takeLine(id: NodeId, line: string): boolean {

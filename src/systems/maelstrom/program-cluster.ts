@@ -160,8 +160,9 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         ? await this.#waitUntilReady(programs)
         : programs[found]?.describe(problems[found] ?? '');
     // If a program ended, that says more about the reason.
-    const reason = this.#programs.firstFailure?.message ?? problem ?? null;
-    if (reason !== null) throw new ProgramError(reason);
+    const cause = this.#programs.firstFailure;
+    const reason = cause?.message ?? problem ?? null;
+    if (reason !== null) throw new ProgramError(reason, { cause });
   }
 
   async stop(): Promise<void> {

@@ -3,6 +3,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
+import { blameUncaught } from '../../base/uncaught.ts';
 import type { Machine, MachineEvents, ProgramExit } from '../../simulator/machine.ts';
 import { type Body, type Message, parseMessages } from './messages.ts';
 import type { NodeLog } from './node-log.ts';
@@ -190,12 +191,14 @@ export class ProgramNode {
 
   /** @param problem as for `describe` */
   makeRestartError(problem: string): Error {
-    const { log } = this.#options;
-    const message = `${this.name} ${problem}. ${log.describeEnd()}`;
-    const hasRealDisk = this.machine.setDiskProblem === undefined;
-    return hasRealDisk && log.hasFullDisk
-      ? new HarnessError(message)
-      : new RestartError(this.id, message);
+    const message = `${this.name} ${problem}. ${this.#options.log.describeEnd()}`;
+    return this.#hasFullRealDisk ? new HarnessError(message) : new RestartError(this.id, message);
+  }
+
+  /** The finding for a program that an exception or a panic has ended; null for any other end. */
+  makeUncaughtError(exit: ProgramExit): Error | null {
+    const uncaught = exit.mayBeMachine ? null : this.#options.log.findUncaught(exit);
+    return uncaught && !this.#hasFullRealDisk ? blameUncaught(this.id, this.name, uncaught) : null;
   }
 
   describeLog(): string {
@@ -206,6 +209,10 @@ export class ProgramNode {
   describeException(): string | null {
     const { exception } = this.#options.log;
     return exception === '' ? null : `${this.name} still runs, but its log has:\n${exception}`;
+  }
+
+  get #hasFullRealDisk(): boolean {
+    return this.machine.setDiskProblem === undefined && this.#options.log.hasFullDisk;
   }
 
   #reset(): void {

@@ -199,11 +199,13 @@ describe('a program that does not', () => {
     await expect(system).rejects.toThrow(/n0 exited with code 127.*not found/s);
   });
 
-  test('go on ends the run, and its last lines are shown', async () => {
+  test('catch an exception ends the run, and its stack is shown', async () => {
     const cluster = await start(await load('dies'));
     expect(await pinned(cluster, 1).invoke(write(13))).toMatchObject({
       ...{ type: 'info', error: 'connection lost' },
     });
-    expect((await cluster.failure).message).toMatch(/^n1 exited with code 1\. .*13 is unlucky/s);
+    expect(String(await cluster.failure)).toMatch(
+      /^UncaughtError: n1 ended with Error: 13 is unlucky\n +at .*small-node\.mjs/,
+    );
   });
 });

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { DiskProblem } from '../../base/disk-problem.ts';
 import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
+import { UncaughtError } from '../../base/uncaught.ts';
 import type { System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { formatRunJunit } from '../../run/records/junit.ts';
@@ -157,18 +158,71 @@ describe('a node that is started again', () => {
   });
 });
 
-test('a failed restart makes the run a violation of its own kind', async () => {
+const THROWN: ProgramExit = {
+  ...exitWithCode(1),
+  uncaught: { reason: 'TypeError: no', stack: ['TypeError: no', '    at a.js:1:1'] },
+};
+
+function endLater(how: ProgramExit, log?: string, afterMs = 9000): Script {
+  return ({ answer, exit, later }) => [answer(), later(afterMs, () => exit(how, log))];
+}
+
+describe('an uncaught exception', () => {
+  test('is a failed restart just after a restart', async () => {
+    expect(await afterCrash(makeCluster(endLater(THROWN, '', 100)))).toBeInstanceOf(RestartError);
+  });
+
+  test('is allowed on a disk that a fault has filled', async () => {
+    const cluster = makeCluster((is) => (is.disk.isFull ? endLater(THROWN)(is) : is.answer()));
+    const rest = () => cluster.setDiskProblem(1, { isFull: true }).then(() => cluster.restart(1));
+    expect(await afterCrash(cluster, rest)).toBe(true);
+  });
+
+  test('is an error after the real disk was full', async () => {
+    const cluster = makeCluster(endLater(THROWN, 'ENOSPC\n'), false);
+    expect(await afterCrash(cluster)).toBeInstanceOf(HarnessError);
+  });
+
+  test('in WebAssembly has the message of the panic and the stack of the trap', async () => {
+    const uncaught = { reason: 'a trap', stack: ['    at vote'] };
+    const trap = { what: 'crashed', code: 134, uncaught };
+    const panic = "thread 'main' panicked at a.rs:1:1:\nno leader\n";
+    const failure = await afterCrash(makeCluster(endLater(trap, panic)));
+    expect(failure).toBeInstanceOf(UncaughtError);
+    expect(failure).toHaveProperty(
+      'message',
+      `n0 ended with panic: no leader\n${panic}    at vote`,
+    );
+    const starved = makeCluster(endLater(trap, 'memory allocation of 8 bytes failed\n'));
+    expect(await afterCrash(starved)).toBeInstanceOf(HarnessError);
+  });
+
+  test('makes the run a violation of its own kind', async () => {
+    const verdict = await simulateCrashes(endLater(THROWN, '', 2100));
+    expect(verdict.sentence).toBe(
+      'violation: uncaught exception: n0 ended with TypeError: no\n    at a.js:1:1',
+    );
+    expect(verdict.findings).toEqual([{ kind: 'uncaught exception', key: 'uncaught exception' }]);
+    expect(formatRunJunit(verdict)).toMatch(/<failure.*at a\.js:1:1/s);
+  });
+});
+
+function simulateCrashes(script: Script) {
   const { checkTraces, ...store } = bundledSystem('sim');
   const system: System = {
     ...store,
     ...{ nodeCount: 1, nodeNames: ['n0'], evidence: new Set(), workloads: ['register'] },
     makeClusterInMemory: () => ({
-      cluster: makeCluster(({ exit }) => exit(exitWithCode(2), 'bad checksum\n')),
+      cluster: makeCluster(script),
       checkTraces: () => ({ events: 0, unread: [], diskFailures: [], starts: {}, findings: [] }),
     }),
   };
   const plan = planRun({ seed: 1, system, faults: ['crash'], durationMs: 10_000, rate: 20 });
-  const verdict = await simulate(plan);
+  return simulate(plan);
+}
+
+test('a failed restart makes the run a violation of its own kind', async () => {
+  const verdict = await simulateCrashes(({ exit }) => exit(exitWithCode(2), 'bad checksum\n'));
   expect(verdict.sentence).toBe(
     'violation: failed restart: after fault f1 (crash), n0 exited with code 2 while it was starting again. ' +
       'Its log ends with:\nbad checksum',

@@ -2,13 +2,15 @@ import { EventEmitter } from 'node:events';
 import real from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { inspect } from 'node:util';
+import { ABORTED_CODE, type Uncaught } from '../../../base/uncaught.ts';
 import { DATA_FOLDER } from '../../disk/disk-call.ts';
 import { exitWithCode } from '../../machine.ts';
 import { createProcessClocks } from './clocks.ts';
 import { createRefusal } from './refusals.ts';
 import type { Sandbox } from './sandbox.ts';
 
-const ABORTED_CODE = 134;
+/** An exit must fit into one message to the simulator. */
+const MAX_STACK_LENGTH = 10_000;
 /** Real numbers would differ from run to run. */
 const MEMORY = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
 
@@ -20,6 +22,7 @@ export class SimProcess extends EventEmitter {
   readonly #sandbox: Sandbox;
   #stdin: Readable | undefined;
   #isExiting = false;
+  #uncaught: Uncaught | undefined;
 
   constructor(sandbox: Sandbox) {
     super();
@@ -40,7 +43,11 @@ export class SimProcess extends EventEmitter {
       this.#isExiting = true;
       this.emit('exit', Number(code ?? 0));
     }
-    return this.#sandbox.host.exit(exitWithCode(Number(this.exitCode ?? 0) & 255));
+    const exit = exitWithCode(Number(this.exitCode ?? 0) & 255);
+    return this.#sandbox.host.exit({
+      ...exit,
+      ...(this.#uncaught && { uncaught: this.#uncaught }),
+    });
   };
 
   readonly emitWarning = (warning: unknown): void => {
@@ -70,7 +77,10 @@ export class SimProcess extends EventEmitter {
   /** Runs no code of the program after it has thrown, except for its handlers of `exit`. */
   #crash(title: string, error: unknown): never {
     this.removeAllListeners('uncaughtException').removeAllListeners('uncaughtExceptionMonitor');
-    this.#sandbox.host.write(2, Buffer.from(`${title}: ${describeThrown(error)}\n`));
+    const text = describeThrown(error);
+    this.#sandbox.host.write(2, Buffer.from(`${title}: ${text}\n`));
+    const stack = text.slice(0, MAX_STACK_LENGTH).split('\n');
+    this.#uncaught ??= { reason: stack[0] ?? '', stack };
     return this.exit(1);
   }
 }

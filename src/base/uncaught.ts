@@ -1,0 +1,125 @@
+import { mentionsFullDisk } from './failed-restart.ts';
+import type { NodeId } from './network.ts';
+
+/** An uncaught exception or a panic that ended a program. */
+export interface Uncaught {
+  /** The line that says what went wrong. */
+  readonly reason: string;
+  readonly stack: readonly string[];
+}
+
+/** A node ended with an uncaught exception or a panic. This is a finding about the store. */
+export class UncaughtError extends Error {
+  override readonly name = 'UncaughtError';
+  readonly node: NodeId;
+
+  constructor(node: NodeId, message: string) {
+    super(message);
+    this.node = node;
+  }
+}
+
+/** How many of a log's last lines `findUncaught` needs. A long stack trace fits into them. */
+export const SEARCHED_LINES = 1000;
+const FIRST_LINES = 30;
+const LAST_LINES = 10;
+const LINE_LENGTH = 500;
+
+/** A correct program may throw if the machine has run out of something, or its disk is broken. */
+const MACHINE_PROBLEM =
+  /out ?of ?memory|MemoryError|allocate memory|allocation (of \d+ bytes )?failed|too many open files|temporarily unavailable|(create|start) new (OS )?thread|quota exceeded|input\/output error|\b(ENOMEM|EMFILE|ENFILE|EDQUOT|EIO)\b/i;
+/** It may also throw if it needs what only a real machine has. */
+const SIMULATOR_LIMIT =
+  /only the data folder is simulated|The simulator has only|not implemented on wasip1|not supported on this platform/i;
+
+/** The finding for a node's exception; null if the machine or the simulator may have caused it. */
+export function blameUncaught(
+  node: NodeId,
+  name: string,
+  { reason, stack }: Uncaught,
+): UncaughtError | null {
+  const text = stack.join('\n');
+  if (mentionsFullDisk(text) || MACHINE_PROBLEM.test(text) || SIMULATOR_LIMIT.test(text)) {
+    return null;
+  }
+  const isLong = stack.length > FIRST_LINES + LAST_LINES;
+  const shown = isLong ? [...stack.slice(0, FIRST_LINES), '…', ...stack.slice(-LAST_LINES)] : stack;
+  const lines = [`${name} ended with ${reason}`, ...shown.slice(shown[0] === reason ? 1 : 0)];
+  return new UncaughtError(node, lines.map((line) => line.slice(0, LINE_LENGTH)).join('\n'));
+}
+
+/** What `go run`, npm and shells add after a program has ended. */
+const WRAPPER_LINE = /^(\s*$|exit status \d+$|npm (error|ERR!)|Aborted)/;
+
+/**
+ * Finds the report with which the runtime of a language ended a program. Programs also log
+ * exceptions that they survive, so the report must be the end of the log.
+ *
+ * @param exitCode as a shell shows it: 128 plus the number of a signal
+ */
+export function findUncaught(log: readonly string[], exitCode: number): Uncaught | null {
+  if (exitCode === 0) return null;
+  const lines = log.slice(0, log.findLastIndex((line) => !WRAPPER_LINE.test(line)) + 1);
+  return (
+    readNode(lines) ??
+    readGo(lines) ??
+    (exitCode === 1 ? (readPython(lines) ?? readJava(lines)) : null) ??
+    (RUST_CODES.includes(exitCode) ? readRust(lines) : null)
+  );
+}
+
+/** The exit code of `abort()`. */
+export const ABORTED_CODE = 134;
+const RUST_CODES = [101, ABORTED_CODE];
+
+/** The lines from the last one that matches; none if there is no such line. */
+function takeFrom(lines: readonly string[], start: RegExp): readonly string[] {
+  const index = lines.findLastIndex((line) => start.test(line));
+  return index < 0 ? [] : lines.slice(index);
+}
+
+/** Whether there is a first frame, and only frames follow it. */
+function endsWithFrames(stack: readonly string[], first: RegExp, frame: RegExp): boolean {
+  const index = stack.findIndex((line) => first.test(line));
+  return index >= 0 && stack.slice(index + 1).every((line) => frame.test(line));
+}
+
+/** Node marks the position in the source with `^`, and ends with its version. */
+function readNode(lines: readonly string[]): Uncaught | null {
+  if (!/^Node\.js v\d+\.\d+\.\d+$/.test(lines.at(-1) ?? '')) return null;
+  const marked = takeFrom(lines, /^\s*\^+\s*$/).slice(1);
+  const report = marked.length > 0 ? marked : takeFrom(lines, /^\w*Error\b/);
+  const stack = report.slice(0, -1).filter((line) => line !== '');
+  return stack[0] === undefined ? null : { reason: stack[0], stack };
+}
+
+const GO_FRAME = /^(\s|$|goroutine \d|created by |runtime stack:|\.\.\.|\S+\(.*\)$)/;
+
+function readGo(lines: readonly string[]): Uncaught | null {
+  const stack = takeFrom(lines, /^(panic|fatal error): /);
+  // A program that recovers from a panic prints its stack with this function.
+  const isRecovered = stack.some((line) => line.startsWith('runtime/debug.Stack('));
+  if (isRecovered || !endsWithFrames(stack, /^goroutine \d/, GO_FRAME)) return null;
+  return { reason: stack[0] ?? '', stack };
+}
+
+function readPython(lines: readonly string[]): Uncaught | null {
+  const stack = takeFrom(lines, /^Traceback \(most recent call last\):$/);
+  const [, reason, ...later] = stack.filter((line) => /^\S/.test(line));
+  return reason === undefined || later.length > 0 ? null : { reason, stack };
+}
+
+function readJava(lines: readonly string[]): Uncaught | null {
+  const start = /^Exception in thread ".*?" /;
+  const stack = takeFrom(lines, start);
+  if (!endsWithFrames(stack, /^\s+at /, /^(\s|Caused by: )/)) return null;
+  return { reason: stack[0]?.replace(start, '') ?? '', stack };
+}
+
+/** The message of a panic has any form, so the exit code has to show that it ended the program. */
+function readRust(lines: readonly string[]): Uncaught | null {
+  const stack = takeFrom(lines, /^thread '.*' (\(\d+\) )?(panicked at|has overflowed its stack)/);
+  const [start, message] = stack;
+  if (start === undefined) return null;
+  return { reason: start.endsWith(':') ? `panic: ${message}` : start, stack };
+}
