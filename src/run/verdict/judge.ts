@@ -13,6 +13,7 @@ import {
   makeFindingKey,
   OUTAGE,
   type TimeoutsFinding,
+  UNCAUGHT,
   type WrongAnswer,
 } from '../findings/finding.ts';
 import { describeFinding, joinSentence } from '../findings/wording.ts';
@@ -47,6 +48,8 @@ export interface RunFacts {
    * What each node did that could not start again after a fault, with the last lines of its log.
    */
   readonly failedRestarts: readonly string[];
+  /** The exceptions and panics that ended nodes, with their stacks. Default: none */
+  readonly uncaught?: readonly string[];
   /** How often something else restarted a node. Default: never */
   readonly otherRestarts?: number;
   /** Those that Kubernetes has restarted by itself, or keeps down. Default: none */
@@ -135,6 +138,7 @@ function findViolations(facts: RunFacts): Finding[] {
     ...broken.slice(leading),
     ...findDivergence(facts),
     ...wrongAnswers,
+    ...(facts.uncaught ?? []).map((detail): Finding => ({ kind: UNCAUGHT, detail })),
     ...failedRestarts.map((detail): Finding => ({ kind: FAILED_RESTART, detail })),
     ...traced.filter(({ isAtStart }) => isAtStart),
     ...findOutages(facts),
