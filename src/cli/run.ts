@@ -7,6 +7,7 @@ import { formatSeconds } from '../base/time.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
+import { describeRefusals } from '../run/findings/wording.ts';
 import { type PlannedRun, planRun } from '../run/plan/plan.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { describeLogs, executeRun, type RunOutcome } from '../run/run.ts';
@@ -213,6 +214,7 @@ function printOutcome(done: FinishedRun, isQuiet: boolean, repeat: string): void
   if (verdict.otherAddresses !== undefined) {
     print(`  client      also tried ${verdict.otherAddresses.join(', ')}, where no fault applies`);
   }
+  if (verdict.refusals !== undefined) print(`  simulator   ${describeRefusals(verdict.refusals)}`);
   if (!isQuiet) {
     const { ok, fail, info } = verdict.operations;
     const effective = verdict.faults.filter((fault) => fault.hadEffect).length;

@@ -464,6 +464,8 @@ export interface Cluster {
   observe(hasTraffic?: boolean, hasState?: boolean): Promise<readonly Observation[]>;
   /** What the runtime knows about each node without asking the store. It explains failures. */
   inspect?(): Promise<readonly NodeFacts[]>;
+  /** What the nodes have tried to use, although the simulator does not have it, such as `fetch`. */
+  listRefusals?(): readonly string[];
   /** Null unless the client is the user's. */
   measureClients?(): Promise<ClientTraffic | null>;
 }

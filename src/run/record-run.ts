@@ -129,6 +129,7 @@ export async function recordRun(
   } catch (error) {
     failure ??= messageOf(error);
   }
+  for (const what of cluster.listRefusals?.() ?? []) recorder.observe({ type: 'refusal', what });
   recorder.observe({
     type: 'end',
     atNs,

@@ -42,6 +42,16 @@ export function describeExit({ what, detail }: ProgramExit, when?: string): stri
   return detail === undefined ? event : `${event}: ${detail}`;
 }
 
+/** The line in a program's log that says that the simulator refused something. */
+export function formatRefusalLine(what: string): string {
+  return `splitbrain: refused ${what}, which cannot be simulated`;
+}
+
+/** The inverse of `formatRefusalLine`; undefined for any other line. */
+export function readRefusalLine(line: string): string | undefined {
+  return /splitbrain: refused (.+), which cannot be simulated$/.exec(line)?.[1];
+}
+
 /**
  * A machine that runs one node: a program that reads lines from standard input, and writes lines to
  * standard output. Its disk and its clocks outlive the program. Methods may be called in any state,

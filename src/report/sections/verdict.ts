@@ -10,6 +10,7 @@ import {
   WRONG_ANSWER_KINDS,
 } from '../../run/findings/finding.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
+import { describeRefusals } from '../../run/findings/wording.ts';
 import type { RunFile, Verdict, VerdictFile } from '../../run/records/results.ts';
 import type { Violation } from '../data/violation.ts';
 import { count, countNoun, duration, durationOfMs } from '../format.ts';
@@ -188,6 +189,8 @@ export function verdictSection(
       verdict.check?.counterexamples[0]?.anomaly,
       (violation?.related ?? []).map(({ operation }) => operation),
     ),
+    verdict.refusals &&
+      h('p', { class: 'note' }, `The simulator ${describeRefusals(verdict.refusals)}.`),
     expectedViolation(run, verdict),
     simplestRun(simplest),
     // The clues tell the circumstances that matter.

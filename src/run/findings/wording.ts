@@ -115,6 +115,11 @@ function describeEarlyEnd(finding: Extract<Finding, { kind: 'ended early' }>): s
   return `${cut}; the ${plural(check.operations, 'recorded operation')} ${verb} ${promiseOf(check)}`;
 }
 
+/** What the simulator did not give the nodes. Any verdict may be due to that. */
+export function describeRefusals(refusals: readonly string[]): string {
+  return `refused ${refusals.join(', ')}, so the nodes ran without ${inflect(refusals.length, 'it', 'them')}; their logs show where`;
+}
+
 /** The `sentence` that runs and nights store: the verdict, a colon and the reason. */
 export function joinSentence(verdict: string, reason: string): string {
   return `${verdict}: ${reason}`;

@@ -47,6 +47,8 @@ export type RunObservation =
   | { readonly type: 'failed restart'; readonly node: number; readonly message: string }
   /** An exception or a panic ended a node, which ends the run. The message has the stack. */
   | { readonly type: 'uncaught exception'; readonly node: number; readonly message: string }
+  /** A node tried to use something that cannot be simulated. */
+  | { readonly type: 'refusal'; readonly what: string }
   /** The final reads are over. */
   | { readonly type: 'final reads'; readonly unreadKeys: number }
   | ({ readonly type: 'convergence' } & Convergence)

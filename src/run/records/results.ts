@@ -161,6 +161,8 @@ export interface VerdictFile {
   readonly rateShortfall: string | null;
   /** What a JavaScript client tried to connect to besides the nodes. Missing if there is nothing. */
   readonly otherAddresses?: readonly string[];
+  /** What nodes tried to use, although it cannot be simulated. Missing if there is nothing. */
+  readonly refusals?: readonly string[];
   /** The phases that the run reached, in order, with the operations that ended in each. */
   readonly phases: readonly PhaseRecord[];
   /** How many rounds of the scenario ran (`total`), and how many went as described (`happened`). */

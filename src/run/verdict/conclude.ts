@@ -160,6 +160,7 @@ export function conclude(records: RunRecords): VerdictFile {
   const faultPhase = phases.find(({ name }) => name === 'faults');
   const isDuringFaults = (atNs: number) =>
     faultPhase !== undefined && atNs >= faultPhase.startNs && atNs < faultPhase.endNs;
+  const refusals = ofType(observations, 'refusal').map(({ what }) => what);
   const judgement = judge(facts);
   const repeated = ofType(observations, 'repeated').flatMap(({ requests }) => requests);
   const assumptions = listAssumptions(facts, config, repeated);
@@ -172,6 +173,7 @@ export function conclude(records: RunRecords): VerdictFile {
     operations: countsOf(history),
     rateShortfall: rateShortfall(phases, config),
     ...(traffic?.otherAddresses.length ? { otherAddresses: traffic.otherAddresses } : {}),
+    ...(refusals.length === 0 ? {} : { refusals }),
     phases,
     rounds,
     faults,

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
+import { readRefusalLine } from '../machine.ts';
 import { type TestMachine, testMachine } from '../wasi/testing/test-machine.ts';
 import { readScript } from './read-script.ts';
 import { loadSources, runScript, startScript, withSources } from './testing/script-machine.ts';
@@ -199,10 +200,26 @@ describe('the end of a program', () => {
     ['net.createServer', "import net from 'net'; net.createServer()"],
     ['worker_threads.Worker', "import { Worker } from 'worker_threads'; new Worker('a')"],
     ['the native addon a.node', "import './build/a.node'"],
-    ['fetch', 'try { fetch(); } catch {}'],
+    ['fetch', "process.on('unhandledRejection', () => {}); fetch('a')"],
+    [
+      'process.binding',
+      "process.on('uncaughtException', () => {}); try { process.binding('a') } catch (cause) { throw new Error('b', { cause }) }",
+    ],
   ])('%s is refused with the way out', async (what, source) => {
     expect((await runScript(source)).ends).toEqual([
       `used ${what}, which cannot be simulated: do without it, or run it as processes with --node 'node main.mjs'`,
     ]);
+  });
+
+  test('a program may catch a refusal, and its log shows the first one of each kind', async () => {
+    const { lines, log, ends } = await runScript(`
+      for (const _ of [1, 2]) try { process.binding('util'); } catch {}
+      await fetch('a').catch(({ message }) => console.log(message));`);
+    expect([lines, ends]).toEqual([['fetch cannot be simulated'], ['exited with code 0']]);
+    expect(log.split('\n').flatMap((line) => readRefusalLine(line) ?? [])).toEqual([
+      'process.binding',
+      'fetch',
+    ]);
+    expect(log).toContain('simulated\n    at main.mjs:2:');
   });
 });

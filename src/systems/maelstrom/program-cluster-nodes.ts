@@ -10,6 +10,7 @@ import {
   type Machine,
   type MachineEvents,
   type ProgramExit,
+  readRefusalLine,
 } from '../../simulator/machine.ts';
 import type { Message } from './messages.ts';
 import { NodeLog } from './node-log.ts';
@@ -48,6 +49,8 @@ interface NodesOwner {
 export class ClusterNodes {
   /** Resolves when a program does something that ends the run. */
   readonly failure: Promise<Error>;
+  /** What the simulator has refused to any program. */
+  readonly refusals: Set<string> = new Set();
   readonly #config: NodesConfig;
   readonly #runtime: ProgramRuntime;
   readonly #owner: NodesOwner;
@@ -200,6 +203,8 @@ export class ClusterNodes {
   }
 
   #takeLine(id: NodeId, line: string): boolean {
+    const refusal = readRefusalLine(line);
+    if (refusal !== undefined) this.refusals.add(refusal);
     const result = this.#config.watch?.printed(id, line) ?? false;
     if (typeof result !== 'string') return result;
     const problem = `${this.get(id).name} printed a wrong state line: ${result}. The line is: ${line.slice(0, 300)}`;

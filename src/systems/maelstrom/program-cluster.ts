@@ -146,6 +146,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     return this.#rareMessages.types;
   }
 
+  listRefusals(): readonly string[] {
+    return [...this.#programs.refusals];
+  }
+
   /** What the programs call a node. */
   nameOf(id: NodeId): string {
     return this.#programs.get(id).name;

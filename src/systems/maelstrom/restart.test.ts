@@ -9,6 +9,7 @@ import { formatRunJunit } from '../../run/records/junit.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import {
   exitWithCode,
+  formatRefusalLine,
   type Machine,
   type MachineEvents,
   type ProgramExit,
@@ -205,6 +206,11 @@ describe('an uncaught exception', () => {
     expect(verdict.findings).toEqual([{ kind: 'uncaught exception', key: 'uncaught exception' }]);
     expect(formatRunJunit(verdict)).toMatch(/<failure.*at a\.js:1:1/s);
   });
+});
+
+test('the verdict names what the simulator refused to a node', async () => {
+  const verdict = await simulateCrashes(endLater(THROWN, `${formatRefusalLine('fetch')}\n`, 2100));
+  expect(verdict.refusals).toEqual(['fetch']);
 });
 
 function simulateCrashes(script: Script) {

@@ -6,7 +6,7 @@ import { ABORTED_CODE, type Uncaught } from '../../../base/uncaught.ts';
 import { DATA_FOLDER } from '../../disk/disk-call.ts';
 import { exitWithCode } from '../../machine.ts';
 import { createProcessClocks } from './clocks.ts';
-import { createRefusal } from './refusals.ts';
+import { createRefusal, findRefusalExit } from './refusals.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** An exit must fit into one message to the simulator. */
@@ -56,10 +56,12 @@ export class SimProcess extends EventEmitter {
 
   /** Ends the program, unless it handles uncaught exceptions. */
   onException(error: unknown, origin = 'uncaughtException'): void {
+    this.#endIfRefused(error);
     try {
       this.emit('uncaughtExceptionMonitor', error, origin);
       if (this.emit('uncaughtException', error, origin)) return;
     } catch (second) {
+      this.#endIfRefused(second);
       this.#crash('Exception in the handler of uncaughtException', second);
     }
     this.#crash(
@@ -69,9 +71,18 @@ export class SimProcess extends EventEmitter {
   }
 
   onRejection(reason: unknown, promise: Promise<unknown>): void {
+    this.#endIfRefused(reason);
     if (!this.emit('unhandledRejection', reason, promise)) {
       this.onException(reason, 'unhandledRejection');
     }
+  }
+
+  /** A handler for all exceptions does not count as catching: the program would go on half broken. */
+  #endIfRefused(error: unknown): void {
+    const exit = findRefusalExit(this.#sandbox, () => describeThrown(error));
+    if (exit === null) return;
+    this.#sandbox.host.write(2, Buffer.from(`${describeThrown(error)}\n`));
+    this.#sandbox.host.exit(exit);
   }
 
   /** Runs no code of the program after it has thrown, except for its handlers of `exit`. */

@@ -11,6 +11,8 @@ export interface Sandbox {
   readonly script: Script;
   readonly start: ProgramStart;
   readonly objects: SharedObjects;
+  /** What the program has tried to use, although it cannot be simulated. */
+  readonly refused: Set<string>;
   /** Calls `cleanup` after the program has ended. */
   onEnd(cleanup: () => void): void;
 }
