@@ -273,7 +273,6 @@ export class ComposeCluster implements Cluster {
       },
       hasLinkFaults: () => links.hasFaults,
       inspect: running.inspect,
-      describeLog: (node) => containers.describeLog(node),
       readLog: (node) => containers.readLog(node),
       fail: (error) => this.#fail(error),
     });

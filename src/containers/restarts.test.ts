@@ -64,7 +64,6 @@ async function outcomeOf(
     ask: async () => ({ isServing, isAnswering: isServing && !starts[count - 1]?.isSilent }),
     hasLinkFaults: () => isCutOff && !isHealed,
     inspect: () => ({ name: 'a', port: 80, ports: { open: [], local: [] } }),
-    describeLog: async () => `The end of its log:\n${log}`,
     readLog: async () => log.split('\n'),
     fail: (error) => failures.push(error),
   });

@@ -40,7 +40,6 @@ export interface RestartsOptions {
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
   hasLinkFaults(): boolean;
   inspect(node: NodeId): NodeFacts;
-  describeLog(node: NodeId): Promise<string>;
   readLog(node: NodeId): Promise<readonly string[]>;
   fail(error: Error): void;
 }
@@ -83,8 +82,7 @@ export class Restarts {
    * that never serve.
    */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { firstStartMs, restartMs, services, inspect, describeLog, fail } = this.#options;
-    const { firstStartMs, restartMs, services, readLog, fail } = this.#options;
+    const { firstStartMs, restartMs, services, inspect, readLog, fail } = this.#options;
     const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
     const wait = async ([node, { isHealed }]: [NodeId, Restart]) => {
       if (!isHealed) await this.#start(node, true);
@@ -96,11 +94,6 @@ export class Restarts {
       // Only a store of the user's has this timeout.
       const fix =
         exitCode === null && restartMs !== undefined ? advise(inspect(node), 'restart') : '';
-      const log = await describeLog(node);
-      const maySucceed = exitCode === null && restartMs !== undefined;
-      const fix = maySucceed
-        ? ' If it needs longer, raise timeouts.restart in splitbrain.yaml.'
-        : '';
       const log = describeLogEnd(await readLog(node));
       fail(blameFailedRestart(node, `${services.get(node)} ${what} ${when}.${fix} ${log}`));
     };

@@ -249,10 +249,9 @@ export interface System {
   readonly obstacles?: Readonly<Record<string, string>>;
   /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
   readonly remarks?: readonly string[];
-  /** Which of Raft's rules are checked and why, as a phrase for the user. */
   /** What else a kind of fault may do, as a sentence without a full stop. A run with it prints this. */
   readonly risks?: Readonly<Record<string, string>>;
-  /** Why it is taken for a Raft, as a phrase for the user. Only with the evidence `raft`. */
+  /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;
   /** The files that make its nodes count as durable, if that is a guess. */
   readonly durableFiles?: readonly string[];

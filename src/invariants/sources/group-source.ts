@@ -223,7 +223,10 @@ export class GroupSource {
     else if (append && isAck) this.#acknowledge(node, append, reply);
     else if (!isRefusal || isBulky(reply) || !(vote || append || this.#hasReplyKind(reply))) {
       return null;
-    } else this.#markRefused(node, to.id, (vote ?? append)?.message);
+    } else if ((vote ? grant : ack)?.ids?.isCertain) {
+      // Without ids, a refusal may answer a request of an earlier term.
+      this.#markRefused(node, to.id, (vote ?? append)?.message);
+    }
     return () => {
       if (vote) to.heard.addVote(node.id, vote.message, reply);
       else if (append) to.heard.addAppend(node.id, append.message, reply);

@@ -328,3 +328,36 @@ test('the story names the nodes, and marks the wrong event and what it contradic
   expect(story.map(({ text }) => text)).toContain('restarts after a crash');
   expect(advice?.look).toContain('before it has written its vote');
 });
+
+test('a missing name is found by trying the other properties', () => {
+  const spell = rename((name) => (name === 'prevLogIndex' ? 'after' : name));
+  expect(learn({ spell })).toMatchObject({ dialect: null, fix: '{ prevLogIndex: after }' });
+});
+
+test('a field can have another name in each type of message', () => {
+  const short = rename((name) => name.replace(/^(last|prev)Log/, 'log'));
+  const spell: Spelling = ({ success, ...body }) =>
+    short(success === false ? { ...body, reject: true } : body);
+  const types = {
+    RequestVote: { lastLogIndex: 'logIndex', lastLogTerm: 'logTerm' },
+    AppendEntries: { prevLogIndex: 'logIndex', prevLogTerm: 'logTerm' },
+    AppendEntriesReply: { success: 'not reject' },
+  };
+  for (const [invariant, , play] of MISTAKES) {
+    expect(checkMessages(play, { spell, names: { types } }).findings[0]?.invariant).toBe(invariant);
+  }
+});
+
+test('a campaign with a wrong last term contradicts what the node accepts later', () => {
+  const { findings } = checkMessages((script) => {
+    script.askVote(2, 3, 2, [2, 1])();
+    script.append(2, 3, 2, [2, 1], [2], 2)();
+    script.call(2, 1, { type: 'InstallSnapshot', term: 2, lastIncludedIndex: 3 }, {});
+    script.askVote(1, 3, 3, [3, 1]);
+    script.askVote(2, 3, 4, [3, 2])();
+    script.append(2, 1, 4, [3, 2], [4], 2)();
+  });
+  expect(findings[0]?.message).toMatch(
+    /^a accepted .* stood for election in term 3 with entry 3 of term 1/,
+  );
+});

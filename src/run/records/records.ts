@@ -1,8 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
-import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
-import type { ClientTraffic } from '../../contract/system.ts';
+import type { ClientTraffic, RepeatedRequest } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';

@@ -32,7 +32,6 @@ import { logOrderProblems } from './log-order.ts';
 import { measurePropagation } from './propagation.ts';
 import { explainFailedRestarts, findOtherRestarts } from './restarts.ts';
 import { findCalmEndNs } from './rule-watch.ts';
-import { endlessOutage, serviceProblems } from './service.ts';
 import { endlessOutage, findCommonestError, serviceProblems } from './service.ts';
 import { countRounds, rateShortfall, withoutServiceMs } from './statistics.ts';
 import {

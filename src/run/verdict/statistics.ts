@@ -22,12 +22,15 @@ export function rateShortfall(
   phases: readonly PhaseRecord[],
   { rate, drawn = [], concurrency }: Pick<RunConfig, 'rate' | 'drawn' | 'concurrency'>,
 ): string | null {
-  const paced = phases.filter(({ name }) => PACED_PHASES.includes(name));
-  const sum = (of: (phase: PhaseRecord) => number) => paced.reduce((all, one) => all + of(one), 0);
-  const operations = sum(({ okReads, okWrites, fail, info }) => okReads + okWrites + fail + info);
-  const durationS = sum(({ startNs, endNs }) => endNs - startNs) / NS_PER_S;
-  if (durationS === 0 || drawn.includes('rate')) return null;
-  const achieved = Math.round(operations / durationS);
+  // A slow start or restart makes one phase long, whatever the number of clients.
+  const rates = phases
+    .filter(({ name, startNs, endNs }) => PACED_PHASES.includes(name) && endNs > startNs)
+    .map(
+      (one) =>
+        ((one.okReads + one.okWrites + one.fail + one.info) * NS_PER_S) / (one.endNs - one.startNs),
+    );
+  if (rates.length === 0 || drawn.includes('rate')) return null;
+  const achieved = Math.round(Math.max(...rates));
   if (achieved >= SHORTFALL_SHARE * rate) return null;
   const why = `each of ${concurrency} clients waits for an answer before its next operation`;
   return `${achieved} operations per second instead of ${rate}: ${why}. Raise --concurrency.`;

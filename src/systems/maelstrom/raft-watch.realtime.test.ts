@@ -29,10 +29,16 @@ const COMMITS_ALONE: Change = [
   'indices[0]',
 ];
 
+const COMMITS_ALONE_LATER: Change = [
+  COMMITS_ALONE[0],
+  COMMITS_ALONE[1],
+  'indices[this.disk.log[1].term < this.disk.currentTerm ? 0 : 1]',
+];
+
 let copies = 0;
 
 /** Plans a short run of examples/raft-ts with these changes, in which all nodes crash once. */
-async function plan(changes: readonly Change[], yaml = '') {
+async function plan(changes: readonly Change[], yaml = '', stopOnViolation = false) {
   const copy = join(folder, String(++copies));
   cpSync(join(packageFolder(), 'examples', 'raft-ts'), copy, { recursive: true });
   for (const [file, before, after] of changes) {
@@ -47,12 +53,22 @@ async function plan(changes: readonly Change[], yaml = '') {
   writeFileSync(definition, `name: raft\nnode: raft.ts\n${yaml}`);
   writeFileSync(scenario, 'name: crash\nsteps:\n  - { at: 1s, crash: all, for: 200ms }\n');
   const system = await loadProgramFrom(definition);
-  return planRun({ seed: 1, system, scenario, durationMs: 10_000, rate: 30, keys: 2 });
+  return planRun({
+    seed: 1,
+    system,
+    scenario,
+    durationMs: 10_000,
+    rate: 30,
+    keys: 2,
+    stopOnViolation,
+  });
 }
 
 test('the state line of the guide shows no mistake in a correct Raft', async () => {
   const planned = await plan([STATE_LINE]);
-  expect(planned.system.raft).toMatch(/RequestVote and AppendEntries, and by its state lines/);
+  expect(planned.system.raft).toMatch(
+    /RequestVote and AppendEntries, which show 10 of 10 rules, and by its state lines/,
+  );
   const { verdict, invariants } = await simulate(planned);
   expect(verdict).toBe('valid');
   expect(invariants?.rules?.messages).toHaveLength(10);
@@ -72,10 +88,33 @@ test('messages show a commit without a majority, also to a later reader of the f
     stop: { stopped: false },
     onProgress: () => {},
   };
-  const outcome = await executeRun({ ...(await plan([COMMITS_ALONE])), ...request });
+  const outcome = await executeRun({
+    ...(await plan([COMMITS_ALONE_LATER], '', true)),
+    ...request,
+  });
   const { sentence } = outcome.verdict;
-  expect(sentence).toMatch(/'committed on a majority': n\d committed entry 1 in term 1/);
+  expect(sentence).toMatch(/'committed on a majority': n\d committed entry \d+ in term/);
+  expect(outcome.verdict.ending.how).toBe('interrupted');
+  expect(outcome.verdict.assumptions?.join()).toMatch(/raft: off.*they wrote n\d.log/);
   expect(conclude(await readRecords(outcome.folder, () => null)).sentence).toBe(sentence);
+});
+
+test('a rule that breaks before any fault puts the reading in doubt', async () => {
+  const lastIndex: Change = [
+    'server.ts',
+    'leaderCommit: this.commitIndex,',
+    'leaderCommit: this.lastIndex, safe: this.commitIndex,',
+  ];
+  const safe: Change = [
+    'server.ts',
+    'entries, leaderCommit } = request',
+    'entries, safe: leaderCommit } = request',
+  ];
+  const { verdict, invariants } = await simulate(await plan([lastIndex, safe]));
+  expect(verdict).toBe('valid');
+  expect(invariants?.limits?.[0]).toMatch(
+    /'committed on a majority' seemed broken before any fault/,
+  );
 });
 
 test('raft: off leaves a Raft unchecked', async () => {

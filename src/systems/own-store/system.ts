@@ -35,7 +35,7 @@ export async function describeStore(
     ...listClientCapabilities(client, runtime),
     obstacles: client.lead ? {} : { transfer: "its client has no 'lead'" },
     ...(client.raftEvent && {
-      raft: 'its client finds the events in the logs, so its rules are checked',
+      raft: 'its client finds the events in the logs, which show the rules of terms and elections',
       checkTraces: (nodesFolder, context) =>
         checkObserved(readObservedEvents(nodesFolder), context),
     }),
