@@ -16,6 +16,7 @@ import { type OpenRequest, OpenRequests, readIndex } from './open-requests.ts';
 import { type Offer, PossibleLog } from './possible-log.ts';
 
 const NO_TERM = Number.NEGATIVE_INFINITY;
+const LOG_FIELDS = ['prevLogIndex', 'entries', 'leaderCommit'] as const;
 const ANY_INDEX = Number.MAX_SAFE_INTEGER;
 
 /** A request that reached a node, and that no understood reply has answered. */
@@ -101,9 +102,11 @@ export class GroupSource {
     const { vote, append, harmless } = this.#dialect;
     const [sender, receiver] = [this.#getNode(message.from), this.#getNode(message.to)];
     const [from, term] = [sender.id, getNumber(message, 'term')];
+    const { incarnation } = sender;
     const open = (isUnderstood: boolean, ...lists: readonly (OpenRequests | null)[]) => {
       const { promisedTerm } = receiver;
-      for (const list of lists) list?.add(from, { message, promisedTerm, isUnderstood });
+      for (const list of lists)
+        list?.add(from, { message, promisedTerm, incarnation, isUnderstood });
     };
     if (vote.has(message)) {
       this.#campaign(sender, message);
@@ -112,7 +115,8 @@ export class GroupSource {
         receiver.unanswered.push({ from, term, index: 0 });
       };
     }
-    if (append.has(message)) {
+    // Without its zeros, a message about an empty log shows too little.
+    if (append.has(message) && LOG_FIELDS.some((field) => hasField(message, field))) {
       this.#lead(sender, message);
       const [offer, prev] = [this.#readOffer(message, receiver), readPrev(message)];
       return () => {
@@ -214,9 +218,9 @@ export class GroupSource {
     const isFor = (kind: string | undefined, has: boolean) =>
       isGrant || isAck ? has : reply.kind === kind;
     // The reply to a pre-vote closes that request, whatever its kind.
-    const asked = isAck && !isGrant ? null : node.voteRequests.take(to.id, reply);
+    const asked = isAck && !isGrant ? null : node.voteRequests.take(to, reply);
     const vote = isFor(grant.form.kind, isGrant) ? asked : null;
-    const append = isFor(ack?.form.kind, isAck) ? node.appendRequests?.take(to.id, reply) : null;
+    const append = isFor(ack?.form.kind, isAck) ? node.appendRequests?.take(to, reply) : null;
     const isRefusal = (reply.fields.voteGranted ?? reply.fields.success) === false && !reply.isYes;
     if (vote && append) return null;
     if (vote && isGrant) this.#vote(node, to.id, vote, reply);

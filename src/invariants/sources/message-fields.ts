@@ -175,7 +175,7 @@ export class MessageReader {
       if (name === this.#groupName || longName === this.#groupName) group = String(value || 0);
       else if (value) values.set(path, value);
       if (isId) ids[path] = String(raw);
-      if (typeof value === 'string' && !isId) terms.push(...findTerms(value));
+      if (typeof value === 'string' && !isId) terms.push(...findTerms(value, fields.term));
     }
     const isYes = fields.voteGranted === true || fields.success === true;
     const kind = [...new Set(kinds)].sort().join(' ');
@@ -261,10 +261,12 @@ function parseText(value: unknown): unknown {
   }
 }
 
-/** The terms of the messages in a list. */
-function findTerms(text: string): readonly number[] {
-  if (!isNested(text) || !/prev|last|success|grant/i.test(text)) return [];
-  return [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
+/** The terms of the messages in a list. A list of entries has none above the sender's own. */
+function findTerms(text: string, own: unknown = -1): readonly number[] {
+  if (!isNested(text)) return [];
+  const terms = [...new Set(text.match(/(?<=term\\*":\\*"?)\d+/gi))].map(Number);
+  const hasMessages = /prev|last|success|grant|vote|entries/i.test(text);
+  return terms.filter((term) => hasMessages || term > Number(own));
 }
 
 function isBatch(value: unknown): boolean {

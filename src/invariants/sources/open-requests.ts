@@ -7,6 +7,8 @@ export interface OpenRequest {
   readonly message: ReadMessage;
   /** The highest term in which the node had promised something when the request arrived. */
   readonly promisedTerm: number;
+  /** Of its sender. A new process may use the same ids again. */
+  readonly incarnation: number;
   /** False for a request in another form, such as a pre-vote, whose reply may look the same. */
   readonly isUnderstood: boolean;
 }
@@ -45,7 +47,10 @@ export class OpenRequests {
   }
 
   /** The request that a message of the node answers; null if there is none, or if that is unclear. */
-  take(to: NodeId, reply: ReadMessage): OpenRequest | null {
+  take(
+    { id: to, incarnation }: { id: NodeId; incarnation: number },
+    reply: ReadMessage,
+  ): OpenRequest | null {
     const { ids, index } = this.#reply;
     const term = getNumber(reply, 'term');
     const content = `${term} ${index === null ? '' : readIndex(reply, index)}`;
@@ -54,8 +59,10 @@ export class OpenRequests {
     if (slot === undefined) return null;
     // Without ids, a reply may repeat the index of an earlier one.
     if ((ids !== null || index === null) && --slot.count === 0) this.#slots.delete(key);
-    const isOtherTerm = hasField(reply, 'term') && term !== getNumber(slot.message, 'term');
-    return slot.isAmbiguous || !slot.isUnderstood || (isOtherTerm && !ids?.isCertain) ? null : slot;
+    const isSameTerm = hasField(reply, 'term') && term === getNumber(slot.message, 'term');
+    const isIdEnough =
+      incarnation === slot.incarnation && (ids?.isCertain || !hasField(reply, 'term'));
+    return slot.isUnderstood && !slot.isAmbiguous && (isSameTerm || isIdEnough) ? slot : null;
   }
 
   clear(): void {
