@@ -56,7 +56,7 @@ export class OpenRequests {
     const content = `${term} ${index === null ? '' : readIndex(reply, index)}`;
     const key = `${to} ${ids === null ? content : reply.ids[ids.reply]}`;
     const slot = this.#slots.get(key);
-    if (slot === undefined) return null;
+    if (slot === undefined || (ids !== null && !(ids.reply in reply.ids))) return null;
     // Without ids, a reply may repeat the index of an earlier one.
     if ((ids !== null || index === null) && --slot.count === 0) this.#slots.delete(key);
     const isSameTerm = hasField(reply, 'term') && term === getNumber(slot.message, 'term');
