@@ -108,7 +108,7 @@ export async function recordRun(
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime ? startNs : Date.now() * NS_PER_MS;
-    recorder.observe({ type: 'start', traceNs });
+    recorder.observe({ type: 'start', traceNs, testsReading: true });
     await phases.run(startNs, stop);
   } catch (error) {
     const finding = toFinding(error);

@@ -29,8 +29,11 @@ export interface RunRecords {
  * to the start of the run.
  */
 export type RunObservation =
-  /** The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. */
-  | { readonly type: 'start'; readonly traceNs: number }
+  /**
+   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces. Runs of older
+   * versions lack `testsReading`: there, a rule counts even if it breaks before any fault.
+   */
+  | { readonly type: 'start'; readonly traceNs: number; readonly testsReading?: true }
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'clock' } & ClockRecord)
   /** A node has a new process, for whatever reason. Only where others can restart nodes too. */

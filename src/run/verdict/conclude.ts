@@ -313,7 +313,7 @@ function readTraces(
 ): ReadTraces {
   const { nodes } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
-  const traceNs = ofType(observations, 'start').at(-1)?.traceNs;
+  const { traceNs, testsReading } = ofType(observations, 'start').at(-1) ?? {};
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
   const traced = checkTraces({
     ...(hasMoment && { violatedNs: violatedNs + traceNs }),
@@ -325,7 +325,7 @@ function readTraces(
           answeredNs: read.answeredNs + traceNs,
         },
       }),
-    ...(traceNs !== undefined && { calmUntilNs: traceNs + findCalmEndNs(faults) }),
+    ...(testsReading && { calmUntilNs: (traceNs ?? 0) + findCalmEndNs(faults) }),
     nodes,
     nodeNames: run.config.system.nodeNames,
     // In containers, trace times come from wall clocks, which may be skewed.
