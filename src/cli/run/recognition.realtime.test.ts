@@ -6,18 +6,19 @@ import { command, workInTemporaryFolder } from '../testing/command.ts';
 
 workInTemporaryFolder();
 
-// The leader takes its own copy for a majority.
+// Each leader but the first takes its own copy for a majority.
 beforeAll(() => {
   cpSync(join(packageFolder(), 'examples', 'raft-ts'), 'raft', { recursive: true });
   const text = readFileSync('raft/server.ts', 'utf8');
-  writeFileSync('raft/server.ts', text.replace('Math.floor(indices.length / 2)', '0'));
+  const position = 'this.disk.log[1].term < this.disk.currentTerm ? 0 : 1';
+  writeFileSync('raft/server.ts', text.replace('Math.floor(indices.length / 2)', position));
 });
 
 test.each([
   ['--quiet', /^violation: broken invariant 'committed on a majority'/],
   ['--seeds=2', /^2 runs: 2 violation/m],
 ])('%s says once that the program was taken for a Raft', async (option, verdict) => {
-  const short = ['--seed', '1', '--faults', 'none', '--duration', '10s', '--rate', '5'];
+  const short = ['--seed', '1', '--faults', 'crash', '--duration', '10s', '--rate', '5'];
   const { stdout } = await command(
     'run',
     '--node',

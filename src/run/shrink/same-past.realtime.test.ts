@@ -71,9 +71,9 @@ test.each(SYSTEMS)(
     const listFaults = async (scenario: WholeScenario) => {
       const { faults } = await simulate(planReduced(scenario, original));
       return faults.map(({ id, state, startNs, endNs, nodes, aimedAtLeader }) => {
-        // Asking the nodes who leads, and restarting one, take a random millisecond or two.
+        // Asking the nodes who leads, and restarting one, make a planned time some milliseconds later.
         const [startMs, endMs] = [startNs, endNs].map(
-          (ns) => 10 * Math.round((ns ?? 0) / NS_PER_MS / 10),
+          (ns) => 10 * Math.floor((ns ?? 0) / NS_PER_MS / 10),
         );
         return { id, state, startMs, endMs, target: aimedAtLeader ? 'leader' : nodes };
       });
