@@ -78,16 +78,16 @@ export class RaftProbe implements ProgramWatch {
    */
   async #exercise(cluster: ProgramCluster, electionTimeoutMs: number): Promise<number | null> {
     const { clock, nodes } = cluster;
+    const read = () => readSample(this.#sample, this.#names).messages;
     const waitUntil = async (isDone: (news: readonly SentMessage[]) => boolean) => {
-      const start = this.#messages.length;
+      const start = read().length;
       for (let ms = 0; ms < MAX_WAIT_TIMEOUTS * electionTimeoutMs; ms += POLL_MS) {
-        const messages = this.#messages.slice(start);
-        if (isDone(readSample({ ...this.#sample, messages }, this.#names).messages)) return true;
+        if (isDone(read().slice(start))) return true;
         await clock.sleep(POLL_MS);
       }
       return false;
     };
-    const { messages } = readSample(this.#sample, this.#names);
+    const messages = read();
     const [first] = findReigns(messages);
     // If a field has another name, the messages of two terms help to find it.
     const leader = first?.leader ?? messages.findLast((one) => getEntries(one).length > 0)?.from;
