@@ -37,7 +37,7 @@ export function keepCertain(
   const examples = [...new Set(unclear)].sort().slice(0, 3).join('; ');
   const limits = [
     unclear.length > 0 &&
-      `some messages were unclear (${examples}), so each counted as any vote or entry that it may have held`,
+      `some messages were unclear (${examples}). They may hide votes or entries, so some mistakes may be missed`,
     lost !== undefined && explainLostTrack(lost, nodeName(lost.node, nodeNames)),
   ];
   return { found, limits: limits.filter((one) => one !== false), isInDoubt: false };
